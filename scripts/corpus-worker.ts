@@ -8,7 +8,7 @@ import { invariant } from "../src/support/errors.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
 /** What a worker found out about a bug; the text of the trace is empty where there is none. */
-export interface Answer {
+export interface CorpusWorkerResult {
   readonly figures: BugFigures
   readonly isAsExpected: boolean
   readonly traceText: string
@@ -22,7 +22,7 @@ process.on("message", (id) => {
   const examined = examineBug(bug, systems)
   const { figures } = examined
   const file = join(packageRoot, "traces/bugs", `${bug.id}.yaml`)
-  const answer: Answer = {
+  const answer: CorpusWorkerResult = {
     figures,
     isAsExpected: isAsExpected(bug, figures),
     traceText: formatBugTrace(examined, existsSync(file) ? readFileSync(file, "utf8") : ""),

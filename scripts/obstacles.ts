@@ -1,21 +1,21 @@
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
 import { isObstacle } from "../src/commands/lockstep/reproduce/plan.ts"
-import { planOrStandIn } from "../src/commands/lockstep/reproduce/stand-in.ts"
+import { planOrSubstitute } from "../src/commands/lockstep/reproduce/stand-in.ts"
 import { type Bug, readBugs } from "../src/formats/spec/bugs.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
 /** The defects that a current release has. With ZooKeeper that is Kafka 3.9, whose defects all have a correction in the model. */
-export const currentDefects = (): readonly Bug[] =>
+export const listCurrentBugs = (): readonly Bug[] =>
   readBugs(join(packageRoot, "spec/bugs")).filter(
     ({ mended, fixed }) => mended !== undefined || fixed.startsWith("not yet"),
   )
 
 /** What `quorate replay ID --real` decides before it starts a server: the release that it would run, or why it runs none. */
-export function stagingOf({ id }: Bug): { readonly release: string } | { readonly because: string } {
+export function planReproduction({ id }: Bug): { readonly release: string } | { readonly because: string } {
   const file = `traces/bugs/${id}.yaml`
-  const { plan } = planOrStandIn({ ...readTrace(join(packageRoot, file), systems), file })
+  const { plan } = planOrSubstitute({ ...readTrace(join(packageRoot, file), systems), file })
   if (!isObstacle(plan)) return { release: plan.cluster.release }
   return { because: plan.step === null ? plan.reason : `Step ${plan.step}: ${plan.reason}` }
 }

@@ -14,7 +14,7 @@ import { headlineFigures } from "./headline-figures.ts"
 import { conditional, goals, propertiesByTopic } from "./property-tables.ts"
 
 /** A generated part of a page. */
-export interface Block {
+export interface ReadmeBlock {
   /** Stands between `<!-- generated: NAME -->` and `<!-- end -->`. */
   readonly name: string
   readonly page: string
@@ -36,7 +36,7 @@ const shell = (args: readonly string[], output: string): string =>
   ["```console", `$ npx quorate ${args.join(" ")}`, output, "```"].join("\n")
 
 /** Tables that come from data, a short command, and the failure of the example's test. */
-export function quickBlocks(): readonly Block[] {
+export function quickBlocks(): readonly ReadmeBlock[] {
   const survive = ["survive", "--controllers", "3"]
   const quorum = ["quorum", "3", "4", "5"]
   return [
@@ -116,7 +116,7 @@ function failure(): string {
 }
 
 /** The verdict on the history that the example records. */
-export function judgedBlock(cwd: string): Block {
+export function judgedBlock(cwd: string): ReadmeBlock {
   const recorder = join(packageRoot, "examples/recorder/print.ts")
   writeFileSync(
     join(cwd, "history.ndjson"),
@@ -127,7 +127,7 @@ export function judgedBlock(cwd: string): Block {
 }
 
 /** A famous bug: found, replayed, and gone under the current rule. And a history, checked. */
-export function searchBlocks(): readonly Block[] {
+export function searchBlocks(): readonly ReadmeBlock[] {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-pages-"))
   try {
     const found = printed(["check", "kip-101", "--trace-dir", "found"], cwd)
@@ -151,10 +151,10 @@ const marked = (name: string): RegExp => new RegExp(`(<!-- generated: ${name} --
 export const blockIn = (page: string, name: string): string | undefined => marked(name).exec(page)?.[2]?.trimEnd()
 
 /** The page with the block in its place. */
-export function withBlock(page: string, { name, text }: Block): string {
+export function withBlock(page: string, { name, text }: ReadmeBlock): string {
   if (blockIn(page, name) === undefined) throw new Error(`there is no place for ${name}`)
   return page.replace(marked(name), (_all, start: string, _old, end: string) => `${start}${text}\n${end}`)
 }
 
 /** Text without what differs from run to run: how long it took. */
-export const timeless = (text: string): string => text.replaceAll(/\b[\d,.]+ (?:s|ms|min)\b/g, "some time")
+export const maskTimes = (text: string): string => text.replaceAll(/\b[\d,.]+ (?:s|ms|min)\b/g, "some time")

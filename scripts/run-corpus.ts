@@ -8,7 +8,7 @@ import type { BugFigures } from "../src/commands/bugs/examine.ts"
 import { estimateCost, formatFigures, recordFile } from "../src/commands/bugs/recorded.ts"
 import { type Bug, readBugs, requireBugEntry } from "../src/formats/spec/bugs.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import type { Answer } from "./corpus-worker.ts"
+import type { CorpusWorkerResult } from "./corpus-worker.ts"
 
 /**
  * Examines the corpus, and keeps the figures and the traces: `npm run corpus`. With ids, `npm run corpus -- KIP-101`, only those
@@ -25,9 +25,9 @@ const file = recordFile(packageRoot)
 const before: readonly BugFigures[] = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : []
 const cost = ({ id }: Bug): number => estimateCost(before.find((figures) => figures.id === id))
 const queue = bugs.toSorted((a, b) => cost(b) - cost(a))
-const answers = new Map<string, Answer>()
+const answers = new Map<string, CorpusWorkerResult>()
 
-function print({ figures: { id, before, after, random }, isAsExpected }: Answer): void {
+function print({ figures: { id, before, after, random }, isAsExpected }: CorpusWorkerResult): void {
   console.log(
     `${id}: ${before.length} steps, then ${after.verdict} (${after.distinct} states), ${random.medianRuns} runs: ${isAsExpected ? "as expected" : "NOT AS EXPECTED"}`,
   )

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { packageRoot } from "../src/support/package-root.ts"
-import { type Block, counterexample, quickBlocks, searchBlocks, withBlock } from "./readme-blocks.ts"
+import { counterexample, quickBlocks, type ReadmeBlock, searchBlocks, withBlock } from "./readme-blocks.ts"
 
 /** Rewrites the generated parts of the pages: `npm run readme`, or `npm run readme -- tables` for the quick ones only. */
 const picture = counterexample()
@@ -9,7 +9,7 @@ writeFileSync(join(packageRoot, picture.path), picture.text)
 write(quickBlocks())
 if (!process.argv.includes("tables")) write(searchBlocks())
 
-function write(blocks: readonly Block[]): void {
+function write(blocks: readonly ReadmeBlock[]): void {
   for (const block of blocks) {
     const path = join(packageRoot, block.page)
     writeFileSync(path, withBlock(readFileSync(path, "utf8"), block))

@@ -23,18 +23,18 @@ interface Draft {
   number: number
 }
 
-export type Step = ((draft: Draft) => void) | readonly Step[]
+export type ChaosTestStep = ((draft: Draft) => void) | readonly ChaosTestStep[]
 
 /** A key and a value. In a text, "a b=1" is the key a without a value, and the key b with the value 1. */
 export type Records = string | readonly (readonly [key: string | null, value: string | object | null])[]
 
-const apply = (step: Step, draft: Draft): void => {
+const apply = (step: ChaosTestStep, draft: Draft): void => {
   if (typeof step === "function") step(draft)
   else for (const one of step) apply(one, draft)
 }
 
 export const event =
-  <Kind extends KafkaEventKind>(kind: Kind, data: KafkaEventData[Kind]): Step =>
+  <Kind extends KafkaEventKind>(kind: Kind, data: KafkaEventData[Kind]): ChaosTestStep =>
   (draft) =>
     draft.events[kind].push({ ...data, at: draft.at, number: draft.number++ })
 
@@ -56,7 +56,7 @@ const instance = "instance 1"
 const offsets = (from: number, to: number, topic = "in") => ({ instance, broker: 1, partition: `${topic}-0`, from, to })
 
 /** The id is the key, if that is unique in the topic `in`. Otherwise it is the place, such as `in@2`. */
-export function inputs(records: Records, topic = "in"): Step {
+export function inputs(records: Records, topic = "in"): ChaosTestStep {
   const contents = contentsOf(records)
   const hasIds = topic === "in" && new Set(contents.map(({ key }) => key)).size === contents.length
   return contents.map((content) => (draft) => {
@@ -70,7 +70,11 @@ export function inputs(records: Records, topic = "in"): Step {
 }
 
 /** An HTTP request for an item. The response may have an id that the service chose. */
-export const request = (item: string, outcome: KafkaEventData["input"]["outcome"] = "accepted", id?: string): Step =>
+export const request = (
+  item: string,
+  outcome: KafkaEventData["input"]["outcome"] = "accepted",
+  id?: string,
+): ChaosTestStep =>
   event("input", {
     id: `POST ${item}`,
     key: null,
@@ -78,63 +82,69 @@ export const request = (item: string, outcome: KafkaEventData["input"]["outcome"
     names: [["item", item], ...(id ? [["response.id", id] as const] : [])],
   })
 
-export const outputs = (records: Records, sink = "out"): Step =>
+export const outputs = (records: Records, sink = "out"): ChaosTestStep =>
   contentsOf(records).map((content) => (draft) => {
     const place = nextPlace(draft, sink)
     apply(event("output", { ...content, sink, slot: `${place.offset}`, ...(isTopic(sink) && { place }) }), draft)
   })
 
 export const keyless = (...values: (string | object)[]): Records => values.map((value) => [null, value])
-export const rows = (text: string): Step => outputs(keyless(...text.split(" ")), sinks.results)
-export const logged = (text: string): Step => outputs(keyless(...text.split(" ")), sinks.log)
-export const processed = (ids: string): Step =>
+export const rows = (text: string): ChaosTestStep => outputs(keyless(...text.split(" ")), sinks.results)
+export const logged = (text: string): ChaosTestStep => outputs(keyless(...text.split(" ")), sinks.log)
+export const processed = (ids: string): ChaosTestStep =>
   ids.split(" ").map((id) => event("output", { sink: sinks.reports, slot: id, key: null, value: id, claims: id }))
-export const removed = (sink: string, position: number): Step => event("removal", { sink, slot: `${position}` })
-export const reported = (what: KafkaEventData["report"]["what"], ids: string): Step =>
+export const removed = (sink: string, position: number): ChaosTestStep =>
+  event("removal", { sink, slot: `${position}` })
+export const reported = (what: KafkaEventData["report"]["what"], ids: string): ChaosTestStep =>
   ids.split(" ").map((id) => event("report", { what, id, instance }))
-export const uses = (how: KafkaEventData["use"]["how"], name: string): Step => event("use", { how, name })
-export const fetched = (from: number, to: number): Step => [uses("reads", "in"), event("fetch", offsets(from, to))]
-export const latest = (to: number): Step => event("latest", offsets(0, to))
-export const committed = (to: number, topic = "in"): Step => [
+export const uses = (how: KafkaEventData["use"]["how"], name: string): ChaosTestStep => event("use", { how, name })
+export const fetched = (from: number, to: number): ChaosTestStep => [
+  uses("reads", "in"),
+  event("fetch", offsets(from, to)),
+]
+export const latest = (to: number): ChaosTestStep => event("latest", offsets(0, to))
+export const committed = (to: number, topic = "in"): ChaosTestStep => [
   uses("commits", topic),
   event("commit", offsets(0, to, topic)),
 ]
-export const refused = (api: string, error: string): Step => event("error", { instance, broker: 1, api, error })
-export const fault = (kind: FaultKind): Step => event("fault", { fault: { kind, at: "record", count: 1 }, lanes: [] })
-export const worked = (id: string, kind: FaultKind): Step => event("work", { id, instance, fault: kind })
-export const exited = (more: Partial<KafkaEventData["exit"]> = {}): Step =>
+export const refused = (api: string, error: string): ChaosTestStep =>
+  event("error", { instance, broker: 1, api, error })
+export const fault = (kind: FaultKind): ChaosTestStep =>
+  event("fault", { fault: { kind, at: "record", count: 1 }, lanes: [] })
+export const worked = (id: string, kind: FaultKind): ChaosTestStep => event("work", { id, instance, fault: kind })
+export const exited = (more: Partial<KafkaEventData["exit"]> = {}): ChaosTestStep =>
   event("exit", { instance, isRequested: false, restarts: false, ...more })
 export const crashed = exited({ error: "exit code 1", restarts: true })
-export const ended = (ending: RunEndReason): Step => event("end", { ending })
-export const started: Step = [event("start", { instance }), event("up", { instance })]
-export const endOfInput = (spec: RunSpecification): Step => [
+export const ended = (ending: RunEndReason): ChaosTestStep => event("end", { ending })
+export const started: ChaosTestStep = [event("start", { instance }), event("up", { instance })]
+export const endOfInput = (spec: RunSpecification): ChaosTestStep => [
   event("faultsEnded", {}),
   hasInputSource(spec) ? event("inputEnded", {}) : [],
 ]
 export const after =
-  (seconds: number): Step =>
+  (seconds: number): ChaosTestStep =>
   (draft) => {
     draft.at += seconds
   }
 
 /** Inputs that are fetched and committed. */
-export function consumed(records: Records): Step {
+export function consumed(records: Records): ChaosTestStep {
   const { length } = contentsOf(records)
   return [inputs(records), fetched(0, length), committed(length)]
 }
 
-export function runStateAfter(spec: RunSpecification, ...steps: Step[]): KafkaRunState {
+export function runStateAfter(spec: RunSpecification, ...steps: ChaosTestStep[]): KafkaRunState {
   const events = noEvents()
   apply(steps, { events, ends: new Map(), at: 0, number: 0 })
   return computeRunState(events, spec)
 }
 
 /** A whole run, which ends as `drained` unless the steps have another ending. */
-export const runOf = (spec: RunSpecification, steps: Step): KafkaRunState =>
+export const runOf = (spec: RunSpecification, steps: ChaosTestStep): KafkaRunState =>
   runStateAfter(spec, started, steps, endOfInput(spec), ended("drained"))
 
 /** The specification of an application from `in` to `out`, after these runs without faults. */
-export function specOf(options: ChaosOptions = {}, ...withoutFaults: Step[]): RunSpecification {
+export function specOf(options: ChaosOptions = {}, ...withoutFaults: ChaosTestStep[]): RunSpecification {
   const setup = createSetup(["app"], { input: "in", output: "out", ...options })
   const [first, ...more] = withoutFaults.map((steps) => runOf(setup, steps))
   if (setup.expect !== "baseline") return { ...setup, profile: first && learnProfile(first) }

@@ -5,7 +5,7 @@ import { DecodeError } from "../src/wire/garbled.ts"
 const oddBytes = fc.oneof(fc.constantFrom(0, 0x7f, 0x80, 0xff), fc.nat(255))
 
 /** Right bytes, of which a few are replaced, removed or added in one place. */
-export function damaged(right: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
+export function damageBytes(right: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
   const removals = fc.oneof(fc.constant("as many"), fc.constantFrom(0, 1, Number.POSITIVE_INFINITY))
   return fc
     .tuple(right, fc.noBias(fc.nat()), fc.array(oddBytes, { maxLength: 5 }), removals)
@@ -17,7 +17,7 @@ export function damaged(right: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
 }
 
 /** Throws each error of `read` that is no `DecodeError`. */
-export function readsOrIsGarbled(read: () => unknown): void {
+export function decodesOrRejects(read: () => unknown): void {
   try {
     read()
   } catch (error) {

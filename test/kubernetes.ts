@@ -1,6 +1,6 @@
 import { stringify } from "yaml"
-import { kubernetesResources } from "../src/commands/survive/files/kubernetes/resources.ts"
-import { type Described, isRelevant } from "../src/commands/survive/files/setting.ts"
+import { readKubernetesResources } from "../src/commands/survive/files/kubernetes/resources.ts"
+import { type ClusterInput, isRelevant } from "../src/commands/survive/files/setting.ts"
 import { eachYamlDocument } from "../src/commands/survive/files/yaml-part.ts"
 
 /** A resource. Its name may begin with a namespace and a slash. */
@@ -11,7 +11,7 @@ export function resource(apiVersion: string, kind: string, title: string, rest: 
 
 /** Reads each resource from a file of its own: `0.yaml`, `1.yaml` and so on. */
 export const readResources = (...resources: readonly (object | string)[]) =>
-  kubernetesResources(
+  readKubernetesResources(
     resources.flatMap((one, index) => {
       const file = `${index}.yaml`
       return [...eachYamlDocument(typeof one === "string" ? one : stringify(one), file)].map((root) => ({ root, file }))
@@ -19,7 +19,7 @@ export const readResources = (...resources: readonly (object | string)[]) =>
   )
 
 /** A line for each group of processes. A star marks a setting that no file has. */
-export const linesOf = ({ processes = [] }: Described): readonly string[] =>
+export const linesOf = ({ processes = [] }: ClusterInput): readonly string[] =>
   processes.map(({ cluster, count, kind, ids, version, ephemeral, settings }) =>
     [
       cluster && `${cluster}:`,
@@ -36,4 +36,4 @@ export const linesOf = ({ processes = [] }: Described): readonly string[] =>
   )
 
 /** The texts of all notes, a line for each. */
-export const notesOf = ({ notes = [] }: Described): string => notes.map(({ says }) => says).join("\n")
+export const notesOf = ({ notes = [] }: ClusterInput): string => notes.map(({ says }) => says).join("\n")

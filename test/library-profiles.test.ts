@@ -15,7 +15,7 @@ import {
 import { noBudgets } from "../src/model/zk-mode/index.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { parseText } from "../src/support/yaml/document.ts"
-import { goOn, recordsAt } from "./drivers/cluster.ts"
+import { recordsAt, runUntil } from "./drivers/cluster.ts"
 import { run } from "./drivers/zookeeper.ts"
 
 const systemCalled = (name: string): System => systems.find((system) => system.name === name) as System
@@ -101,7 +101,7 @@ describe("a cluster from the library", () => {
       ["ReassignReplica", { broker: 1, partition: "orders-0", from: 1, to: 2 }],
       ["RemoveBroker", { broker: 1 }],
     )
-    expect(goOn(model as never, replaced).clients.client1?.metadata?.brokers).toEqual(brokers)
+    expect(runUntil(model as never, replaced).clients.client1?.metadata?.brokers).toEqual(brokers)
   })
 
   test.each([

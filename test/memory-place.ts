@@ -1,14 +1,14 @@
 import type { Checkpoint } from "../src/engine/index.ts"
 
 /** A place for a saved search, in memory. */
-export interface MemoryPlace {
+export interface MemoryCheckpoint {
   readonly checkpoint: () => Checkpoint
   readonly bytes: () => Uint8Array
   readonly saves: () => number
 }
 
 /** Saves whenever a search can. `onSave` is called with the number of each save, after its first part was written. */
-export function memoryPlace(onSave: (save: number) => void = () => undefined): MemoryPlace {
+export function newMemoryCheckpoint(onSave: (save: number) => void = () => undefined): MemoryCheckpoint {
   let kept: Uint8Array | undefined
   let saves = 0
   function save(parts: Iterable<Uint8Array>): void {

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
-import { currentDefects, stagingOf } from "../scripts/obstacles.ts"
+import { listCurrentBugs, planReproduction } from "../scripts/obstacles.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { isThorough } from "./thorough.ts"
 
-const defects = currentDefects()
+const defects = listCurrentBugs()
 
 test("every defect of a current release says what real servers did with it", () => {
   expect(defects.length).toBeGreaterThan(30)
@@ -34,5 +34,5 @@ const answeredByReplay = defects.filter(({ real }) => !(real?.is === "reproduced
 test.runIf(isThorough).each(answeredByReplay)("$id says what replay --real decides without servers", (bug) => {
   const { real } = bug
   const said = real?.is === "cannot be staged" ? { because: real.because } : { release: real?.release }
-  expect(said, "npm run obstacles").toEqual(stagingOf(bug))
+  expect(said, "npm run obstacles").toEqual(planReproduction(bug))
 })

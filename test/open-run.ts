@@ -12,7 +12,7 @@ import { createServedModel, type ServedModel, type ServedRules } from "../src/mo
 import { offsetsLog, transactionLog } from "../src/model/transactions/entries.ts"
 
 /** A driver of three brokers, with a way to its private state, and with what it has acknowledged. */
-export function openRun(rules: ServedRules, controllers = 3) {
+export function newServedRun(rules: ServedRules, controllers = 3) {
   const seen = { writes: new Map<number, number>(), commits: new Map<string, bigint>(), isRetrying: false }
   let open!: ServedModel
   const retrying = () => Object.assign(seen, { isRetrying: true })
@@ -132,8 +132,8 @@ export function openRun(rules: ServedRules, controllers = 3) {
   return { driver, open, seen, play, leaderOf }
 }
 
-export type OpenRun = ReturnType<typeof openRun>
-export type Events = readonly (readonly [Parameters<OpenRun["play"]>[0], number])[]
+export type ServedRun = ReturnType<typeof newServedRun>
+export type Events = readonly (readonly [Parameters<ServedRun["play"]>[0], number])[]
 
 const event = fc.oneof(
   fc.constantFrom("write", "commit", "init", "send", "send", "end"),

@@ -1,34 +1,34 @@
 import { noReplicas } from "../src/commands/survive/cluster.ts"
 import { readInputs } from "../src/commands/survive/files/read-inputs.ts"
-import type { Given } from "../src/commands/survive/interpret/given.ts"
-import { understand } from "../src/commands/survive/interpret/understand.ts"
-import { kindsOf } from "../src/commands/survive/kinds.ts"
-import { summaryOf } from "../src/commands/survive/layout.ts"
+import type { ClusterOverrides } from "../src/commands/survive/interpret/given.ts"
+import { interpretInputs } from "../src/commands/survive/interpret/understand.ts"
+import { classifyTopics } from "../src/commands/survive/kinds.ts"
+import { summarizeCluster } from "../src/commands/survive/layout.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()
 let files = 0
 
 /** The clusters in some texts, each as a file of its own. */
-export function meanings(texts: readonly (string | Uint8Array)[], given: Given = {}) {
+export function interpretAll(texts: readonly (string | Uint8Array)[], given: ClusterOverrides = {}) {
   const paths = texts.map((text) => {
     files += 1
     return fileIn(root, `file-${files}`, text)
   })
-  return understand(readInputs(paths), given).map((one) => {
-    const kind = kindsOf(one.layout.topics)[0] ?? { settings: noReplicas, topics: [] }
-    return { ...one, kind, cluster: summaryOf(one.layout, kind.settings) }
+  return interpretInputs(readInputs(paths), given).map((one) => {
+    const kind = classifyTopics(one.layout.topics)[0] ?? { settings: noReplicas, topics: [] }
+    return { ...one, kind, cluster: summarizeCluster(one.layout, kind.settings) }
   })
 }
 
 /** The only cluster in some texts. Without texts, it is the default cluster. */
-export function meaning(texts: readonly (string | Uint8Array)[], given: Given = {}) {
-  const [only, ...others] = meanings(texts, given)
+export function interpretOne(texts: readonly (string | Uint8Array)[], given: ClusterOverrides = {}) {
+  const [only, ...others] = interpretAll(texts, given)
   if (only === undefined || others.length > 0) throw new Error(`expected one cluster, found ${others.length + 1}`)
   return only
 }
 
-export const clusterIn = (...texts: (string | Uint8Array)[]) => meaning(texts).cluster
+export const clusterIn = (...texts: (string | Uint8Array)[]) => interpretOne(texts).cluster
 
 type Variables = Readonly<Record<string, string | number>>
 
@@ -43,7 +43,7 @@ export const service = (image: string, environment: Variables = {}, more: object
 export const compose = (services: object): string => JSON.stringify({ services }, null, 2)
 
 /** Three copies, of which two must be in sync. */
-export const threeCopies = { KAFKA_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_MIN_INSYNC_REPLICAS: 2 }
+export const threeReplicas = { KAFKA_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_MIN_INSYNC_REPLICAS: 2 }
 
 /** KRaft nodes `n1`, `n2`, … with these roles. Those with the role `controller` vote. */
 export function kraftNodes(roles: readonly string[], variables: (id: number) => Variables, release = "4.1.0") {

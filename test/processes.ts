@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url"
 import { describe } from "vitest"
 import { packageRoot } from "../src/support/package-root.ts"
 import { compiled } from "./compiled.ts"
-import type { Result } from "./toy-io.ts"
+import type { CommandResult } from "./toy-io.ts"
 
 /** A program of a few lines. It imports modules by their paths from the root of the project. */
 export const program = (...lines: readonly string[]): readonly string[] => [
@@ -13,7 +13,7 @@ export const program = (...lines: readonly string[]): readonly string[] => [
 ]
 
 /** Runs a line of a shell, in which `"$@"` is a program. */
-export function inShell(shell: string, line: string, command: readonly string[]): Result {
+export function inShell(shell: string, line: string, command: readonly string[]): CommandResult {
   const { status, stdout, stderr } = spawnSync(shell, ["-c", line, shell, ...command], {
     cwd: packageRoot,
     encoding: "utf8",

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { checkpointFile } from "../src/cli/process/checkpoint-file.ts"
+import { openCheckpointFile } from "../src/cli/process/checkpoint-file.ts"
 import { readSaved } from "../src/commands/chaos/options/saved.ts"
 import { resolveSearchIdentity } from "../src/commands/check/saved-search.ts"
 import { exhaustive } from "../src/engine/index.ts"
@@ -35,7 +35,7 @@ describe("what version 0.1.0 wrote still opens", () => {
 
   test("the saved search goes on to the same numbers", () => {
     const scenario = readScenario(released("ensemble.yaml"), systems)
-    const load = () => checkpointFile(released("ensemble.search"), Number.POSITIVE_INFINITY, () => 0).load
+    const load = () => openCheckpointFile(released("ensemble.search"), Number.POSITIVE_INFINITY, () => 0).load
     const report = exhaustive(scenario.model, scenario.properties, {
       of: resolveSearchIdentity(scenario, load()),
       checkpoint: { isDue: () => false, save: () => undefined, load: load() },
@@ -49,7 +49,7 @@ describe("what version 0.1.0 wrote still opens", () => {
       const file = join(mkdtempSync(join(tmpdir(), "quorate-")), `${name}.search`)
       copyFileSync(released(`${name}.search`), file)
       const command = (...more: readonly string[]) => {
-        const place = { checkpoint: (name: string, every: number) => checkpointFile(name, every, () => 0) }
+        const place = { checkpoint: (name: string, every: number) => openCheckpointFile(name, every, () => 0) }
         const args = [
           "check",
           released(`${name}.yaml`),

@@ -1,16 +1,21 @@
 import { systems } from "../properties/systems.ts"
-import { isObstacle, type Plan } from "../src/commands/lockstep/reproduce/plan.ts"
-import { planOf } from "../src/commands/lockstep/reproduce/planner.ts"
+import { isObstacle, type ReproductionPlan } from "../src/commands/lockstep/reproduce/plan.ts"
+import { createPlan } from "../src/commands/lockstep/reproduce/planner.ts"
 import { readTrace, type Trace } from "../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../src/model/kraft/index.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()
 
-export type Written = readonly [action: string, choice: object]
+export type WrittenStep = readonly [action: string, choice: object]
 
 /** Two brokers with one partition, in which only faults and requests are steps. */
-export function traceFile(property: string, steps: readonly Written[], kafka: object = {}, more: object = {}): string {
+export function traceFile(
+  property: string,
+  steps: readonly WrittenStep[],
+  kafka: object = {},
+  more: object = {},
+): string {
   const topics = { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }
   const config = {
     kafka: { brokers: 2, topics, consumer: "idle", ...kafka },
@@ -25,13 +30,13 @@ export function traceFile(property: string, steps: readonly Written[], kafka: ob
 
 export const traceOf = (...parts: Parameters<typeof traceFile>): Trace => readTrace(traceFile(...parts), systems)
 
-export const fails = (broker: number): readonly Written[] => [
+export const fails = (broker: number): readonly WrittenStep[] => [
   ["CrashBroker", { broker }],
   ["ExpireLostSession", { broker }],
 ]
 
 /** Broker 2 misses a record, and is elected. */
-export const uncleanElection: readonly Written[] = [
+export const uncleanElection: readonly WrittenStep[] = [
   ...fails(2),
   ["Produce", { client: 1, partition: "orders-0", acks: "all" }],
   ...fails(1),
@@ -39,8 +44,8 @@ export const uncleanElection: readonly Written[] = [
   ["RegisterBroker", { broker: 2 }],
 ]
 
-export function planned(trace: Trace, release?: string): Plan {
-  const plan = planOf(trace, release)
+export function requirePlan(trace: Trace, release?: string): ReproductionPlan {
+  const plan = createPlan(trace, release)
   if (isObstacle(plan)) throw new Error(`step ${plan.step}: ${plan.reason}`)
   return plan
 }

@@ -1,4 +1,4 @@
-import { pageText } from "../src/cli/print/page-text.ts"
+import { renderPage } from "../src/cli/print/page-text.ts"
 import { formatJunit } from "../src/cli/test/junit.ts"
 import { createTestPage } from "../src/cli/test/page.ts"
 import type { Divergence, TestReport } from "../src/commands/test/report.ts"
@@ -80,7 +80,7 @@ export const someReport: TestReport = {
   notes: [],
 }
 
-export const htmlOf = (report: TestReport): string => pageText(createTestPage({ report }))
+export const htmlOf = (report: TestReport): string => renderPage(createTestPage({ report }))
 
 export const xmlOf = (changes: Partial<TestReport>): string => formatJunit({ report: { ...someReport, ...changes } })
 

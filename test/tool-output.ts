@@ -1,8 +1,8 @@
-import type { Described } from "../src/commands/survive/files/setting.ts"
+import type { ClusterInput } from "../src/commands/survive/files/setting.ts"
 import { isToolOutput, ToolOutputs } from "../src/commands/survive/files/tools/outputs.ts"
 
 /** The cluster that some outputs of tools show. Their files are called 1.txt, 2.txt and so on. */
-export function shownBy(...texts: readonly string[]): Described {
+export function shownBy(...texts: readonly string[]): ClusterInput {
   const outputs = new ToolOutputs()
   texts.forEach((text, index) => {
     if (!isToolOutput(text) || !outputs.read(text, `${index + 1}.txt`)) throw new Error("no output of a tool")

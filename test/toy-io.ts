@@ -2,19 +2,19 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import type { Demonstration } from "../src/cli/context.ts"
-import { harmless, type Io, paintFor } from "../src/cli/io.ts"
+import { createStyles, escapeOutput, type Io } from "../src/cli/io.ts"
 import { main } from "../src/cli/main.ts"
 import type { System } from "../src/formats/spec/system.ts"
 import { toySystems } from "./toy-systems.ts"
 
 /** What a command printed, and its exit code. */
-export interface Result {
+export interface CommandResult {
   readonly code: number
   readonly out: string
   readonly err: string
 }
 
-export const colours = paintFor({ hasColour: true })
+export const colours = createStyles({ hasColour: true })
 
 /** A terminal of 80 columns, with the longest way to start the program. */
 export const narrowTerminal = { width: 80, program: "npm run -s quorate --" } as const
@@ -63,9 +63,9 @@ export function quorate(
   changes: Partial<Io> = {},
   demonstration = toyDemonstration,
   systems: readonly System[] = toySystems,
-): Result {
+): CommandResult {
   const { io, result } = toyIo(changes)
-  const code = main(argv, harmless(io), { systems, root, demonstration })
+  const code = main(argv, escapeOutput(io), { systems, root, demonstration })
   if (typeof code !== "number") throw new Error("this command talks to a server, so run it with quorateLive")
   return result(code)
 }
@@ -76,12 +76,12 @@ export async function quorateLive(
   argv: readonly string[],
   changes: Partial<Io> = {},
   systems: readonly System[] = toySystems,
-): Promise<Result> {
+): Promise<CommandResult> {
   const { io, result } = toyIo(changes)
-  return result(await main(argv, harmless(io), { systems, root }))
+  return result(await main(argv, escapeOutput(io), { systems, root }))
 }
 
-function toyIo(changes: Partial<Io>): { readonly io: Io; readonly result: (code: number) => Result } {
+function toyIo(changes: Partial<Io>): { readonly io: Io; readonly result: (code: number) => CommandResult } {
   const out: string[] = []
   const err: string[] = []
   let time = 0

@@ -1,12 +1,17 @@
 import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
-import type { PartitionView, Request, Round, ServerEvent } from "../../src/commands/lockstep/recording/tape.ts"
+import type {
+  PartitionView,
+  RecordedRound,
+  ServerEvent,
+  TopicRequest,
+} from "../../src/commands/lockstep/recording/tape.ts"
 import { alignColumns } from "../../src/support/columns.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 
 /** One step of a script on two brokers and one topic. */
 interface Scene {
   readonly says: string
-  readonly event: ServerEvent | Request
+  readonly event: ServerEvent | TopicRequest
   /** The control run leaves this step out. */
   readonly doesHarm?: true
 }
@@ -32,7 +37,7 @@ export async function playOn(
   { isControl, say }: Pick<Attempt, "isControl" | "say">,
 ): Promise<Outcome> {
   const topic = isControl ? "control" : "orders"
-  let last: Round | undefined
+  let last: RecordedRound | undefined
   say(line(["", "leader", "replicas", "ISR", "eligible"]))
   for (const { says, event } of scenes.filter(({ doesHarm }) => !(doesHarm && isControl))) {
     last = await cluster.play("role" in event ? { server: event } : { requests: { [topic]: event } })

@@ -1,8 +1,8 @@
 import { brokerOf } from "../../src/commands/lockstep/pauses/events.ts"
-import { withPauses } from "../../src/commands/lockstep/pauses/search.ts"
-import { outsideEvents } from "../../src/commands/lockstep/reproduce/events.ts"
-import { afterEvents, beforeEvents } from "../../src/commands/lockstep/reproduce/rehearse.ts"
-import { settingFor } from "../../src/commands/lockstep/reproduce/setting.ts"
+import { searchPauses } from "../../src/commands/lockstep/pauses/search.ts"
+import { findExternalEvents } from "../../src/commands/lockstep/reproduce/events.ts"
+import { runEvents, startDryRun } from "../../src/commands/lockstep/reproduce/rehearse.ts"
+import { createReleaseModel } from "../../src/commands/lockstep/reproduce/setting.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
 import { missedEpochWithZooKeeper } from "./missed-epoch-zookeeper.ts"
 import { type StagedFinding, stageFinding } from "./trace-finding.ts"
@@ -17,10 +17,10 @@ export const missedEpochTrace: StagedFinding = {
   name: "missed-epoch",
   columns: ["leader", "epoch", "ISR"],
   control(trace, { cluster }) {
-    const setting = settingFor(trace, cluster.release)
-    const all = withPauses(setting, outsideEvents(trace, trace.data.steps)) ?? []
+    const setting = createReleaseModel(trace, cluster.release)
+    const all = searchPauses(setting, findExternalEvents(trace, trace.data.steps)) ?? []
     const events = all.filter((event) => event.step !== null || brokerOf(event) !== firstLeader)
-    return { cues: afterEvents(setting, beforeEvents(setting), events, []).cues }
+    return { plannedMoves: runEvents(setting, startDryRun(setting), events, []).plannedMoves }
   },
 }
 

@@ -9,8 +9,8 @@ export const removedReplicaTrace: StagedFinding = {
   name: "removed-replica",
   columns: ["leader", "replicas", "ISR", "eligible"],
   // The plan expects eligible replicas, so the control run is not compared with it.
-  control: (_trace, { cues }) => ({
-    cues: cues.map(({ expected: _, ...cue }) => cue),
+  control: (_trace, { plannedMoves }) => ({
+    plannedMoves: plannedMoves.map(({ expected: _, ...plannedMove }) => plannedMove),
     features: { "eligible.leader.replicas.version": 0 },
   }),
 }

@@ -1,16 +1,21 @@
 import { describe, expect, test } from "vitest"
-import type { Move, Request, Round, ServerEvent } from "../../src/commands/lockstep/recording/tape.ts"
+import type {
+  LockstepMove,
+  RecordedRound,
+  ServerEvent,
+  TopicRequest,
+} from "../../src/commands/lockstep/recording/tape.ts"
 import { repeated, shrunk } from "./examine.ts"
 import { type KafkaTypes, kafka } from "./kafka/subject.ts"
 import { outagesOf } from "./shrink.ts"
 import type { Place, Subject } from "./subject.ts"
 
 const cluster = { release: "kafka-4.4.0", mode: "kraft", brokers: 4, quorum: 1 } as const
-const on = (is: ServerEvent["is"], id: number, role: ServerEvent["role"] = "broker"): Move => ({
+const on = (is: ServerEvent["is"], id: number, role: ServerEvent["role"] = "broker"): LockstepMove => ({
   server: { is, role, id },
 })
-const to = (request: Request): Move => ({ requests: { orders: request } })
-const write = (record: number): Move => to({ is: "write", record })
+const to = (request: TopicRequest): LockstepMove => ({ requests: { orders: request } })
+const write = (record: number): LockstepMove => to({ is: "write", record })
 const create = to({ is: "create", assignment: [[1, 2]], minInsyncReplicas: 1, uncleanElection: false })
 const cancel = to({ is: "cancel" })
 const election = to({ is: "elect-unclean" })
@@ -34,7 +39,7 @@ const story = [
 type Types = Omit<KafkaTypes, "comparison"> & { readonly comparison: { readonly differences: readonly Place[] } }
 
 /** Servers that differ from their model at a cancellation, if an unclean election ran after broker 2 was killed. */
-function differencesIn(rounds: readonly Round[]): readonly Place[] {
+function differencesIn(rounds: readonly RecordedRound[]): readonly Place[] {
   const kill = rounds.findIndex(({ server }) => server?.is === "kill" && server.id === 2)
   const isElected = (topic: string, round: number): boolean =>
     kill >= 0 && rounds.slice(kill, round).some(({ requests }) => requests?.[topic]?.is === "elect-unclean")
@@ -47,13 +52,13 @@ function differencesIn(rounds: readonly Round[]): readonly Place[] {
 
 /** Kafka's way to build and narrow timelines, on servers that need no Java. */
 function examination(runs: number, compare = differencesIn) {
-  const clusters: Move[][] = []
+  const clusters: LockstepMove[][] = []
   const subject: Subject<Types> = {
     ...kafka,
     async start() {
-      const played: Move[] = []
+      const played: LockstepMove[] = []
       clusters.push(played)
-      const play = async (move: Move): Promise<Round> => {
+      const play = async (move: LockstepMove): Promise<RecordedRound> => {
         expect(kafka.whyUnplayable(cluster, played, move)).toBeUndefined()
         played.push(move)
         return move
@@ -70,7 +75,7 @@ function examination(runs: number, compare = differencesIn) {
 
 const tape = { cluster, rounds: story }
 const difference = { topic: "orders", round: story.indexOf(cancel) }
-const names = (moves: readonly Move[]): readonly string[] =>
+const names = (moves: readonly LockstepMove[]): readonly string[] =>
   moves.flatMap(({ server, requests = {} }) =>
     server ? `${server.is} ${server.id}` : Object.values(requests).map(({ is }) => is),
   )

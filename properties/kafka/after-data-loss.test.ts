@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { applyEffect } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
-import { clusterOf, goOn, oneByOne } from "../../test/drivers/cluster.ts"
+import { clusterOf, oneByOne, runUntil } from "../../test/drivers/cluster.ts"
 import { run } from "../../test/drivers/zookeeper.ts"
 import { acknowledgedRecordsSurvive } from "./acknowledged-records-survive.ts"
 import { consumersNoticeTruncation } from "./consumers-notice-truncation.ts"
@@ -58,8 +58,8 @@ describe("a consumer whose last record was lost with a disk", () => {
     const { model } = lostOnce(kafka)
     const read = oneByOne(model, model.initial, produce)
     const slowly = (state: ClusterState, step: Parameters<typeof run>[2]): ClusterState =>
-      goOn(model, run(model, state, step), { hold: ({ action }) => action === "Consume" })
-    return oneByOne(model, goOn(model, [crash, loseDisk, produce].reduce(slowly, read)), produce)
+      runUntil(model, run(model, state, step), { hold: ({ action }) => action === "Consume" })
+    return oneByOne(model, runUntil(model, [crash, loseDisk, produce].reduce(slowly, read)), produce)
   }
 
   test("must notice that in a new leader epoch", () => {
@@ -103,7 +103,7 @@ describe("a record of a lost epoch that the leader still has", () => {
     { zookeeper: { servers: 1 }, kafka: { brokers: 2, clients: 1, topics, offsetReset: "earliest" } },
     { records: 2, brokerCrashes: 1, lostDisks: 1 },
   )
-  const lost = goOn(model, run(model, oneByOne(model, model.initial, produce), crash, loseDisk))
+  const lost = runUntil(model, run(model, oneByOne(model, model.initial, produce), crash, loseDisk))
   const replaced = (state: ClusterState): ClusterState =>
     applyEffect(state, ({ replicas }) => {
       Object.assign(replicas["1/orders-0"]?.log[0] ?? {}, { value: 9 })

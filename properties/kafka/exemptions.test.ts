@@ -5,7 +5,7 @@ import { recordRead } from "../../src/model/broker/client/read-history.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import { findCommitAfterLoss as committedAfterLoss } from "../../src/model/broker/replica/after-loss.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { goOn, threeReplicas } from "../../test/drivers/kraft.ts"
+import { runUntil, threeReplicas } from "../../test/drivers/kraft.ts"
 import { run } from "../../test/drivers/zookeeper.ts"
 import { inSyncReplicasHoldAcknowledgedRecords } from "./acknowledged-records-survive.ts"
 import { acknowledgementsNeedMinInsyncReplicas } from "./acknowledgements-need-min-insync-replicas.ts"
@@ -144,7 +144,7 @@ const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] a
 
 test("after retention, only the copy of a deleted record may come late", () => {
   const model = threeReplicas({ records: 1, retentions: 1 }, { kafka: { producer: "retries" } })
-  const written = goOn(model, run(model, model.initial, produce))
+  const written = runUntil(model, run(model, model.initial, produce))
   const deleted = run(model, written, ["DeleteOldRecord", { broker: 1, partition: "orders-0" }])
   const endsWith = (value: number): KraftCluster =>
     applyEffect(deleted, ({ replicas }) => {
@@ -169,7 +169,7 @@ test.each<{ that: string; lost?: Record<string, number>; fetched?: number; count
     if (lost) Object.assign(history, { lossy: [2], lostEpochs: lost })
     else replicas["2/orders-0"] = null
   })
-  const state = goOn(model, run(model, hasty, produce), ({ action }) => action !== "HandleProduce")
+  const state = runUntil(model, run(model, hasty, produce), ({ action }) => action !== "HandleProduce")
   expect(state.history.acknowledged["orders-0"]).toHaveLength(1)
   expect(acknowledgementsNeedMinInsyncReplicas.broken(state) === null).toBe(counts)
 })
@@ -189,7 +189,7 @@ test("within its epoch, a follower's loss explains no missing record of another 
 test("a disk loss exempts a broker at that restart, but not at the next", () => {
   const model = threeReplicas({ records: 1, brokerCrashes: 2, lostDisks: 1 })
   const crash = ["CrashBroker", { broker: 2 }] as const
-  const written = goOn(model, run(model, model.initial, produce))
+  const written = runUntil(model, run(model, model.initial, produce))
   const lost = run(model, written, crash, ["RestartBrokerWithoutDisk", { broker: 2 }])
   const again = run(model, heal(model, lost, 3_000).state, crash, ["RestartBroker", { broker: 2 }])
   const isExempt = (state: KraftCluster): boolean =>

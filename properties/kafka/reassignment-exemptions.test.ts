@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { administer, type ClusterState, cluster, clusterConfig } from "../../src/model/zk-mode/index.ts"
-import { goOn, storedState } from "../../test/drivers/cluster.ts"
+import { runUntil, storedState } from "../../test/drivers/cluster.ts"
 import { reassignmentsEnd } from "../administration/reassignments-end.ts"
 import { isrWithinReplicas } from "./isr-within-replicas.ts"
 import { storedPartitions } from "./stored-partitions.ts"
@@ -14,25 +14,25 @@ const reassign = (state: ClusterState, ...replicas: number[]): ClusterState =>
   administer(config, state, "orders", { is: "reassign", partition: 0, replicas }).state
 
 test("a reassignment that only adds a replica must end too", () => {
-  const open = goOn(model, reassign(model.initial, 1, 2), { hold: ({ action }) => action === "HandleFetch" })
+  const open = runUntil(model, reassign(model.initial, 1, 2), { hold: ({ action }) => action === "HandleFetch" })
   for (const property of [reassignmentsEnd, brokersHeal.find(({ name }) => name === "reassignments-complete")]) {
     expect(property?.broken(open)).toMatchObject({ adding: [2] })
-    expect(property?.broken(goOn(model, open))).toBeNull()
+    expect(property?.broken(runUntil(model, open))).toBeNull()
   }
 })
 
 test("a complete reassignment does not exempt its new replica when a later one removes it", () => {
-  const removed = reassign(goOn(model, reassign(model.initial, 1, 2)), 1)
+  const removed = reassign(runUntil(model, reassign(model.initial, 1, 2)), 1)
   expect(removed.history.reassigned[partition]?.added).toEqual([])
 })
 
 test("a withdrawn replica may stay in the ISR only until the next reassignment ends", () => {
-  const open = goOn(model, reassign(model.initial, 1, 2, 3), {
+  const open = runUntil(model, reassign(model.initial, 1, 2, 3), {
     hold: ({ choice }) => (choice as { readonly follower?: number } | null)?.follower === 3,
   })
   const until = (state: ClusterState): boolean => storedPartitions(state)[0]?.replicas.length === 1
-  const withdrawn = goOn(model, reassign(open, 1), { until })
+  const withdrawn = runUntil(model, reassign(open, 1), { until })
   expect(storedState(withdrawn, partition)?.isr).toContain(2)
   expect(isrWithinReplicas.broken(withdrawn)).toBeNull()
-  expect(goOn(model, withdrawn).history.reassigned[partition]?.added).toEqual([])
+  expect(runUntil(model, withdrawn).history.reassigned[partition]?.added).toEqual([])
 })

@@ -4,7 +4,7 @@ import { kraftTransactions } from "../../src/model/kraft/index.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
 import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
-import { corrected, transactionHistories } from "../../test/generated/transaction-histories.ts"
+import { allFixes, transactionHistories } from "../../test/generated/transaction-histories.ts"
 import { scenarioWith } from "../../test/small-configs.ts"
 import { buildTransactionHistory } from "./client-history.ts"
 
@@ -35,7 +35,7 @@ test.each([
   ["commit-offsets", { application: "auto-commit" }],
 ])("the judge allows all that clients see of the corrected model: %s with %j", (f, rules) => {
   const { model, config } = scenarioWith("transactions", {
-    transactions: { ...corrected, ...rules },
+    transactions: { ...allFixes, ...rules },
     budgets: { ...budgets, coordinatorChanges: 2, leaderChanges: 1, idExpiries: 1, rebalances: 1 },
   })
   expectAllowed(transactionHistories(oneLogTransactions(config as never), model as never, 50, 120), f)
@@ -44,7 +44,7 @@ test.each([
 test("and all that they see of it on replicas", () => {
   const { model, config } = scenarioWith("kraft", {
     kafka: { clients: 0, topics: { orders: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 } } },
-    transactions: corrected,
+    transactions: allFixes,
     prompt: ["checkpoints", "elections", "control"],
     budgets: { ...budgets, brokerCrashes: 2, sessionExpiries: 2, preferredElections: 1 },
   })

@@ -4,14 +4,14 @@ import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { buildOurs } from "./build.ts"
 import { judgeTable } from "./judge/judge-table.ts"
-import { type Measured, type Prepared, prepareOthers, prepareSimulations } from "./others.ts"
+import { type CheckerMeasurement, type PreparedSearch, prepareOthers, prepareSimulations } from "./others.ts"
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { machine, report } from "./report.ts"
 import { ensembleTable } from "./serve/ensemble.ts"
 import { serveTable } from "./serve/table.ts"
 import { startTable } from "./start.ts"
 import { surviveTable } from "./survive.ts"
-import { type Row, table, withRowsOf } from "./table.ts"
+import { type BenchmarkRow, table, withRowsOf } from "./table.ts"
 
 /**
  * Measures how fast the engine is, beside other checkers where they are installed: `npm run bench`, with `-- --rounds 5` for five
@@ -37,7 +37,7 @@ const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
 try {
   const dist = buildOurs(directory)
   const prepared = [...prepareOthers(directory, isComparable), ...prepareSimulations(directory, isWanted)]
-  const others = prepared.flatMap((search) => ("run" in search ? [{ search, runs: [] as Measured[] }] : []))
+  const others = prepared.flatMap((search) => ("run" in search ? [{ search, runs: [] as CheckerMeasurement[] }] : []))
   const ourRuns = ours
     .filter(({ name, workload }) => isWanted("Quorate", name, workload))
     .map((one) => ({ one, runs: [] as OurRun[] }))
@@ -50,7 +50,7 @@ try {
     }
     say(`round ${round} of ${rounds}`)
   }
-  const rows: readonly Row[] = [...ourRuns.map(ourRow), ...others.flatMap(otherRow)]
+  const rows: readonly BenchmarkRow[] = [...ourRuns.map(ourRow), ...others.flatMap(otherRow)]
   const missing = prepared.flatMap((search) =>
     "missing" in search ? [`- ${search.tool} was not measured: ${search.missing}`] : [],
   )
@@ -69,7 +69,7 @@ try {
   rmSync(directory, { recursive: true, force: true })
 }
 
-function ourRow({ one, runs }: { readonly one: OurCase; readonly runs: readonly OurRun[] }): Row {
+function ourRow({ one, runs }: { readonly one: OurCase; readonly runs: readonly OurRun[] }): BenchmarkRow {
   const [first] = runs
   return {
     workload: one.workload,
@@ -83,7 +83,13 @@ function ourRow({ one, runs }: { readonly one: OurCase; readonly runs: readonly 
   }
 }
 
-function otherRow({ search, runs }: { readonly search: Prepared; readonly runs: readonly Measured[] }): readonly Row[] {
+function otherRow({
+  search,
+  runs,
+}: {
+  readonly search: PreparedSearch
+  readonly runs: readonly CheckerMeasurement[]
+}): readonly BenchmarkRow[] {
   const [first] = runs
   if (first === undefined) return []
   if (first.wrong !== undefined) say(`${search.tool}, ${search.variant}, ${search.workload}: ${first.wrong}`)

@@ -1,17 +1,25 @@
 import { mkdtempSync } from "node:fs"
 import { join } from "node:path"
-import type { Checker, Failed, Measured, Missing, Outcome, Variant, Workload } from "./others/checker.ts"
+import type {
+  Checker,
+  CheckerMeasurement,
+  CheckerOutcome,
+  CheckerVariant,
+  CheckerWorkload,
+  FailedChecker,
+  MissingChecker,
+} from "./others/checker.ts"
 import { rumur } from "./others/rumur.ts"
 import { spin } from "./others/spin.ts"
 import { tlc } from "./others/tlc.ts"
 import { tlcSimulation } from "./others/tlc-simulation.ts"
 
-export type { Measured } from "./others/checker.ts"
+export type { CheckerMeasurement } from "./others/checker.ts"
 
 /** Other model checkers, each of which is measured where it is installed. */
 const others: readonly Checker[] = [spin, rumur, tlc]
 
-const kip320 = (bounds: readonly [number, number, number, number], states: number, orbits: number): Workload => {
+const kip320 = (bounds: readonly [number, number, number, number], states: number, orbits: number): CheckerWorkload => {
   const [REPLICAS, LOG_SIZE, MAX_RECORDS, MAX_EPOCH] = bounds
   const constants = { REPLICAS, LOG_SIZE, MAX_RECORDS, MAX_EPOCH }
   return { name: `KIP-320 ${bounds.join(",")}`, model: "kip-320", constants, states, orbits }
@@ -21,7 +29,7 @@ const kip320 = (bounds: readonly [number, number, number, number], states: numbe
  * KIP-320's replication of replicas, log size, records and greatest leader epoch, and two-phase commit of resource managers. TLC
  * counts these states on the published modules.
  */
-const workloads: readonly Workload[] = [
+const workloads: readonly CheckerWorkload[] = [
   kip320([3, 2, 2, 1], 39_619, 6_713),
   kip320([3, 2, 2, 2], 737_794, 123_311),
   kip320([3, 3, 3, 2], 4_093_531, 683_278),
@@ -30,13 +38,13 @@ const workloads: readonly Workload[] = [
 ]
 
 /** A search that is built, to be run as often as wanted. */
-export interface Prepared {
+export interface PreparedSearch {
   readonly tool: string
   readonly variant: string
   readonly workload: string
   /** Whether it makes random runs, whose states are steps and need not be distinct. */
   readonly isRandom?: boolean
-  readonly run: () => Measured | Failed
+  readonly run: () => CheckerMeasurement | FailedChecker
 }
 
 /**
@@ -46,8 +54,8 @@ export interface Prepared {
 export function prepareOthers(
   directory: string,
   of: (tool: string, variant: string, workload: string) => boolean = () => true,
-): readonly (Prepared | Missing)[] {
-  return others.flatMap((checker): readonly (Prepared | Missing)[] => {
+): readonly (PreparedSearch | MissingChecker)[] {
+  return others.flatMap((checker): readonly (PreparedSearch | MissingChecker)[] => {
     const { tool, variants } = checker
     const wanted = variants.flatMap((variant) =>
       workloads
@@ -64,7 +72,7 @@ export function prepareOthers(
 export function prepareSimulations(
   directory: string,
   of: (tool: string, variant: string, workload: string) => boolean,
-): readonly (Prepared | Missing)[] {
+): readonly (PreparedSearch | MissingChecker)[] {
   const { missing, prepare, ...names } = tlcSimulation
   if (!of(names.tool, names.variant, names.workload)) return []
   const advice = missing()
@@ -73,14 +81,18 @@ export function prepareSimulations(
   return [{ ...names, isRandom: true, run: () => ({ ...names, ...simulate() }) }]
 }
 
-function prepared(tool: string, variant: Variant, workload: Workload, directory: string): Prepared {
+function prepared(tool: string, variant: CheckerVariant, workload: CheckerWorkload, directory: string): PreparedSearch {
   const names = { tool, variant: variant.name, workload: workload.name }
   const search = variant.prepare(workload, mkdtempSync(join(directory, "search-")))
   return { ...names, run: () => ({ ...names, ...judged(search(), variant, workload) }) }
 }
 
 /** Adds what is wrong with the number of states. */
-function judged(outcome: Outcome, { symmetry }: Variant, { states, orbits }: Workload): Outcome & { wrong?: string } {
+function judged(
+  outcome: CheckerOutcome,
+  { symmetry }: CheckerVariant,
+  { states, orbits }: CheckerWorkload,
+): CheckerOutcome & { wrong?: string } {
   if ("failed" in outcome) return outcome
   const known = symmetry === "none" ? states : orbits
   const right =

@@ -1,5 +1,5 @@
 /** What was measured of one way to search or to walk. */
-export interface Row {
+export interface BenchmarkRow {
   readonly workload: string
   readonly tool: string
   readonly variant: string
@@ -24,7 +24,7 @@ export const markdown = (rows: readonly (readonly string[])[]): readonly string[
   rows.map((cells) => `| ${cells.join(" | ")} |`)
 
 /** Markdown: a line a row, ordered by workload, with what it is to the row of one thread of ours. */
-export function table(rows: readonly Row[]): readonly string[] {
+export function table(rows: readonly BenchmarkRow[]): readonly string[] {
   const head = [
     "Workload",
     "Checker",
@@ -43,7 +43,7 @@ export function table(rows: readonly Row[]): readonly string[] {
   return markdown([head, ["---", "---", "--:", "--:", "--:", "--:", "--:", "--:", "--:"], ...body])
 }
 
-function line(row: Row, rows: readonly Row[]): readonly string[] {
+function line(row: BenchmarkRow, rows: readonly BenchmarkRow[]): readonly string[] {
   const { workload, tool, variant, seconds, states, steps, bytesPerState, learned } = row
   const base = rows.find((other) => other.workload === workload && other.tool === "Quorate" && other.steps === 0)
   const ratio =

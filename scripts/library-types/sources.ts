@@ -1,5 +1,5 @@
 import { systems } from "../../properties/systems.ts"
-import { variantsOf } from "../../src/cli/list/variants.ts"
+import { buildVariants } from "../../src/cli/list/variants.ts"
 import { listScenarioNames, scenarioFile } from "../../src/formats/spec/find-scenario.ts"
 import type { KnownSetting, System } from "../../src/formats/spec/system.ts"
 import { groupBy } from "../../src/support/collections.ts"
@@ -84,7 +84,7 @@ function typeOfWord(word: string): string {
 }
 
 function choiceMembers(system: System): readonly string[] {
-  const actions = variantsOf(system).flatMap(({ model }) =>
+  const actions = buildVariants(system).flatMap(({ model }) =>
     model.actions.map(({ name, choices }) => ({
       name,
       choices: typeof choices === "function" ? [...choices(model.initial)] : choices,

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process"
 import { describe, expect, test } from "vitest"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { isThorough } from "../../test/thorough.ts"
-import { fileIn, type Result, toyRoot } from "../../test/toy-io.ts"
+import { type CommandResult, fileIn, toyRoot } from "../../test/toy-io.ts"
 import { packageRoot } from "../support/package-root.ts"
 
 interface Circumstances {
@@ -13,7 +13,7 @@ interface Circumstances {
 }
 
 /** Runs the program as a process of its own. */
-function run(argv: readonly string[], { signal, before }: Circumstances = {}): Promise<Result> {
+function run(argv: readonly string[], { signal, before }: Circumstances = {}): Promise<CommandResult> {
   const first = before === undefined ? [] : ["--require", fileIn(toyRoot(), "before.cjs", before)]
   const child = spawn(process.execPath, [...first, bundledCommand(), ...argv], {
     cwd: packageRoot,

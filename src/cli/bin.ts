@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { helpFor, mainHelp } from "./help.ts"
+import { formatHelp, mainHelp } from "./help.ts"
 import { newOutput } from "./process/output.ts"
 import { reportError } from "./process/report-error.ts"
 
@@ -11,7 +11,7 @@ process.on("uncaughtException", (error) => process.exit(reportError(error, argv,
 // Loaded only now, so that a damaged installation is reported too.
 if (argv.length <= 1 && ["help", "--help", "-h"].includes(argv[0] ?? "help")) {
   const { terminal } = await import("./process/terminal.ts")
-  output.out(helpFor(terminal().program, mainHelp))
+  output.out(formatHelp(terminal().program, mainHelp))
 } else {
   const { supervise } = await import("./process/supervisor.ts")
   supervise(argv, output)

@@ -17,7 +17,7 @@ export interface Demonstration {
 }
 
 /** What every command works with. */
-export interface Context {
+export interface CommandContext {
   readonly io: Io
   readonly systems: readonly System[]
   /** The folder that `spec/` is in. */

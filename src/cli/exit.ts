@@ -2,7 +2,7 @@ import type { Verdict } from "../engine/index.ts"
 import type { ErrorCode } from "../support/errors.ts"
 
 /** A command that talks to a server gives its exit code later. All others give it at once. */
-export type Exit = number | Promise<number>
+export type ExitCode = number | Promise<number>
 
 /** The exit code of each verdict. */
 export const exitCodes = {
@@ -43,7 +43,7 @@ export const errorExitCodes = {
 } as const satisfies Record<ErrorCode, number>
 
 /** The exit code for several results: an interrupt, then a violation, then undecided, then an unreached goal. */
-export function worst(codes: readonly number[]): number {
+export function pickWorstExitCode(codes: readonly number[]): number {
   const byWeight = [exitInterrupted, exitCodes.violated, exitCodes.undecided, exitCodes.unreached]
   return byWeight.find((code) => codes.includes(code)) ?? 0
 }

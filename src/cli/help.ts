@@ -41,4 +41,4 @@ $ quorate check smallest
 $ quorate help check`
 
 /** A help text with its examples as this installation is called. */
-export const helpFor = (program: string, text: string): string => text.replaceAll(/^\$ quorate/gm, `  ${program}`)
+export const formatHelp = (program: string, text: string): string => text.replaceAll(/^\$ quorate/gm, `  ${program}`)

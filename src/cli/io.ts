@@ -22,21 +22,21 @@ export interface Io extends CheckHost {
 }
 
 /** Colours for pieces of text; without colours the text stays as it is. */
-export interface Paint {
+export interface TextStyles {
   readonly strong: (text: string) => string
   readonly faint: (text: string) => string
   readonly good: (text: string) => string
   readonly bad: (text: string) => string
 }
 
-export function paintFor({ hasColour, seal = "" }: Pick<Io, "hasColour" | "seal">): Paint {
+export function createStyles({ hasColour, seal = "" }: Pick<Io, "hasColour" | "seal">): TextStyles {
   const code = (start: number, end: number) => (text: string) =>
     hasColour && text !== "" ? `\u001b[${start}${seal}m${text}\u001b[${end}${seal}m` : text
   return { strong: code(1, 22), faint: code(2, 22), good: code(32, 39), bad: code(31, 39) }
 }
 
 /** Wraps an `Io` so that it escapes control characters, except line breaks, tabs and our own colours. */
-export function harmless(io: Io): Io {
+export function escapeOutput(io: Io): Io {
   const seal = [1, 2, 3].map(() => `;${Math.floor(Math.random() * 10_000)}`).join("")
   const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")
   const clean = (text: string): string =>

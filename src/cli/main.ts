@@ -9,10 +9,10 @@ import { chaos } from "./chaos/command.ts"
 import { chaosHelp } from "./chaos/help.ts"
 import { check } from "./check/command.ts"
 import { checkHelp } from "./check/help.ts"
-import type { Context, Demonstration } from "./context.ts"
+import type { CommandContext, Demonstration } from "./context.ts"
 import { demo, kip101 } from "./demo/command.ts"
 import { demoHelp } from "./demo/help.ts"
-import type { Exit } from "./exit.ts"
+import type { ExitCode } from "./exit.ts"
 import { mainHelp } from "./help.ts"
 import type { Io } from "./io.ts"
 import { judge } from "./judge/command.ts"
@@ -40,7 +40,7 @@ import { test } from "./test/command.ts"
 import { testHelp } from "./test/help.ts"
 
 interface Command {
-  readonly run: (args: readonly string[], context: Context) => Exit
+  readonly run: (args: readonly string[], context: CommandContext) => ExitCode
   readonly help: string
 }
 
@@ -66,7 +66,7 @@ export const commands: ReadonlyMap<string, Command> = new Map([
 ])
 
 /** The models, files and demo that the program works with; tests use their own. */
-export interface Parts {
+export interface ProgramParts {
   readonly systems: readonly System[]
   readonly root?: string
   readonly demonstration?: Demonstration
@@ -76,15 +76,15 @@ export interface Parts {
 export function main(
   argv: readonly string[],
   io: Io,
-  { systems, root = packageRoot, demonstration = kip101 }: Parts,
-): Exit {
+  { systems, root = packageRoot, demonstration = kip101 }: ProgramParts,
+): ExitCode {
   const [name = ""] = argv
   return runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
     dispatch(argv, { io, systems, root, demonstration, help }),
   )
 }
 
-function dispatch(argv: readonly string[], context: Context): Exit {
+function dispatch(argv: readonly string[], context: CommandContext): ExitCode {
   const [first, ...rest] = argv
   if (first === undefined || first === "--help" || first === "-h") return context.help(mainHelp)
   if (first === "--version" || first === "-V") {
@@ -97,7 +97,7 @@ function dispatch(argv: readonly string[], context: Context): Exit {
   throw new QuorateError("USAGE", `expected a command, found ${first}${valid}`)
 }
 
-function help([command]: readonly string[], context: Context): number {
+function help([command]: readonly string[], context: CommandContext): number {
   if (command === undefined) return context.help(mainHelp)
   const text = commands.get(command)?.help
   if (text !== undefined) return context.help(text)

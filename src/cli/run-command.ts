@@ -1,8 +1,8 @@
 import { formatCommandLine } from "../support/command-line.ts"
 import { isOutOfMemory, QuorateError } from "../support/errors.ts"
-import type { Context } from "./context.ts"
-import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
-import { helpFor } from "./help.ts"
+import type { CommandContext } from "./context.ts"
+import { type ExitCode, errorExitCodes, exitBug } from "./exit.ts"
+import { formatHelp } from "./help.ts"
 import type { Io } from "./io.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
 
@@ -11,15 +11,15 @@ export function runCommand(
   argv: readonly string[],
   io: Io,
   name: string | undefined,
-  command: (help: Context["help"]) => Exit,
-): Exit {
+  command: (help: CommandContext["help"]) => ExitCode,
+): ExitCode {
   const printHelp = (text: string): number => {
-    for (const line of helpFor(io.program, text).split("\n")) io.out(line)
+    for (const line of formatHelp(io.program, text).split("\n")) io.out(line)
     return 0
   }
   const printError = (error: unknown): number => {
     io.status("")
-    const { exitCode, json, lines } = mistakeOrBug(error, argv, name, io)
+    const { exitCode, json, lines } = describeError(error, argv, name, io)
     if (argv.includes("--json")) io.out(JSON.stringify({ error: json }, null, 2))
     for (const line of lines) io.err(line)
     return exitCode
@@ -39,7 +39,7 @@ interface ErrorReport {
   readonly lines: readonly string[]
 }
 
-function mistakeOrBug(error: unknown, argv: readonly string[], name: string | undefined, io: Io): ErrorReport {
+function describeError(error: unknown, argv: readonly string[], name: string | undefined, io: Io): ErrorReport {
   const message = error instanceof Error ? error.message : String(error)
   const stack =
     io.isVerbose || argv.includes("--verbose") ? [String((error instanceof Error && error.stack) || error)] : []
@@ -56,7 +56,7 @@ function mistakeOrBug(error: unknown, argv: readonly string[], name: string | un
     }
   }
   if (error instanceof QuorateError) {
-    const next = nextStep(error, name, io.program)
+    const next = suggestNextStep(error, name, io.program)
     return {
       exitCode: errorExitCodes[error.code],
       json: { code: error.code, message },
@@ -74,7 +74,11 @@ function mistakeOrBug(error: unknown, argv: readonly string[], name: string | un
 }
 
 /** What to do after an error; nothing more where the message names a command. */
-function nextStep({ code, message }: QuorateError, command: string | undefined, program: string): readonly string[] {
+function suggestNextStep(
+  { code, message }: QuorateError,
+  command: string | undefined,
+  program: string,
+): readonly string[] {
   if (message.includes(`\n  ${program} `)) return []
   if (["merge", "survive", "judge", "test", "serve", "chaos"].includes(command ?? ""))
     return [`See ${program} help ${command}`]

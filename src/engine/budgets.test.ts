@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest"
-import { memoryPlace } from "../../test/memory-place.ts"
+import { newMemoryCheckpoint } from "../../test/memory-place.ts"
 import { type Action, action, always, enabledSteps, exhaustive, explore, type Model } from "./index.ts"
 
 interface State {
@@ -66,7 +66,7 @@ describe.each([0, Number.POSITIVE_INFINITY])("a saved search, with %d bytes for 
   const rare = always<State>({ name: "rare", says: "It is not 77", broken: ({ count }) => (count === 77 ? {} : null) })
 
   function resumed(before: Model<State>, after: Model<State>) {
-    const place = memoryPlace()
+    const place = newMemoryCheckpoint()
     exhaustive(before, [small, rare], { all: true, kernelBytes, depth: 4, checkpoint: place.checkpoint() })
     return exhaustive(after, [small, rare], { all: true, kernelBytes, checkpoint: place.checkpoint() })
   }

@@ -2,13 +2,13 @@ import { useEffect, useState } from "preact/hooks"
 import type { OperationBar } from "../oracle/history/timeline.ts"
 import { Heading } from "./heading.tsx"
 import type { HistoryPage } from "./page-data.ts"
-import { type Row, rowsOf } from "./rows.ts"
+import { type HistoryRow, layOutHistory } from "./rows.ts"
 import { useKeys } from "./use-keys.ts"
 
 /** The page of a history: a lane for each client, and its operations as bars in time. */
 export function HistoryView({ page }: { readonly page: HistoryPage }) {
   const { verdict, says, notes, source, impossible, place, timeline, matters } = page
-  const { columns, rows } = rowsOf(timeline)
+  const { columns, rows } = layOutHistory(timeline)
   const hasRemarks = timeline.remarks.length > 0
   const stops = matters.length > 0 ? matters : timeline.bars.map(({ from }) => from)
   const [selected, setSelected] = useState(0)
@@ -88,7 +88,7 @@ function Reasons({ allowed, property, anomaly }: NonNullable<HistoryPage["imposs
 }
 
 interface TimeRowProps {
-  readonly row: Row
+  readonly row: HistoryRow
   readonly hasRemarks: boolean
   readonly matters: readonly number[]
   readonly impossible: number | undefined

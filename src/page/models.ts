@@ -8,7 +8,7 @@ import type { TracePage } from "./page-data.ts"
 zodConfig({ jitless: true })
 
 /** Runs the model of a trace, with the configuration that the trace was found in. Undefined for models of users. */
-export function explorerOf({
+export function createExplorer({
   system: name,
   config,
   property,

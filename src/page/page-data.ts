@@ -84,9 +84,9 @@ export interface SurvivePage {
   readonly heads: readonly string[]
   readonly tables: readonly FailureTable[]
   /** Losses and requirements. */
-  readonly findings: readonly Finding[]
+  readonly findings: readonly SurvivalFinding[]
   readonly advice: readonly string[]
-  readonly stories: readonly DrawnStory[]
+  readonly stories: readonly SurvivalTimeline[]
 }
 
 /** A setting, and where it is written. */
@@ -109,7 +109,7 @@ export interface FailureTable {
 }
 
 /** A sentence on a cluster, with the number of its timeline if it has one. */
-export interface Finding {
+export interface SurvivalFinding {
   readonly says: string
   readonly isBad: boolean
   /** Neither a tick nor a cross would be true. */
@@ -118,16 +118,16 @@ export interface Finding {
 }
 
 /** Events one after another, as a diagram. */
-export interface DrawnStory {
+export interface SurvivalTimeline {
   readonly says: string
   /** What it leads to. */
   readonly ending: string
   readonly isBad: boolean
-  readonly picture: TraceDiagram<StoryStep>
+  readonly picture: TraceDiagram<SurvivalTimelineStep>
 }
 
 /** An event, and what happened on its own until the cluster was at rest. */
-export interface StoryStep extends DrawnStep {
+export interface SurvivalTimelineStep extends DrawnStep {
   readonly happened: readonly string[]
 }
 

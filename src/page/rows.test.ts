@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { OperationBar } from "../oracle/history/timeline.ts"
-import { rowsOf } from "./rows.ts"
+import { layOutHistory } from "./rows.ts"
 
 const bar = (process: string, from: number, to: number | null): OperationBar => ({
   process,
@@ -13,7 +13,7 @@ const bar = (process: string, from: number, to: number | null): OperationBar => 
 
 test("a bar spans the rows from its request to its answer, and every column is filled once", () => {
   const bars = [bar("a", 2, 6), bar("b", 3, 4), bar("b", 5, null), bar("a", 7, 7)]
-  const { columns, rows } = rowsOf({ bars, remarks: [{ at: 8, text: "a fault" }], hidden: 0 })
+  const { columns, rows } = layOutHistory({ bars, remarks: [{ at: 8, text: "a fault" }], hidden: 0 })
   expect(columns.map(({ process }) => process)).toEqual(["a", "b"])
   expect(rows.map(({ at }) => at)).toEqual([2, 3, 4, 5, 6, 7, 7, 8])
   for (const column of columns.keys()) {
@@ -31,7 +31,7 @@ test("a bar spans the rows from its request to its answer, and every column is f
 })
 
 test("a client with several open requests has a column for each, side by side", () => {
-  const { columns } = rowsOf({ bars: [bar("a", 2, 5), bar("b", 3, 9), bar("a", 4, 6)], remarks: [], hidden: 0 })
+  const { columns } = layOutHistory({ bars: [bar("a", 2, 5), bar("b", 3, 9), bar("a", 4, 6)], remarks: [], hidden: 0 })
   expect(columns).toEqual([
     { process: "a", isFirst: true },
     { process: "a", isFirst: false },

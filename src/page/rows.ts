@@ -1,23 +1,23 @@
 import type { HistoryTimeline, OperationBar, TimelineRemark } from "../oracle/history/timeline.ts"
 
 /** A column of the table: a client, or a further one where it has several operations open. */
-export interface Column {
+export interface HistoryColumn {
   readonly process: string
   /** Of several columns of one client, the first one has its name. */
   readonly isFirst: boolean
 }
 
 /** A part of a column: a bar, or the time between two. */
-export interface Cell {
+export interface HistoryCell {
   readonly column: number
   readonly rows: number
   readonly bar?: OperationBar
 }
 
 /** One moment: a request or a response, or what was noted then. */
-export interface Row {
+export interface HistoryRow {
   readonly at: number
-  readonly cells: readonly Cell[]
+  readonly cells: readonly HistoryCell[]
   readonly remark?: string
 }
 
@@ -29,13 +29,13 @@ interface Placed {
 }
 
 /** Lays out a history as a table, with time from top to bottom: a bar spans the rows from its request to its response. */
-export function rowsOf({ bars, remarks }: HistoryTimeline): {
-  readonly columns: readonly Column[]
-  readonly rows: readonly Row[]
+export function layOutHistory({ bars, remarks }: HistoryTimeline): {
+  readonly columns: readonly HistoryColumn[]
+  readonly rows: readonly HistoryRow[]
 } {
-  const moments = momentsOf(bars, remarks)
+  const moments = listMoments(bars, remarks)
   const rowOf = new Map(moments.map(({ key }, index) => [key, index]))
-  const columns: Column[] = []
+  const columns: HistoryColumn[] = []
   /** The last row that is taken, by column. */
   const taken: number[] = []
   const placed = bars.map((bar): Placed => {
@@ -51,7 +51,7 @@ export function rowsOf({ bars, remarks }: HistoryTimeline): {
   })
   // The columns of a client stand together.
   const order = columns.map((_, at) => at).toSorted((a, b) => firstOf(columns, a) - firstOf(columns, b) || a - b)
-  const cells = moments.map((): Cell[] => [])
+  const cells = moments.map((): HistoryCell[] => [])
   for (const [place, column] of order.entries()) {
     let next = 0
     for (const { bar, first, last } of placed.filter((one) => one.column === column)) {
@@ -71,7 +71,7 @@ export function rowsOf({ bars, remarks }: HistoryTimeline): {
   }
 }
 
-const firstOf = (columns: readonly Column[], at: number): number =>
+const firstOf = (columns: readonly HistoryColumn[], at: number): number =>
   columns.findIndex(({ process }) => process === columns[at]?.process)
 
 interface Moment {
@@ -80,7 +80,7 @@ interface Moment {
   readonly remark?: string
 }
 
-function momentsOf(bars: readonly OperationBar[], remarks: readonly TimelineRemark[]): readonly Moment[] {
+function listMoments(bars: readonly OperationBar[], remarks: readonly TimelineRemark[]): readonly Moment[] {
   const moments = [
     ...bars.flatMap(({ from, to }): Moment[] => [
       { key: `request ${from}`, at: from },

@@ -1,11 +1,11 @@
 import { StateTable } from "./details.tsx"
 import { Diagram } from "./diagram.tsx"
-import type { DrawnStory } from "./page-data.ts"
+import type { SurvivalTimeline } from "./page-data.ts"
 
-interface StoryProps {
+interface TimelineViewProps {
   /** Begins the ids of its steps. */
   readonly name: string
-  readonly story: DrawnStory
+  readonly story: SurvivalTimeline
   /** Only one timeline is on the screen. On paper there are all of them. */
   readonly isShown: boolean
   readonly selected: number
@@ -13,7 +13,7 @@ interface StoryProps {
 }
 
 /** Events one after another, with the lanes of a trace. */
-export function Story({ name, story, isShown, selected, onSelect }: StoryProps) {
+export function TimelineView({ name, story, isShown, selected, onSelect }: TimelineViewProps) {
   const { says, ending, isBad, picture } = story
   const last = picture.steps.length
   return (
@@ -44,14 +44,20 @@ export function Story({ name, story, isShown, selected, onSelect }: StoryProps) 
           broken={isBad ? [{ number: last }] : []}
           onSelect={onSelect}
         />
-        {isShown && <Happened picture={picture} selected={selected} />}
+        {isShown && <EventDetails picture={picture} selected={selected} />}
       </div>
     </section>
   )
 }
 
 /** What an event led to, until the cluster was at rest. */
-function Happened({ picture, selected }: { readonly picture: DrawnStory["picture"]; readonly selected: number }) {
+function EventDetails({
+  picture,
+  selected,
+}: {
+  readonly picture: SurvivalTimeline["picture"]
+  readonly selected: number
+}) {
   const { lanes, facts, start, steps } = picture
   const step = steps[selected - 1]
   return (

@@ -1,13 +1,13 @@
 import { useEffect, useState } from "preact/hooks"
 import { Heading } from "./heading.tsx"
-import type { FailureTable, Finding, SurvivePage } from "./page-data.ts"
-import { Story } from "./story.tsx"
+import type { FailureTable, SurvivalFinding, SurvivePage } from "./page-data.ts"
+import { TimelineView } from "./story.tsx"
 import { useKeys } from "./use-keys.ts"
 
 /** The page of what a cluster survives: a table of failures, and the timeline that was chosen as a diagram. */
 export function SurviveView({ page }: { readonly page: SurvivePage }) {
   const { heads, tables, findings, advice, stories } = page
-  const [{ shown, selected }, select] = useState({ shown: firstStory(page), selected: 0 })
+  const [{ shown, selected }, select] = useState({ shown: pickFirstTimeline(page), selected: 0 })
   const last = stories[shown]?.picture.steps.length ?? 0
   const go = (number: number): void => select({ shown, selected: Math.min(Math.max(number, 0), last) })
   const choose = (story: number): void => select({ shown: story, selected: 0 })
@@ -48,7 +48,7 @@ export function SurviveView({ page }: { readonly page: SurvivePage }) {
         </section>
       </div>
       {stories.map((story, index) => (
-        <Story
+        <TimelineView
           key={`${index} ${story.says}`}
           name={`story-${index}-`}
           story={story}
@@ -64,7 +64,8 @@ export function SurviveView({ page }: { readonly page: SurvivePage }) {
 }
 
 /** What matters most: a requirement that is not met, a lost record, or the first failure. */
-const firstStory = ({ findings }: SurvivePage): number => findings.find(({ story }) => story !== null)?.story ?? 0
+const pickFirstTimeline = ({ findings }: SurvivePage): number =>
+  findings.find(({ story }) => story !== null)?.story ?? 0
 
 interface Choice {
   readonly shown: number
@@ -105,7 +106,11 @@ function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly 
   )
 }
 
-function FindingItem({ finding: { says, isBad, isOpen, story }, shown, onChoose }: Choice & { finding: Finding }) {
+function FindingItem({
+  finding: { says, isBad, isOpen, story },
+  shown,
+  onChoose,
+}: Choice & { finding: SurvivalFinding }) {
   return (
     <li class={isOpen ? undefined : isBad ? "bad" : "good"}>
       <span class="mark">{isOpen ? "?" : isBad ? "✗" : "✓"}</span>

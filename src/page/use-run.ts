@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from "preact/hooks"
 import type { Step } from "../engine/index.ts"
 import type { Explorer, ExplorerRun, ExplorerViolation, PossibleStep } from "../formats/picture/explorer.ts"
 import type { TraceDiagram } from "../formats/picture/picture.ts"
-import { explorerOf } from "./models.ts"
+import { createExplorer } from "./models.ts"
 import type { TracePage } from "./page-data.ts"
 
 /** What the page shows: the trace that it was written for, or a run that its reader has taken from there. */
@@ -30,7 +30,7 @@ export function useRun({ picture, isBroken, says, model }: TracePage): RunContro
   // Building a model takes a moment, so it waits until somebody wants to run it.
   const known = useRef<{ readonly explorer: Explorer | undefined }>(null)
   const explorer = (): Explorer | undefined => {
-    known.current ??= { explorer: explorerOf(model) }
+    known.current ??= { explorer: createExplorer(model) }
     return known.current.explorer
   }
   const stepsUpTo = (number: number): readonly Step[] => shown.picture.steps.slice(0, number).map(({ step }) => step)

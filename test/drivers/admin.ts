@@ -1,6 +1,6 @@
 import type { AdminRequest } from "../../src/model/broker/requests.ts"
 import { administer, type ClusterState, cluster, clusterConfig, noBudgets } from "../../src/model/zk-mode/index.ts"
-import { goOn } from "./cluster.ts"
+import { runUntil } from "./cluster.ts"
 import { run } from "./zookeeper.ts"
 
 type Event = AdminRequest | { readonly kill: number } | { readonly start: number }
@@ -18,14 +18,14 @@ export function adminDriver(choices: object = {}) {
 
   function ask(before: ClusterState, request: AdminRequest): { state: ClusterState; answer: string } {
     const answered = administer(config, before, "orders", request)
-    const state = goOn(model, answered.state)
+    const state = runUntil(model, answered.state)
     return { state, answer: answered.timesOut?.(state) ? "REQUEST_TIMED_OUT" : answered.answer }
   }
 
   function playOne(state: ClusterState, event: Event): ClusterState {
     if ("is" in event) return ask(state, event).state
     const [name, broker] = "kill" in event ? ["CrashBroker", event.kill] : ["RestartBroker", event.start]
-    return goOn(model, run(model, state, [name, { broker }]))
+    return runUntil(model, run(model, state, [name, { broker }]))
   }
 
   const play = (state: ClusterState, ...events: readonly Event[]): ClusterState => events.reduce(playOne, state)

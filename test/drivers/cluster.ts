@@ -28,8 +28,8 @@ export function clusterOf(given: Given, budgets: Given = {}): Model<ClusterState
   return cached(models, JSON.stringify(config), () => cluster(config))
 }
 
-/** Limits for `goOn`: the steps that must not happen, and when to stop. */
-export interface Course {
+/** Limits for `runUntil`: the steps that must not happen, and when to stop. */
+export interface RunLimits {
   readonly hold?: (step: Step) => boolean
   readonly until?: (state: ClusterState) => boolean
   /** Whether crashed processes restart and cut links heal. */
@@ -39,7 +39,7 @@ export interface Course {
 const stepsMax = 3_000
 
 /** For tests: the system goes on by itself, whoever waited longest first, until something is so, or nothing is left. */
-export function goOn(model: Model<ClusterState>, from: ClusterState, course: Course = {}): ClusterState {
+export function runUntil(model: Model<ClusterState>, from: ClusterState, course: RunLimits = {}): ClusterState {
   const { hold, until, healing = false } = course
   const actions = model.actions.filter(({ kind }) => kind === "protocol" || (healing && kind === "healing"))
   const mayRun = hold && ((step: Step) => !hold(step))
@@ -54,7 +54,7 @@ export const oneByOne = (
   model: Model<ClusterState>,
   from: ClusterState,
   ...steps: readonly Parameters<typeof run>[2][]
-): ClusterState => steps.reduce((state, step) => goOn(model, run(model, state, step)), from)
+): ClusterState => steps.reduce((state, step) => runUntil(model, run(model, state, step)), from)
 
 /** For tests: the broker that is the controller. If several believe so, the one that was elected last. */
 export function controllerOf({ controllers }: ClusterState): number {

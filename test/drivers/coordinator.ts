@@ -3,7 +3,7 @@ import type { TxnDecision, TxnDecisionContext } from "../../src/model/transactio
 import type { TransactionMetadata, TxnStatus } from "../../src/model/transactions/entries.ts"
 
 /** For tests: what a coordinator knows of an id with producer id 1 and epoch 5. The next producer id is 9. */
-export function knowing(
+export function newCoordinatorContext(
   status: TxnStatus,
   change: Partial<TransactionMetadata> = {},
   rules: object = {},

@@ -8,7 +8,7 @@ import {
   kraftClusterConfig,
   noKraftBudgets,
 } from "../../src/model/kraft/index.ts"
-import { goOn } from "./kraft.ts"
+import { runUntil } from "./kraft.ts"
 import { run } from "./zookeeper.ts"
 
 /** A cluster at rest. Each event returns the cluster when it is at rest again. */
@@ -36,7 +36,7 @@ export function administered(
   })
   const model = kraftCluster(config)
   function atRest(from: KraftCluster, answer?: string): Administered {
-    const state = goOn(model, from)
+    const state = runUntil(model, from)
     const does = (action: string, choice: object): Administered => atRest(run(model, state, [action, choice]))
     return {
       state,

@@ -41,7 +41,7 @@ export const readsOf =
     action === "ReadMetadata" && (choice as { readonly broker: number }).broker === broker
 
 /** For tests: the cluster goes on by itself, without some steps, until something is so or nothing is left to do. */
-export function goOn(
+export function runUntil(
   model: Model<KraftCluster>,
   from: KraftCluster,
   hold: (step: Step) => boolean = () => false,

@@ -1,5 +1,5 @@
 /** The wrong ZooKeeper servers, each with the rule that it violates. */
-export const ruleBrokenBy = {
+export const ruleViolatedBy = {
   "reads version -1 as 0": "valid-writes-succeed",
   "returns the name for the path": "create-returns-its-path",
   "overwrites at a create": "create-never-overwrites",
@@ -70,7 +70,7 @@ export const ruleBrokenBy = {
 } as const
 
 /** Servers that give no response, or none that a client can use. */
-export type Oddity =
+export type UnusableResponse =
   | "hangs at a multi"
   | "closes at a multi"
   | "cuts the answer to a multi short"
@@ -87,7 +87,7 @@ type Lag =
   | "reads from a copy that only a sync refreshes"
   | "loses the data of sequential nodes"
 
-export type Flaw = keyof typeof ruleBrokenBy | Oddity | Lag
+export type FakeServerBug = keyof typeof ruleViolatedBy | UnusableResponse | Lag
 
 /** Whether the server has this flaw. */
-export type Has = (flaw: Flaw) => boolean
+export type HasBug = (flaw: FakeServerBug) => boolean

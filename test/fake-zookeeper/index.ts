@@ -2,9 +2,9 @@ import type { Socket } from "node:net"
 import { listen } from "../../src/wire/listen.ts"
 import { JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
 import { opcodes } from "../../src/wire/zookeeper/operations.ts"
-import type { Flaw } from "./flaws.ts"
+import type { FakeServerBug } from "./flaws.ts"
 import { Tree } from "./tree.ts"
-import { isWrite, Visitor, type World } from "./visitor.ts"
+import { FakeClientConnection, type FakeServerState, isWrite } from "./visitor.ts"
 import { Watcher } from "./watcher.ts"
 
 export interface FakeZooKeeper {
@@ -17,9 +17,9 @@ export interface FakeZooKeeper {
 }
 
 /** A ZooKeeper in this process, on loopback, with at most one flaw. It begins with some `nodes`, and its sessions never expire. */
-export async function startFakeZooKeeper(flaw?: Flaw, nodes: readonly string[] = []): Promise<FakeZooKeeper> {
-  const has = (one: Flaw): boolean => one === flaw
-  const world: World = { has, tree: new Tree(has, nodes), sessions: new Map(), watchers: new Set() }
+export async function startFakeZooKeeper(flaw?: FakeServerBug, nodes: readonly string[] = []): Promise<FakeZooKeeper> {
+  const has = (one: FakeServerBug): boolean => one === flaw
+  const world: FakeServerState = { has, tree: new Tree(has, nodes), sessions: new Map(), watchers: new Set() }
   const sockets = new Set<Socket>()
   let mostConnections = 0
   const { address, close } = await listen((socket) => {
@@ -39,16 +39,16 @@ const typeOf = (message: Buffer): number => message.readInt32BE(4)
 
 const newer: readonly number[] = [opcodes.create2, opcodes.getChildren2, opcodes.setWatches, opcodes.addWatch]
 
-function serve(world: World, socket: Socket): void {
+function serve(world: FakeServerState, socket: Socket): void {
   const { has, watchers } = world
   const send = (message: Buffer): void => void socket.write(new JuteWriter().buffer(message).done())
   const watcher = new Watcher(has, send)
-  const visitor = new Visitor(world, watcher)
+  const client = new FakeClientConnection(world, watcher)
   watchers.add(watcher)
   socket.on("close", () => watchers.delete(watcher))
 
   const respond = (type: number, answer: Buffer): void => {
-    const atMulti = (flaw: Flaw): boolean => type === opcodes.multi && has(flaw)
+    const atMulti = (flaw: FakeServerBug): boolean => type === opcodes.multi && has(flaw)
     if (atMulti("closes at a multi") || (newer.includes(type) && has("closes at newer requests"))) socket.destroy()
     else if (atMulti("announces gigabytes at a multi")) socket.write(new JuteWriter().int(2e9).done())
     else if (atMulti("cuts the answer to a multi short")) send(answer.subarray(0, 18))
@@ -56,14 +56,14 @@ function serve(world: World, socket: Socket): void {
   }
   onMessages(socket, (messages) => {
     if (has("never greets")) return
-    if (visitor.session === 0n) return send(visitor.handshake(new JuteReader(messages[0] as Buffer)))
+    if (client.session === 0n) return send(client.handshake(new JuteReader(messages[0] as Buffer)))
     // Without a flaw, each answer leaves before the events of the next request.
     const early = has("runs waiting writes before waiting reads") ? messages.filter((one) => isWrite(typeOf(one))) : []
-    const answers = new Map(early.map((one) => [one, visitor.answer(one)]))
+    const answers = new Map(early.map((one) => [one, client.answer(one)]))
     const isBackwards =
       has("answers waiting requests backwards") && messages.some((one) => typeOf(one) === opcodes.setData)
     for (const message of isBackwards ? messages.toReversed() : messages)
-      respond(typeOf(message), answers.get(message) ?? visitor.answer(message))
+      respond(typeOf(message), answers.get(message) ?? client.answer(message))
   })
 }
 

@@ -1,4 +1,4 @@
-import type { Has } from "./flaws.ts"
+import type { HasBug } from "./flaws.ts"
 
 export const codes = {
   apiError: -100,
@@ -38,9 +38,9 @@ export class Tree {
   zxid = 1
   /** The changes whose watches have not fired yet. */
   changes: (readonly [event: number, path: string])[] = []
-  readonly #has: Has
+  readonly #has: HasBug
 
-  constructor(has: Has, paths: readonly string[]) {
+  constructor(has: HasBug, paths: readonly string[]) {
     this.#has = has
     for (const path of ["/", "/zookeeper", ...paths]) this.nodes.set(path, this.#newNode(null, 0n, false))
   }

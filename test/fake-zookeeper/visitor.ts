@@ -1,13 +1,13 @@
 import { JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
 import { opcodes } from "../../src/wire/zookeeper/operations.ts"
-import type { Has } from "./flaws.ts"
+import type { HasBug } from "./flaws.ts"
 import { parentOf, type Tree } from "./tree.ts"
 import type { Watcher } from "./watcher.ts"
-import { attempt, type Context, multi, nothing, readWrite, statOf } from "./writes.ts"
+import { attempt, multi, nothing, readWrite, statOf, type WriteContext } from "./writes.ts"
 
 /** What all connections share. */
-export interface World {
-  readonly has: Has
+export interface FakeServerState {
+  readonly has: HasBug
   readonly tree: Tree
   /** Whether each session is open. */
   readonly sessions: Map<bigint, boolean>
@@ -26,17 +26,17 @@ const writes: readonly number[] = [
 export const isWrite = (type: number): boolean => writes.includes(type)
 
 /** Handles the requests of one connection. */
-export class Visitor implements Context {
-  readonly has: Has
+export class FakeClientConnection implements WriteContext {
+  readonly has: HasBug
   readonly tree: Tree
   session = 0n
-  readonly #world: World
+  readonly #world: FakeServerState
   readonly #watcher: Watcher
   readonly #cache = new Map<string, Buffer>()
   #seen = 0
   #copy: Pick<Tree, "nodes" | "zxid"> | undefined
 
-  constructor(world: World, watcher: Watcher) {
+  constructor(world: FakeServerState, watcher: Watcher) {
     this.has = world.has
     this.tree = world.tree
     this.#world = world

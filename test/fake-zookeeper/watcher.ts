@@ -1,5 +1,5 @@
 import { type JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
-import type { Has } from "./flaws.ts"
+import type { HasBug } from "./flaws.ts"
 import { events, type Tree } from "./tree.ts"
 
 /** The watches of one connection. */
@@ -8,11 +8,11 @@ export class Watcher {
   readonly children = new Set<string>()
   readonly persistent = new Set<string>()
   readonly recursive = new Set<string>()
-  readonly #has: Has
+  readonly #has: HasBug
   readonly #send: (message: Buffer) => void
   readonly #held: Buffer[] = []
 
-  constructor(has: Has, send: (message: Buffer) => void) {
+  constructor(has: HasBug, send: (message: Buffer) => void) {
     this.#has = has
     this.#send = send
   }

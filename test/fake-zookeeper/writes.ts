@@ -1,17 +1,17 @@
 import { type JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
 import { opcodes } from "../../src/wire/zookeeper/operations.ts"
-import type { Has } from "./flaws.ts"
+import type { HasBug } from "./flaws.ts"
 import { codes, parentOf, Refusal, type Tree } from "./tree.ts"
 
-export interface Context {
-  readonly has: Has
+export interface WriteContext {
+  readonly has: HasBug
   readonly tree: Tree
   readonly session: bigint
 }
 
 export const nothing: Buffer = Buffer.alloc(0)
 
-export function statOf({ has, tree }: Context, path: string): Buffer {
+export function statOf({ has, tree }: WriteContext, path: string): Buffer {
   const { czxid, mzxid, pzxid, ctime, mtime, version, creates, deletes, data, creator, isEphemeral } = tree.get(path)
   const to = new JuteWriter().long(czxid).long(mzxid).long(ctime).long(mtime).int(version)
   to.int(has("counts only creates in cversion") ? creates : creates + deletes).int(0)
@@ -24,7 +24,7 @@ export function statOf({ has, tree }: Context, path: string): Buffer {
 }
 
 /** Reads a write, and returns a function that does it and gives its result. */
-export function readWrite(context: Context, type: number, from: JuteReader): () => Buffer {
+export function readWrite(context: WriteContext, type: number, from: JuteReader): () => Buffer {
   const { has, tree, session } = context
   const path = from.text()
   const data = type === opcodes.delete || type === opcodes.check ? null : from.buffer()
@@ -42,7 +42,7 @@ export function readWrite(context: Context, type: number, from: JuteReader): () 
   }
 }
 
-function createdAs(context: Context, type: number, path: string): Buffer {
+function createdAs(context: WriteContext, type: number, path: string): Buffer {
   const { has } = context
   const to = new JuteWriter().text(has("returns the name for the path") ? path.slice(path.lastIndexOf("/") + 1) : path)
   if (type === opcodes.create2)
@@ -67,7 +67,7 @@ interface Part {
 
 const end = new JuteWriter().int(-1).bool(true).int(-1).done()
 
-export function multi(context: Context, from: JuteReader): Buffer {
+export function multi(context: WriteContext, from: JuteReader): Buffer {
   const { has, tree } = context
   const parts: Part[] = []
   for (;;) {
@@ -109,7 +109,7 @@ function failsAlone(tree: Tree, { run }: Part): boolean {
   return typeof result === "number"
 }
 
-function failure(has: Has, parts: readonly Part[], failed: number, error: number): Buffer {
+function failure(has: HasBug, parts: readonly Part[], failed: number, error: number): Buffer {
   if (has("says APIError for a failed multi")) throw new Refusal(codes.apiError)
   const to = new JuteWriter()
   for (const at of parts.keys()) {

@@ -1,13 +1,19 @@
 import fc from "fast-check"
-import { type Alike, type AlikeAction, type AlikeProperty, alikeModelOf, alikePropertiesOf } from "./alike.ts"
+import {
+  buildSymmetricModel,
+  buildSymmetricProperties,
+  type SymmetricAction,
+  type SymmetricModel,
+  type SymmetricProperty,
+} from "./alike.ts"
 import { isSmall } from "./arbitrary.ts"
-import { type Deed, initialGroup, type Question } from "./group.ts"
+import { initialGroup, type PairCondition, type PairEffect } from "./group.ts"
 
 const who = fc.constantFrom("self", "other")
 const small = fc.integer({ min: 0, max: 2 })
 const not = fc.boolean()
 
-const question: fc.Arbitrary<Question> = fc.oneof(
+const question: fc.Arbitrary<PairCondition> = fc.oneof(
   fc.record({ not, ask: fc.constantFrom("noLeader", "linked") }),
   fc.record({ not, ask: fc.constantFrom("leads", "votes", "marked"), who }),
   fc.record({ not, ask: fc.constant("role"), who, value: small }),
@@ -15,14 +21,14 @@ const question: fc.Arbitrary<Question> = fc.oneof(
   fc.record({ not, ask: fc.constantFrom("phase", "voters"), value: small }),
 )
 
-const deed: fc.Arbitrary<Deed> = fc.oneof(
+const deed: fc.Arbitrary<PairEffect> = fc.oneof(
   fc.record({ do: fc.constantFrom("phase", "link", "unlink", "step down") }),
   fc.record({ do: fc.constantFrom("lead", "vote", "unvote", "turn", "unmark", "forget"), who }),
   fc.record({ do: fc.constantFrom("role", "mark"), who, value: small }),
   fc.record({ do: fc.constant("see"), who, whom: who }),
 )
 
-const actions: fc.Arbitrary<AlikeAction> = fc.record({
+const actions: fc.Arbitrary<SymmetricAction> = fc.record({
   kind: fc.constantFrom("protocol", "workload", "fault", "healing"),
   choices: fc.constantFrom("pairs", "pairs", "pairs", "voters"),
   guard: fc.array(question, { maxLength: 2 }),
@@ -31,23 +37,26 @@ const actions: fc.Arbitrary<AlikeAction> = fc.record({
 
 const some = fc.array(question, { minLength: 1, maxLength: 4 })
 
-const property = (kind: AlikeProperty["kind"]): fc.Arbitrary<AlikeProperty> =>
+const property = (kind: SymmetricProperty["kind"]): fc.Arbitrary<SymmetricProperty> =>
   kind === "alwaysNext" || kind === "sometimes"
     ? fc.record({ kind: fc.constant(kind), before: fc.array(question, { maxLength: 2 }), after: some })
     : fc.record({ kind: fc.constant(kind), state: some })
 
 /** Small models of two or three symmetric members, with one property of each requested kind. */
-export const alike = (properties: readonly AlikeProperty["kind"][], statesMax = 1_500): fc.Arbitrary<Alike> =>
+export const alike = (
+  properties: readonly SymmetricProperty["kind"][],
+  statesMax = 1_500,
+): fc.Arbitrary<SymmetricModel> =>
   fc
     .record({
       members: fc.constantFrom(["a", "b", "c"], ["a", "b", "c"], ["a", "b"]),
       actions: fc.array(actions, { minLength: 2, maxLength: 5 }),
       properties: fc.tuple(...properties.map(property)),
     })
-    .filter((model) => isWhole(model) && isSmall(alikeModelOf(model), statesMax))
+    .filter((model) => isWhole(model) && isSmall(buildSymmetricModel(model), statesMax))
 
 /** Whether the initial state violates no property. */
-const isWhole = (model: Alike): boolean =>
-  alikePropertiesOf(model).every(
+const isWhole = (model: SymmetricModel): boolean =>
+  buildSymmetricProperties(model).every(
     (property) => property.kind !== "always" || property.broken(initialGroup(model.members)) === null,
   )

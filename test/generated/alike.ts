@@ -1,48 +1,59 @@
 import { type Action, type ActionKind, action, type Model, type Symmetry } from "../../src/engine/model.ts"
 import { always, alwaysNext, noDeadlockIn, type Property, sometimes } from "../../src/engine/property.ts"
-import { type Deed, doDeed, type Group, initialGroup, isSo, type Pair, type Question } from "./group.ts"
+import {
+  applyEffect,
+  conditionHolds,
+  initialGroup,
+  type Pair,
+  type PairCondition,
+  type PairEffect,
+  type SymmetricGroup,
+} from "./group.ts"
 
 /** A model whose members all follow the same rules, as plain data. */
-export interface Alike {
+export interface SymmetricModel {
   readonly members: readonly string[]
-  readonly actions: readonly AlikeAction[]
-  readonly properties: readonly AlikeProperty[]
+  readonly actions: readonly SymmetricAction[]
+  readonly properties: readonly SymmetricProperty[]
 }
 
-export interface AlikeAction {
+export interface SymmetricAction {
   readonly kind: ActionKind
   /** The pairs for which the action can happen: all, or those whose first member has a vote. */
   readonly choices: "pairs" | "voters"
-  readonly guard: readonly Question[]
-  readonly effect: readonly Deed[]
+  readonly guard: readonly PairCondition[]
+  readonly effect: readonly PairEffect[]
 }
 
 /** A property. It is violated, or reached, where all questions are true for some pair, or for the pair of the step. */
-export type AlikeProperty =
-  | { readonly kind: "always" | "noDeadlock"; readonly state: readonly Question[] }
+export type SymmetricProperty =
+  | { readonly kind: "always" | "noDeadlock"; readonly state: readonly PairCondition[] }
   | {
       readonly kind: "alwaysNext" | "sometimes"
-      readonly before: readonly Question[]
-      readonly after: readonly Question[]
+      readonly before: readonly PairCondition[]
+      readonly after: readonly PairCondition[]
     }
 
 const pairsOf = (members: readonly string[], firsts: readonly string[] = members): readonly Pair[] =>
   firsts.flatMap((self) => members.filter((other) => other !== self).map((other) => ({ self, other })))
 
-const areSo = (state: Group, questions: readonly Question[], pair: Pair): boolean =>
-  questions.every((question) => isSo(state, question, pair))
+const areSo = (state: SymmetricGroup, questions: readonly PairCondition[], pair: Pair): boolean =>
+  questions.every((question) => conditionHolds(state, question, pair))
 
 /** Builds the described model. */
-export function alikeModelOf({ members, actions }: Pick<Alike, "members" | "actions">): Model<Group> {
+export function buildSymmetricModel({
+  members,
+  actions,
+}: Pick<SymmetricModel, "members" | "actions">): Model<SymmetricGroup> {
   const pairs = pairsOf(members)
   const built = actions.map(
-    ({ kind, choices, guard, effect }, index): Action<Group> =>
-      action<Group, Pair>(`Action${index}`, {
+    ({ kind, choices, guard, effect }, index): Action<SymmetricGroup> =>
+      action<SymmetricGroup, Pair>(`Action${index}`, {
         kind,
         choices: choices === "pairs" ? pairs : ({ voters }) => pairsOf(members, voters),
         guard: (state, pair) => areSo(state, guard, pair),
         effect: (draft, pair) => {
-          for (const deed of effect) doDeed(draft, deed, pair)
+          for (const deed of effect) applyEffect(draft, deed, pair)
         },
       }),
   )
@@ -55,7 +66,7 @@ export function alikeModelOf({ members, actions }: Pick<Alike, "members" | "acti
   }
 }
 
-const symmetryOf = (members: readonly string[]): Symmetry<Group> => ({
+const symmetryOf = (members: readonly string[]): Symmetry<SymmetricGroup> => ({
   of: "members",
   members,
   renaming: {
@@ -71,18 +82,23 @@ const symmetryOf = (members: readonly string[]): Symmetry<Group> => ({
 })
 
 /** Builds the described properties. */
-export function alikePropertiesOf({ members, properties }: Pick<Alike, "members" | "properties">): Property<Group>[] {
+export function buildSymmetricProperties({
+  members,
+  properties,
+}: Pick<SymmetricModel, "members" | "properties">): Property<SymmetricGroup>[] {
   const pairs = pairsOf(members)
-  const anyone = (state: Group, questions: readonly Question[]) => pairs.some((pair) => areSo(state, questions, pair))
+  const anyone = (state: SymmetricGroup, questions: readonly PairCondition[]) =>
+    pairs.some((pair) => areSo(state, questions, pair))
   const says = "what is described is never so"
   return properties.map((property, index) => {
     const name = `property-${index}`
     if (property.kind === "always")
       return always({ name, says, broken: (state) => (anyone(state, property.state) ? {} : null) })
     if ("state" in property)
-      return { ...noDeadlockIn<Group>({ isEnd: (state) => anyone(state, property.state) }), name }
+      return { ...noDeadlockIn<SymmetricGroup>({ isEnd: (state) => anyone(state, property.state) }), name }
     const { before: first, after: then } = property
-    const isMet = (before: Group, after: Group, pair: Pair) => areSo(after, then, pair) && areSo(before, first, pair)
+    const isMet = (before: SymmetricGroup, after: SymmetricGroup, pair: Pair) =>
+      areSo(after, then, pair) && areSo(before, first, pair)
     return property.kind === "sometimes"
       ? sometimes({ name, says, reached: (before, after, { choice }) => isMet(before, after, choice as Pair) })
       : alwaysNext({

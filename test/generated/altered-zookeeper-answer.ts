@@ -42,7 +42,7 @@ const changes: readonly Change[] = [
 ]
 
 /** A history in which one response or one event says something else. It may still be possible. */
-export function withAlteredAnswer(events: readonly ZooKeeperEvent[], seed: number): readonly ZooKeeperEvent[] {
+export function withAlteredResponse(events: readonly ZooKeeperEvent[], seed: number): readonly ZooKeeperEvent[] {
   const random = newRandom(seed)
   for (let tries = 0; tries < 100; tries += 1) {
     const at = 1 + random.below(events.length - 1)

@@ -5,7 +5,7 @@ import { enabledSteps, initialState, take } from "../../src/engine/walk.ts"
 import type { Cells, Choice, Data, Path } from "./cells.ts"
 import type { Change } from "./changes.ts"
 import { areTrue, type Condition } from "./conditions.ts"
-import { type Described, type DescribedAction, type DescribedProperty, modelOf, nobody } from "./described.ts"
+import { type DescribedAction, type DescribedModel, type DescribedProperty, modelOf, nobody } from "./described.ts"
 
 const entries = ["x", "y", "z"] as const
 const small = fc.integer({ min: 0, max: 2 })
@@ -120,7 +120,7 @@ const initial: fc.Arbitrary<Cells> = fc.record({
 })
 
 /** The models to generate. */
-export interface Wanted {
+export interface ModelConstraints {
   readonly properties: readonly DescribedProperty["kind"][]
   readonly kinds?: readonly DescribedAction["kind"][]
   readonly reach?: Reach
@@ -135,7 +135,7 @@ export const described = ({
   reach = "far",
   statesMax = 1_500,
   ...wanted
-}: Wanted): fc.Arbitrary<Described> =>
+}: ModelConstraints): fc.Arbitrary<DescribedModel> =>
   fc
     .record({
       initial,

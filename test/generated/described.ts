@@ -5,7 +5,7 @@ import { type Change, change } from "./changes.ts"
 import { areTrue, type Condition } from "./conditions.ts"
 
 /** A model as plain data, so that a thread can build the same one. */
-export interface Described {
+export interface DescribedModel {
   readonly initial: Cells
   readonly actions: readonly DescribedAction[]
   readonly properties: readonly DescribedProperty[]
@@ -37,7 +37,7 @@ export const nobody: Choice = { at: "x", value: 0 }
 const nameOf = (index: number): string => `Action${index}`
 
 /** Builds the described model. */
-export function modelOf({ initial, actions }: Pick<Described, "initial" | "actions">): Model<Cells> {
+export function modelOf({ initial, actions }: Pick<DescribedModel, "initial" | "actions">): Model<Cells> {
   return {
     name: "described",
     initial,
@@ -71,7 +71,7 @@ function choicesIn(
 }
 
 /** Builds the described properties. */
-export const propertiesOf = ({ properties }: Pick<Described, "properties">): readonly Property<Cells>[] =>
+export const propertiesOf = ({ properties }: Pick<DescribedModel, "properties">): readonly Property<Cells>[] =>
   properties.map((property, index) => propertyOf(property, `property-${index}`))
 
 function propertyOf(property: DescribedProperty, name: string): Property<Cells> {

@@ -6,7 +6,7 @@ interface Node {
 }
 
 /** The state of a model with symmetric members. */
-export interface Group {
+export interface SymmetricGroup {
   readonly leader: string | null
   /** Sorted. */
   readonly voters: readonly string[]
@@ -26,7 +26,7 @@ export interface Pair {
 type Who = keyof Pair
 
 /** A question about a pair of members, or its negation. */
-export type Question = { readonly not: boolean } & (
+export type PairCondition = { readonly not: boolean } & (
   | { readonly ask: "noLeader" | "linked" }
   | { readonly ask: "leads" | "votes" | "marked"; readonly who: Who }
   | { readonly ask: "role"; readonly who: Who; readonly value: number }
@@ -35,14 +35,14 @@ export type Question = { readonly not: boolean } & (
 )
 
 /** A change that an action makes for a pair of members. */
-export type Deed =
+export type PairEffect =
   | { readonly do: "phase" | "link" | "unlink" | "step down" }
   | { readonly do: "lead" | "vote" | "unvote" | "turn" | "unmark" | "forget"; readonly who: Who }
   | { readonly do: "role" | "mark"; readonly who: Who; readonly value: number }
   | { readonly do: "see"; readonly who: Who; readonly whom: Who }
 
 /** A state in which all members are equal. */
-export const initialGroup = (members: readonly string[]): Group => ({
+export const initialGroup = (members: readonly string[]): SymmetricGroup => ({
   leader: null,
   voters: [],
   phase: 0,
@@ -53,10 +53,14 @@ export const initialGroup = (members: readonly string[]): Group => ({
 
 const linkOf = ({ self, other }: Pair): string => `${self}>${other}`
 
-export const isSo = (state: Group, question: Question, pair: Pair): boolean =>
+export const conditionHolds = (state: SymmetricGroup, question: PairCondition, pair: Pair): boolean =>
   isAsked(state, question, pair) !== question.not
 
-function isAsked({ leader, voters, phase, nodes, marks, links }: Group, question: Question, pair: Pair): boolean {
+function isAsked(
+  { leader, voters, phase, nodes, marks, links }: SymmetricGroup,
+  question: PairCondition,
+  pair: Pair,
+): boolean {
   switch (question.ask) {
     case "noLeader":
       return leader === null
@@ -79,22 +83,22 @@ function isAsked({ leader, voters, phase, nodes, marks, links }: Group, question
   }
 }
 
-export function doDeed(draft: Draft<Group>, deed: Deed, pair: Pair): void {
-  if ("who" in deed) {
-    doFor(draft, deed, pair)
+export function applyEffect(draft: Draft<SymmetricGroup>, effect: PairEffect, pair: Pair): void {
+  if ("who" in effect) {
+    doFor(draft, effect, pair)
     return
   }
-  if (deed.do === "phase") draft.phase = (draft.phase + 1) % 3
-  else if (deed.do === "link") draft.links[linkOf(pair)] = 0
-  else if (deed.do === "unlink") delete draft.links[linkOf(pair)]
+  if (effect.do === "phase") draft.phase = (draft.phase + 1) % 3
+  else if (effect.do === "link") draft.links[linkOf(pair)] = 0
+  else if (effect.do === "unlink") delete draft.links[linkOf(pair)]
   else draft.leader = null
 }
 
-function doFor(draft: Draft<Group>, deed: Extract<Deed, { who: Who }>, pair: Pair): void {
-  const name = pair[deed.who]
+function doFor(draft: Draft<SymmetricGroup>, effect: Extract<PairEffect, { who: Who }>, pair: Pair): void {
+  const name = pair[effect.who]
   const node = draft.nodes[name]
   if (node === undefined) return
-  switch (deed.do) {
+  switch (effect.do) {
     case "lead":
       draft.leader = name
       return
@@ -108,10 +112,10 @@ function doFor(draft: Draft<Group>, deed: Extract<Deed, { who: Who }>, pair: Pai
       node.role = (node.role + 1) % 3
       return
     case "role":
-      node.role = deed.value
+      node.role = effect.value
       return
     case "mark":
-      draft.marks[name] = deed.value
+      draft.marks[name] = effect.value
       return
     case "unmark":
       delete draft.marks[name]
@@ -120,6 +124,6 @@ function doFor(draft: Draft<Group>, deed: Extract<Deed, { who: Who }>, pair: Pai
       node.sees = null
       return
     case "see":
-      node.sees = pair[deed.whom]
+      node.sees = pair[effect.whom]
   }
 }

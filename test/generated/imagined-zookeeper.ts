@@ -18,7 +18,7 @@ const root = "/r"
 const offer = { servers: 3, create2: true, getChildren2: true, setWatches: true, addWatch: true }
 
 /** The history of a random run, in which each request gets one of the responses that the strict model allows. */
-export function imaginedHistory(
+export function generateAllowedHistory(
   commands: ReadonlyMap<string, StrictCommand<StrictZooKeeperState>>,
   seed: number,
 ): readonly ExchangeFields[] {

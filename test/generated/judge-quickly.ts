@@ -10,7 +10,7 @@ import { inferRules } from "../../src/oracle/history/zookeeper/rules.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** A verdict on a history of ZooKeeper, and the first impossible line. Nothing is explained, because that takes longer. */
-export interface Judged {
+export interface QuickVerdict {
   readonly verdict: "allowed" | "violated" | "undecided"
   readonly line?: number | undefined
 }
@@ -20,7 +20,7 @@ function read(events: readonly ZooKeeperEvent[]) {
   return { config, lines: [...readLines<Event>(zooKeeperHistories, historyOf(events))] }
 }
 
-export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
+export function byChecker(events: readonly ZooKeeperEvent[]): QuickVerdict {
   const { config, lines } = read(events)
   const checker = zooKeeperHistories.checker(config, {
     shouldStop: () => false,
@@ -33,7 +33,7 @@ export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
 }
 
 /** By the definition. */
-export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): Judged {
+export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): QuickVerdict {
   const { config, lines } = read(events)
   const all = lines.map(({ event }) => event)
   const ids = createIdReader(all)
@@ -43,4 +43,4 @@ export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): 
   return { verdict: verdict === "explained" ? "allowed" : verdict }
 }
 
-export const verdictOn = (events: readonly ZooKeeperEvent[]): Judged["verdict"] => byChecker(events).verdict
+export const verdictOn = (events: readonly ZooKeeperEvent[]): QuickVerdict["verdict"] => byChecker(events).verdict

@@ -2,7 +2,7 @@ import { sameData } from "../../src/engine/data.ts"
 import { emptyTree } from "../../src/model/zookeeper/data/tree.ts"
 import type { DataTree } from "../../src/model/zookeeper/state.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
-import { answerToRead, answerToWrite, isWrite, written } from "./zookeeper-store.ts"
+import { isWrite, respondToRead, respondToWrite, written } from "./zookeeper-store.ts"
 
 interface Client {
   /** The tree that it has seen last. */
@@ -70,7 +70,7 @@ function* unseen(one: Possible): Iterable<Possible> {
 function write(log: readonly DataTree[], request: ZooKeeperEvent) {
   const tree = log.at(-1) ?? emptyTree()
   const { result, next } = written({ zxid: log.length - 1, tree }, request)
-  return { log: next.tree === tree ? log : [...log, next.tree], answer: answerToWrite(result) }
+  return { log: next.tree === tree ? log : [...log, next.tree], answer: respondToWrite(result) }
 }
 
 function after(one: Possible, event: ZooKeeperEvent): readonly Possible[] {
@@ -94,7 +94,7 @@ function after(one: Possible, event: ZooKeeperEvent): readonly Possible[] {
       : []
   const first = request.final === true || request.f === "sync" ? Math.max(client.at, since) : client.at
   return one.log.flatMap((tree, at) =>
-    at >= first && agrees(event, answerToRead(request, tree)) ? [withClient({ at })] : [],
+    at >= first && agrees(event, respondToRead(request, tree)) ? [withClient({ at })] : [],
   )
 }
 

@@ -2,13 +2,13 @@ import { action, type Model } from "../../src/engine/model.ts"
 import { noDeadlockIn, type Property } from "../../src/engine/property.ts"
 import { budgetsFall, everyoneServed, oneToken, type RingFault, ring, tokenMadeAgain } from "../toys/ring.ts"
 import { consistent, someoneCommits, twoPhase } from "../toys/two-phase.ts"
-import { type Alike, alikeModelOf, alikePropertiesOf } from "./alike.ts"
-import { type Described, modelOf, propertiesOf } from "./described.ts"
+import { buildSymmetricModel, buildSymmetricProperties, type SymmetricModel } from "./alike.ts"
+import { type DescribedModel, modelOf, propertiesOf } from "./described.ts"
 
 /** How to build a model, as plain data, so that every thread can build the same one. */
 export type Source =
-  | { readonly of: "described"; readonly described: Described }
-  | { readonly of: "alike"; readonly alike: Alike }
+  | { readonly of: "described"; readonly described: DescribedModel }
+  | { readonly of: "alike"; readonly alike: SymmetricModel }
   | { readonly of: "two-phase"; readonly managers: number; readonly vote: "kept" | "broken" }
   | { readonly of: "ring"; readonly size: number; readonly fault: RingFault }
   | { readonly of: "key-order" }
@@ -24,7 +24,7 @@ export function from<T>(source: Source, use: Use<T>): T {
     case "described":
       return use(modelOf(source.described), propertiesOf(source.described))
     case "alike":
-      return use(alikeModelOf(source.alike), alikePropertiesOf(source.alike))
+      return use(buildSymmetricModel(source.alike), buildSymmetricProperties(source.alike))
     case "two-phase":
       return use(twoPhase(source.managers, source.vote), [consistent, someoneCommits])
     case "ring": {

@@ -6,7 +6,7 @@ import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 
 /** The section `transactions` with every fix that no release has. */
-export const corrected: Readonly<Record<string, string>> = Object.fromEntries(
+export const allFixes: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries(transactionsSection.shape).flatMap(([key, field]) =>
     Object.entries(field.meta()?.labels ?? {}).flatMap(([value, label]) =>
       label === "unreleased" ? [[key, value]] : [],

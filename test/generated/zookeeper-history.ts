@@ -2,8 +2,8 @@ import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { drawRequest } from "../../src/commands/vectors/zookeeper-requests.ts"
 import type { ZkResult } from "../../src/model/zookeeper/data/operations.ts"
 import { buildTree } from "../../src/model/zookeeper/data/tree.ts"
-import { type Entry, eventsOf } from "./zookeeper-log.ts"
-import { answerToRead, answerToWrite, isWrite, type Moment, written } from "./zookeeper-store.ts"
+import { eventsOf, type ZooKeeperLogEntry } from "./zookeeper-log.ts"
+import { isWrite, respondToRead, respondToWrite, type TreeVersion, written } from "./zookeeper-store.ts"
 
 export type ZooKeeperEvent = Readonly<Record<string, unknown>>
 
@@ -52,7 +52,9 @@ export function* zooKeeperHistory({
   seed = 1,
 }: ZooKeeperHistorySize): Iterable<ZooKeeperEvent> {
   const random = newRandom(seed)
-  const log: Entry[] = [{ zxid: 10, events: [], tree: buildTree(nodes.map((path) => ({ path, data: null }))) }]
+  const log: ZooKeeperLogEntry[] = [
+    { zxid: 10, events: [], tree: buildTree(nodes.map((path) => ({ path, data: null }))) },
+  ]
   const clients = Array.from(
     { length: count },
     (_, process): Client => ({ process, at: 0, request: null, written: null, watches: [] }),
@@ -80,7 +82,7 @@ export function* zooKeeperHistory({
       const to =
         client.written?.at ?? Math.max(client.at, log.length - 1 - (request.f === "sync" ? 0 : random.below(4)))
       yield* eventsOn(client, log, to)
-      yield { process, ...without(tells, answerOf(client, log[to] as Moment)) }
+      yield { process, ...without(tells, answerOf(client, log[to] as TreeVersion)) }
       Object.assign(client, { request: null, written: null })
     }
   }
@@ -88,13 +90,13 @@ export function* zooKeeperHistory({
   for (const path of paths) {
     const request = { process: count, type: "invoke", f: "get", path, final: true }
     yield request
-    yield { process: count, ...without(tells, answerOf({ ...last, request }, log.at(-1) as Moment)) }
+    yield { process: count, ...without(tells, answerOf({ ...last, request }, log.at(-1) as TreeVersion)) }
   }
 }
 
 /** Adds the next moment, and returns what came of the write. */
-function write(log: Entry[], request: ZooKeeperEvent): NonNullable<Client["written"]> {
-  const { result, next } = written(log.at(-1) as Moment, request)
+function write(log: ZooKeeperLogEntry[], request: ZooKeeperEvent): NonNullable<Client["written"]> {
+  const { result, next } = written(log.at(-1) as TreeVersion, request)
   const parts = result.ok ? ((request.operations ?? [request]) as readonly ZooKeeperEvent[]) : []
   log.push({ ...next, events: parts.flatMap(({ f, path }) => eventsOf(f, path as string)) })
   return { result, at: log.length - 1 }
@@ -102,9 +104,9 @@ function write(log: Entry[], request: ZooKeeperEvent): NonNullable<Client["writt
 
 const answerOf = (
   { request, written: write }: Pick<Client, "request" | "written">,
-  moment: Moment,
+  moment: TreeVersion,
 ): ZooKeeperEvent => ({
-  ...(write === null ? answerToRead(request as ZooKeeperEvent, moment.tree) : answerToWrite(write.result)),
+  ...(write === null ? respondToRead(request as ZooKeeperEvent, moment.tree) : respondToWrite(write.result)),
   zxid: moment.zxid,
 })
 
@@ -117,18 +119,18 @@ function without(tells: string, { zxid, version, ...event }: ZooKeeperEvent): Zo
 }
 
 /** A server moves on. It sends the events of watches, and sets the watch that its client asks for. */
-function* eventsOn(client: Client, log: readonly Entry[], to: number): Iterable<ZooKeeperEvent> {
+function* eventsOn(client: Client, log: readonly ZooKeeperLogEntry[], to: number): Iterable<ZooKeeperEvent> {
   const { process, request } = client
   // Without a watch there is nothing to send, and a long history has many moments to compare.
   if (client.watches.length === 0) client.at = Math.max(client.at, to)
   for (; client.at < to; client.at += 1)
-    for (const { path, event } of (log[client.at + 1] as Entry).events) {
+    for (const { path, event } of (log[client.at + 1] as ZooKeeperLogEntry).events) {
       const isFired = isFiredBy(path, event)
       if (client.watches.some(isFired)) yield { process, type: "event", f: "watch", path, event }
       client.watches = client.watches.filter((watch) => !isFired(watch))
     }
   const { f, path, watch } = (request ?? {}) as { readonly f: string; readonly path: string; readonly watch?: true }
-  const isThere = (log[to] as Moment).tree.nodes[path] !== undefined
+  const isThere = (log[to] as TreeVersion).tree.nodes[path] !== undefined
   if (watch && (isThere || f === "exists")) client.watches.push({ kind: f === "children" ? "child" : "data", path })
 }
 

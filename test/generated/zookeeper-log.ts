@@ -6,7 +6,7 @@ import type { DataTree } from "../../src/model/zookeeper/state.ts"
 type ZooKeeperEvent = Readonly<Record<string, unknown>>
 
 /** A tree of the protocol model, the zxid that made it, and the events that this change has for watches. */
-export interface Entry {
+export interface ZooKeeperLogEntry {
   readonly zxid: number
   readonly tree: DataTree
   readonly events: readonly { readonly path: string; readonly event: string }[]
@@ -23,22 +23,26 @@ export function statOf(tree: DataTree, path: string): ZooKeeperEvent | undefined
   return { version, czxid, mzxid, pzxid, ...counts, ephemeralOwner: owner === null ? 0 : sessionId(owner) }
 }
 
-export function opened({ zxid, tree }: Entry, id: number): Entry {
+export function opened({ zxid, tree }: ZooKeeperLogEntry, id: number): ZooKeeperLogEntry {
   const txn = { zxid: zxid + 1, changes: {}, session: { id, opened: { client: "" } } }
   return { zxid: zxid + 1, tree: applyTxn(tree, txn), events: [] }
 }
 
-export const ended = ({ zxid, tree }: Entry, session: number): Entry => ({
+export const ended = ({ zxid, tree }: ZooKeeperLogEntry, session: number): ZooKeeperLogEntry => ({
   zxid: zxid + 1,
   tree: applyTxn(tree, prepareCloseSession(tree, session, zxid + 1)),
   events: ephemeralsOf(tree, session).flatMap((path) => eventsOf("delete", path)),
 })
 
 /** The entry after a write, and its response. A rejected write takes a zxid too. */
-export function written(last: Entry, session: number, request: ZooKeeperEvent): readonly [Entry, ZooKeeperEvent] {
+export function written(
+  last: ZooKeeperLogEntry,
+  session: number,
+  request: ZooKeeperEvent,
+): readonly [ZooKeeperLogEntry, ZooKeeperEvent] {
   if (request.f === "close") return [ended(last, session), { type: "ok" }]
   const zxid = last.zxid + 1
-  const events: Entry["events"][number][] = []
+  const events: ZooKeeperLogEntry["events"][number][] = []
   const results: ZooKeeperEvent[] = []
   let { tree } = last
   for (const { f, value, version = -1, ...rest } of (request.operations ?? [request]) as readonly ZooKeeperEvent[]) {
@@ -62,7 +66,7 @@ export function written(last: Entry, session: number, request: ZooKeeperEvent): 
 }
 
 /** What one write means for watches: first for its node, then for the parent. */
-export function eventsOf(f: unknown, path: string): Entry["events"] {
+export function eventsOf(f: unknown, path: string): ZooKeeperLogEntry["events"] {
   if (f !== "create" && f !== "delete") return f === "set" ? [{ path, event: "NodeDataChanged" }] : []
   const own = { path, event: f === "create" ? "NodeCreated" : "NodeDeleted" }
   return [own, { path: parentOf(path), event: "NodeChildrenChanged" }]

@@ -1,8 +1,8 @@
 import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { buildTree } from "../../src/model/zookeeper/data/tree.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
-import { type Entry, ended, opened, sessionId, statOf, written } from "./zookeeper-log.ts"
-import { answerToRead } from "./zookeeper-store.ts"
+import { ended, opened, sessionId, statOf, written, type ZooKeeperLogEntry } from "./zookeeper-log.ts"
+import { respondToRead } from "./zookeeper-store.ts"
 import { workloads } from "./zookeeper-workloads.ts"
 
 export interface SessionsSize {
@@ -40,8 +40,8 @@ export function* zooKeeperSessions(size: SessionsSize): Iterable<ZooKeeperEvent>
   const { operations, clients: count = 3, workload = "mixed", lost = 0.02, pipelined = 1, lag = 3 } = size
   const { tells = "stat", seed = 1 } = size
   const random = newRandom(seed)
-  const log: Entry[] = [{ zxid: 2 ** 32 + 1, tree: buildTree([{ path: "/q", data: "" }]), events: [] }]
-  const last = () => log.at(-1) as Entry
+  const log: ZooKeeperLogEntry[] = [{ zxid: 2 ** 32 + 1, tree: buildTree([{ path: "/q", data: "" }]), events: [] }]
+  const last = () => log.at(-1) as ZooKeeperLogEntry
   const clients = Array.from(
     { length: count },
     (_, process): Client => ({ process, session: undefined, at: 0, sent: [], coming: [], watches: [], mine: [] }),
@@ -61,11 +61,11 @@ export function* zooKeeperSessions(size: SessionsSize): Iterable<ZooKeeperEvent>
   function read(client: Client, request: ZooKeeperEvent): ZooKeeperEvent {
     const { f, path, watch, final } = request as { f: string; path: string; watch?: boolean; final?: boolean }
     movesOn(client, log.length - 1 - (f === "sync" || final ? 0 : random.below(lag + 1)))
-    const { tree } = log[client.at] as Entry
+    const { tree } = log[client.at] as ZooKeeperLogEntry
     const stat = statOf(tree, path)
     if (watch && (stat || f === "exists"))
       client.watches = [...client.watches, { kind: f === "children" ? "child" : "data", path }]
-    return { ...answerToRead(request, tree), stat }
+    return { ...respondToRead(request, tree), stat }
   }
 
   function write({ session }: Client, request: ZooKeeperEvent): ZooKeeperEvent {

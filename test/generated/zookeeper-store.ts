@@ -6,7 +6,7 @@ import type { DataTree } from "../../src/model/zookeeper/state.ts"
 type Fields = Readonly<Record<string, unknown>>
 
 /** A tree, and the zxid that made it. */
-export interface Moment {
+export interface TreeVersion {
   readonly zxid: number
   readonly tree: DataTree
 }
@@ -26,19 +26,22 @@ function writeOf({ f, path, value, version }: Fields): ZkWrite {
 }
 
 /** The result of a write, and the next moment. Every write has a zxid of its own, also one that is rejected. */
-export function written({ zxid, tree }: Moment, request: Fields): { readonly result: ZkResult; readonly next: Moment } {
+export function written(
+  { zxid, tree }: TreeVersion,
+  request: Fields,
+): { readonly result: ZkResult; readonly next: TreeVersion } {
   const { result, txn } = prepare(tree, null, operationOf(request), zxid + 1)
   return { result, next: { zxid: zxid + 1, tree: txn === null ? tree : applyTxn(tree, txn) } }
 }
 
 /** The response to a write, as a history shows it. */
-export const answerToWrite = (result: ZkResult): Fields & { readonly type: "ok" | "fail" } =>
+export const respondToWrite = (result: ZkResult): Fields & { readonly type: "ok" | "fail" } =>
   result.ok
     ? { type: "ok", ...(result.version !== undefined && { version: result.version }) }
     : { type: "fail", error: result.error }
 
 /** The response of a server that has come to this tree. */
-export function answerToRead({ f, path }: Fields, tree: DataTree): Fields & { readonly type: "ok" | "fail" } {
+export function respondToRead({ f, path }: Fields, tree: DataTree): Fields & { readonly type: "ok" | "fail" } {
   const node = tree.nodes[path as string]
   if (f === "sync") return { type: "ok" }
   if (f === "exists") return { type: "ok", exists: node !== undefined, ...(node && { version: node.version }) }

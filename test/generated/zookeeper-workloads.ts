@@ -3,7 +3,7 @@ import { parentOf } from "../../src/model/zookeeper/data/tree.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** What a client knows when it generates its next request. */
-export interface Drawing {
+export interface ClientKnowledge {
   readonly random: SeededRandom
   /** Data that nobody has written yet. */
   readonly value: string
@@ -13,7 +13,7 @@ export interface Drawing {
 
 const paths = ["/q/a", "/q/b", "/q/a/x"]
 
-function drawWrite({ random: { below }, value, mine }: Drawing): ZooKeeperEvent {
+function drawWrite({ random: { below }, value, mine }: ClientKnowledge): ZooKeeperEvent {
   const path = paths[below(paths.length)] as string
   const version = below(3) === 0 ? { version: below(3) } : {}
   const drawn = below(12)
@@ -26,7 +26,7 @@ function drawWrite({ random: { below }, value, mine }: Drawing): ZooKeeperEvent 
 /** Each workload generates the next request of a client. The node `/q` exists from the start. */
 export const workloads = {
   /** Everything at once, on a few nodes. The parts of a multi often concern the same one. */
-  mixed(drawing: Drawing): ZooKeeperEvent {
+  mixed(drawing: ClientKnowledge): ZooKeeperEvent {
     const { below } = drawing.random
     const path = paths[below(paths.length)] as string
     const watch = below(3) === 0
@@ -39,7 +39,7 @@ export const workloads = {
     return { f: "multi", operations: Array.from({ length: 2 + below(2) }, (_, at) => part(at)) }
   },
   /** ZooKeeper's recipe for a lock: create a sequential node, list and watch the others, and delete one's own. */
-  lock({ random, value, mine }: Drawing): ZooKeeperEvent {
+  lock({ random, value, mine }: ClientKnowledge): ZooKeeperEvent {
     if (mine.length === 0) return { f: "create", path: "/q/lock-", value, ephemeral: true, sequential: true }
     return random.below(2) === 0 ? { f: "children", path: "/q", watch: true } : { f: "delete", path: mine.pop() }
   },

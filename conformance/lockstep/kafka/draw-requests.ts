@@ -1,4 +1,4 @@
-import type { PartitionView, Request } from "../../../src/commands/lockstep/recording/tape.ts"
+import type { PartitionView, TopicRequest } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { type Option, someOf, weighted } from "../chance.ts"
 
@@ -17,7 +17,7 @@ export interface Situation {
 const partitionsMax = 2
 
 /** The next request for a topic, or none. Requests that can change the topic are the most likely. */
-export function drawRequest(situation: Situation, partitions: readonly PartitionView[] = []): Request | undefined {
+export function drawRequest(situation: Situation, partitions: readonly PartitionView[] = []): TopicRequest | undefined {
   const { chance, deletes } = situation
   const partition = chance.below(Math.max(1, partitions.length))
   const view = partitions[partition]
@@ -27,7 +27,7 @@ export function drawRequest(situation: Situation, partitions: readonly Partition
       [1, [{ is: "delete" }, ...misplaced(0)]],
     ])
   const ofPartition = weighted(chance, partitionRequests(situation, view))
-  return weighted<Request | undefined>(chance, [
+  return weighted<TopicRequest | undefined>(chance, [
     [150, [partition === 0 ? ofPartition : { ...ofPartition, partition }]],
     [14, [1, 2, 3].map((minInsyncReplicas) => ({ is: "configure", minInsyncReplicas }))],
     [6, [true, false, false].map((uncleanElection) => ({ is: "configure", uncleanElection }))],
@@ -38,7 +38,7 @@ export function drawRequest(situation: Situation, partitions: readonly Partition
   ])
 }
 
-export function drawCreation({ chance, brokers }: Pick<Situation, "chance" | "brokers">): Request {
+export function drawCreation({ chance, brokers }: Pick<Situation, "chance" | "brokers">): TopicRequest {
   const factor = chance.pick([1, 2, 2, 2, 3, 3, 3])
   return {
     is: "create",
@@ -49,7 +49,7 @@ export function drawCreation({ chance, brokers }: Pick<Situation, "chance" | "br
 }
 
 type PartitionRequest = Extract<
-  Request,
+  TopicRequest,
   { readonly partition?: number; readonly is: "write" | "reassign" | "cancel" | `elect-${string}` }
 >
 
@@ -83,7 +83,7 @@ function targets({ chance, brokers, running }: Situation, view: PartitionView): 
 }
 
 /** Kafka places the new partition, or the request does. It may name the wrong number of replicas. */
-function expansions({ chance, brokers }: Situation, { replicas }: PartitionView): readonly Request[] {
+function expansions({ chance, brokers }: Situation, { replicas }: PartitionView): readonly TopicRequest[] {
   const sizes = [replicas.length, replicas.length, 1 + chance.below(3)]
   return [
     { is: "add-partition" },
@@ -92,7 +92,7 @@ function expansions({ chance, brokers }: Situation, { replicas }: PartitionView)
 }
 
 /** Requests for a partition that does not exist. */
-const misplaced = (partition: number): readonly Request[] => [
+const misplaced = (partition: number): readonly TopicRequest[] => [
   { is: "reassign", partition, replicas: [1] },
   { is: "cancel", partition },
   { is: "elect-preferred", partition },

@@ -1,9 +1,9 @@
 import {
   hasQuorum,
-  type Status,
-  type Statuses,
+  type ServerStatus,
+  type ServerStatuses,
   upOf,
-  whyUnplayable,
+  whyUnrunnable,
 } from "../../../src/commands/lockstep/real/playable.ts"
 import type { ServerEvent } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
@@ -11,21 +11,21 @@ import { weighted } from "../chance.ts"
 
 /** The event for each server of a role that has a status. */
 const eventsOf = (
-  statuses: Statuses,
+  statuses: ServerStatuses,
   is: ServerEvent["is"],
   role: ServerEvent["role"],
-  status: Status,
+  status: ServerStatus,
 ): readonly ServerEvent[] => statuses[role].flatMap((one, at) => (one === status ? [{ is, role, id: at + 1 }] : []))
 
 /** The events that bring back all servers, the quorum first. */
-export const recoveries = (statuses: Statuses): readonly ServerEvent[] =>
+export const recoveries = (statuses: ServerStatuses): readonly ServerEvent[] =>
   (["quorum", "broker"] as const).flatMap((role) => [
     ...eventsOf(statuses, "start", role, "down"),
     ...eventsOf(statuses, "resume", role, "paused"),
   ])
 
 /** The next event of a server. The more brokers are up, the more likely one fails. One stays up, and a lost quorum returns soon. */
-export function drawServerEvent(chance: Chance, statuses: Statuses): ServerEvent {
+export function drawServerEvent(chance: Chance, statuses: ServerStatuses): ServerEvent {
   const spare = upOf(statuses.broker).length - 1
   const down = statuses.broker.filter((status) => status === "down").length
   const quorumRisk = upOf(statuses.quorum).length === 3 ? 3 : 1
@@ -42,7 +42,7 @@ export function drawServerEvent(chance: Chance, statuses: Statuses): ServerEvent
     [hasQuorum(statuses) ? 5 : 30, "start", "quorum", "down"],
     [hasQuorum(statuses) ? 5 : 30, "resume", "quorum", "paused"],
   ] as const
-  const isPlayable = (server: ServerEvent): boolean => whyUnplayable(statuses, { server }) === undefined
+  const isPlayable = (server: ServerEvent): boolean => whyUnrunnable(statuses, { server }) === undefined
   return weighted(
     chance,
     options.map(([weight, is, role, status]) => [weight, eventsOf(statuses, is, role, status).filter(isPlayable)]),

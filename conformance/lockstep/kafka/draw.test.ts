@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { PartitionView, Round } from "../../../src/commands/lockstep/recording/tape.ts"
+import type { PartitionView, RecordedRound } from "../../../src/commands/lockstep/recording/tape.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { chanceFrom } from "../chance.ts"
 import { kafka } from "./subject.ts"
@@ -17,9 +17,9 @@ const view: PartitionView = {
 }
 
 /** An episode on servers whose topics never change. Each of its moves must be playable. */
-function episode(seed: number): readonly Round[] {
+function episode(seed: number): readonly RecordedRound[] {
   const shape = { release: "kafka-4.4.0", mode: "kraft", brokers: 4, quorum: seed % 2 === 0 ? 1 : 3 } as const
-  const rounds: Round[] = []
+  const rounds: RecordedRound[] = []
   for (const move of kafka.draw(chanceFrom(seed), shape, { topics: 3, faults: 12 }, rounds)) {
     expect(kafka.whyUnplayable(shape, rounds, move)).toBeUndefined()
     rounds.push({ ...move, topics: { t1: [view], t2: [view] } })

@@ -1,5 +1,10 @@
 import { hasQuorum, statusesAfter, upOf } from "../../../src/commands/lockstep/real/playable.ts"
-import type { ClusterShape, Move, Request, Round } from "../../../src/commands/lockstep/recording/tape.ts"
+import type {
+  ClusterShape,
+  LockstepMove,
+  RecordedRound,
+  TopicRequest,
+} from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { EpisodeSize } from "../subject.ts"
@@ -11,17 +16,17 @@ export function* drawEpisode(
   chance: Chance,
   shape: ClusterShape,
   size: EpisodeSize,
-  rounds: readonly Round[],
-): Generator<Move> {
+  rounds: readonly RecordedRound[],
+): Generator<LockstepMove> {
   const brokers = upTo(shape.brokers)
   const deletes = chance.happens(0.5)
 
-  function forEachTopic(draw: (topic: string) => Request | undefined): Move {
+  function forEachTopic(draw: (topic: string) => TopicRequest | undefined): LockstepMove {
     const drawn = upTo(size.topics).map((number) => [`t${number}`, draw(`t${number}`)] as const)
     return { requests: Object.fromEntries(drawn.flatMap(([topic, request]) => (request ? [[topic, request]] : []))) }
   }
 
-  function* requestRounds(count: number): Generator<Move> {
+  function* requestRounds(count: number): Generator<LockstepMove> {
     for (let left = count; left > 0 && hasQuorum(statusesAfter(shape, rounds)); left -= 1) {
       const running = upOf(statusesAfter(shape, rounds).broker)
       const situation = { chance, brokers, running, deletes, record: rounds.length }

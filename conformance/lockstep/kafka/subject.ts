@@ -1,11 +1,11 @@
-import { type Comparison, compareTape } from "../../../src/commands/lockstep/instance/compare.ts"
+import { compareRecording, type RecordingComparison } from "../../../src/commands/lockstep/instance/compare.ts"
 import { signatureOf } from "../../../src/commands/lockstep/instance/difference.ts"
-import { comparisonLines, differenceLines } from "../../../src/commands/lockstep/instance/report.ts"
-import { statusesAfter, whyUnplayable } from "../../../src/commands/lockstep/real/playable.ts"
+import { formatComparisonLines, formatDifferenceLines } from "../../../src/commands/lockstep/instance/report.ts"
+import { statusesAfter, whyUnrunnable } from "../../../src/commands/lockstep/real/playable.ts"
 import { RealCluster } from "../../../src/commands/lockstep/real/real-cluster.ts"
-import { readTape } from "../../../src/commands/lockstep/recording/read.ts"
-import type { ClusterShape, Move, Round } from "../../../src/commands/lockstep/recording/tape.ts"
-import { tapeText } from "../../../src/commands/lockstep/recording/write.ts"
+import { readRecording } from "../../../src/commands/lockstep/recording/read.ts"
+import type { ClusterShape, LockstepMove, RecordedRound } from "../../../src/commands/lockstep/recording/tape.ts"
+import { formatRecording } from "../../../src/commands/lockstep/recording/write.ts"
 import { outagesOf } from "../shrink.ts"
 import type { Place, Subject } from "../subject.ts"
 import { drawEpisode } from "./draw.ts"
@@ -13,24 +13,24 @@ import { withVariants } from "./variants.ts"
 
 export interface KafkaTypes {
   readonly shape: ClusterShape
-  readonly move: Move
-  readonly round: Round
-  readonly comparison: Comparison
+  readonly move: LockstepMove
+  readonly round: RecordedRound
+  readonly comparison: RecordingComparison
 }
 
 /** Kafka in either mode. Many timelines share a cluster, each as a topic. */
 export const kafka: Subject<KafkaTypes> = {
   start: (shape) => RealCluster.start(shape),
-  whyUnplayable: (shape, before, move) => whyUnplayable(statusesAfter(shape, before), move),
+  whyUnplayable: (shape, before, move) => whyUnrunnable(statusesAfter(shape, before), move),
   // One topic then keeps a broker from all others.
   isLast: ({ lockedOut = [] }) => lockedOut.length > 0,
   draw: drawEpisode,
-  read: readTape,
-  text: tapeText,
-  compare: (tape, profile) => compareTape(tape, profile === undefined ? {} : { profile }),
+  read: readRecording,
+  text: formatRecording,
+  compare: (tape, profile) => compareRecording(tape, profile === undefined ? {} : { profile }),
   symptomOf: signatureOf,
-  tell: differenceLines,
-  report: comparisonLines,
+  tell: formatDifferenceLines,
+  report: formatComparisonLines,
   moveOf: ({ server, requests }) => (server === undefined ? { requests } : { server }),
   narrow,
   parts: outagesOf,
@@ -43,7 +43,7 @@ export const kafkaWith = (sessionSeconds: number | undefined): Subject<KafkaType
     ? kafka
     : { ...kafka, start: (shape) => RealCluster.start(shape, { sessionMs: 1000 * sessionSeconds }) }
 
-function narrow(round: Round, index: number, differences: readonly Place[]): Round | undefined {
+function narrow(round: RecordedRound, index: number, differences: readonly Place[]): RecordedRound | undefined {
   if (differences.some(({ topic }) => topic === null)) return round
   const only = <T>(byTopic: Readonly<Record<string, T>> = {}): Record<string, T> =>
     Object.fromEntries(Object.entries(byTopic).filter(([name]) => differences.some(({ topic }) => topic === name)))

@@ -1,4 +1,4 @@
-import type { Move } from "../../../src/commands/lockstep/recording/tape.ts"
+import type { LockstepMove } from "../../../src/commands/lockstep/recording/tape.ts"
 import { chanceFrom } from "../chance.ts"
 
 /** With more topics, a round takes much longer. */
@@ -9,7 +9,7 @@ const variantsMax = 60
  * leaves out one request, or a random share of them. The first request creates the topic, and stays. A timeline of several
  * topics has no variants.
  */
-export function withVariants(story: readonly Move[]): readonly Move[] {
+export function withVariants(story: readonly LockstepMove[]): readonly LockstepMove[] {
   if (story.some(({ requests = {} }) => Object.keys(requests).length > 1)) return story
   const chance = chanceFrom(story.length)
   const optional = story
@@ -21,7 +21,7 @@ export function withVariants(story: readonly Move[]): readonly Move[] {
   const shares = Array.from({ length: Math.min(2 ** optional.length - 1, variantsMax) - singles.length }, (_, at) =>
     randomShare(at),
   )
-  const leftOut: readonly (readonly Move[])[] = [[], optional, ...singles, ...shares]
+  const leftOut: readonly (readonly LockstepMove[])[] = [[], optional, ...singles, ...shares]
   return story.map((move) => {
     const [request] = Object.values(move.requests ?? {})
     if (request === undefined) return move

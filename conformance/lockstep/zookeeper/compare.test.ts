@@ -1,12 +1,12 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { storedTapes } from "../../../src/commands/lockstep/recording/stored.ts"
+import { listStoredRecordings } from "../../../src/commands/lockstep/recording/stored.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareEnsemble } from "./compare.ts"
 import { readEnsembleTape } from "./tape.ts"
 import { symptomOf } from "./words.ts"
 
-const stored = storedTapes(packageRoot).filter(({ system }) => system === "zookeeper")
+const stored = listStoredRecordings(packageRoot).filter(({ system }) => system === "zookeeper")
 
 test.each(stored)("the model of ZooKeeper follows $name", ({ file }) => {
   const tape = readEnsembleTape(file)

@@ -5,7 +5,13 @@ import { packageRoot } from "../../../src/support/package-root.ts"
 import { isForTuning, shuffled } from "../halves.ts"
 import { machine, report } from "../report.ts"
 import { compareDirected } from "./directed.ts"
-import { type Examined, generalScenarios, hasOldRule, hasTransactions, transactionScenarios } from "./examine.ts"
+import {
+  type BlindSearchResult,
+  generalScenarios,
+  hasOldRule,
+  hasTransactions,
+  transactionScenarios,
+} from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
 import { partsTable } from "./parts-table.ts"
 
@@ -54,7 +60,7 @@ async function measure(): Promise<readonly string[]> {
   const workers = values.workers === undefined ? undefined : Number(values.workers)
   if (mode === "directed") return compareDirected(sample, seed, seconds, workers)
   if (mode === "blind") return table(await examineAll(sample, ({ id }) => [id, seed, seconds], workers))
-  const results = await examineAll<Bug, Record<string, Examined>>(
+  const results = await examineAll<Bug, Record<string, BlindSearchResult>>(
     sample,
     ({ id }) => [id, seed, seconds, mode],
     workers,
@@ -62,7 +68,7 @@ async function measure(): Promise<readonly string[]> {
   return partsTable([...results.values()])
 }
 
-function table(results: ReadonlyMap<Bug, Examined>): readonly string[] {
+function table(results: ReadonlyMap<Bug, BlindSearchResult>): readonly string[] {
   const limits = [...[5, 30].filter((limit) => limit < Number(seconds)), Number(seconds)]
   const within = (some: readonly Bug[], limit: number): readonly Bug[] =>
     some.filter((bug) => (results.get(bug)?.seconds ?? Number.POSITIVE_INFINITY) <= limit)

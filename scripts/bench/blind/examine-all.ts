@@ -5,10 +5,10 @@ import { join } from "node:path"
 import { promisify } from "node:util"
 import { buildOurs } from "../build.ts"
 import { onAllCores } from "../on-all-cores.ts"
-import type { Examined } from "./examine.ts"
+import type { BlindSearchResult } from "./examine.ts"
 
 /** Builds Quorate, and runs `one.ts` with the words of each item. */
-export async function examineAll<T, R = Examined>(
+export async function examineAll<T, R = BlindSearchResult>(
   items: readonly T[],
   wordsOf: (item: T) => readonly string[],
   workers?: number,

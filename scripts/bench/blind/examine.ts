@@ -44,7 +44,7 @@ export const hasTransactions = ({ model, config }: Bug): boolean => model === "t
 const ofClients = ["kafka.producer", "kafka.consumer", "kafka.consumerReplica", "transactions.application"]
 
 /** How the search for one bug ended. */
-export interface Examined {
+export interface BlindSearchResult {
   /** CPU seconds of the process until the find; null if there was none. */
   readonly seconds: number | null
   readonly property: string | null
@@ -105,19 +105,24 @@ export const hasOldRule = (bug: Bug): boolean =>
   )
 
 /** One side of the comparison of the directed search with the undirected one. */
-export function examineOldRule(bug: Bug, seed: number, secondsMax: number, mode: "directed" | "undirected"): Examined {
+export function examineOldRule(
+  bug: Bug,
+  seed: number,
+  secondsMax: number,
+  mode: "directed" | "undirected",
+): BlindSearchResult {
   const plan = mode === "directed" ? directedPlan(bug, seed) : blindPlan(bug, seed)
   return examine(plan, findFix(bug, plan.system, plan.config), secondsMax)
 }
 
 /** The search of `check --budget` for a bug of the catalogue, without the traces of its rules. */
-export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
+export function examineBug(bug: Bug, seed: number, secondsMax: number): BlindSearchResult {
   const plan = blindPlan(bug, seed)
   return examine(plan, findFix(bug, plan.system, plan.config), secondsMax, { shrinks: true })
 }
 
 /** The same with each part of that search alone. The seconds are those of the part, whether it finds the bug or not. */
-export function examineParts(bug: Bug, seed: number, secondsMax: number): Readonly<Record<string, Examined>> {
+export function examineParts(bug: Bug, seed: number, secondsMax: number): Readonly<Record<string, BlindSearchResult>> {
   const plan = blindPlan(bug, seed)
   const correction = findFix(bug, plan.system, plan.config)
   // The first part pays for the compiler, so each bug has an order of its own.
@@ -132,7 +137,7 @@ export function examineParts(bug: Bug, seed: number, secondsMax: number): Readon
 }
 
 /** The search of `check SCENARIO --set RULE=VALUE`, with default options and without the stored traces. */
-export function examineChoice(name: string, set: string, seed: number): Examined {
+export function examineChoice(name: string, set: string, seed: number): BlindSearchResult {
   const wrong = parseOverride(set)
   const plan = createPlan(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
   const value = ruleChoices(plan.system).find(({ id }) => id === wrong.path.join("."))?.values[0]
@@ -145,7 +150,7 @@ function examine(
   correction: readonly Override[],
   secondsMax: number,
   { part, shrinks }: { readonly part?: SearchPartName; readonly shrinks?: true } = {},
-): Examined {
+): BlindSearchResult {
   const { system, config, knownDefects } = plan
   const withoutBug = newSubjects({ ...plan, config: applyOverrides(system, config, correction) })
   const shouldStop = (): boolean => cpuSeconds() >= secondsMax

@@ -3,7 +3,7 @@ import { compileForRuns } from "../../../src/cli/process/compiler.ts"
 import { type Bug, readBugEntry } from "../../../src/formats/spec/bugs.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
-import { type Examined, examineBug, examineChoice, examineOldRule, examineParts } from "./examine.ts"
+import { type BlindSearchResult, examineBug, examineChoice, examineOldRule, examineParts } from "./examine.ts"
 
 /**
  * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [parts|directed|undirected]`, or
@@ -17,7 +17,7 @@ function bugOfId(): Bug {
   return bug
 }
 
-function tell(name: string, { property, seconds, runs, others, steps }: Examined): void {
+function tell(name: string, { property, seconds, runs, others, steps }: BlindSearchResult): void {
   const found = property === null ? "not found" : `${property} after ${seconds?.toFixed(1)} s`
   const more = others.length === 0 ? "" : `; also without the bug: ${[...new Set(others)].join(", ")}`
   console.error(`${name}: ${found}, ${runs} runs${steps === undefined ? "" : `, ${steps} steps`}${more}`)

@@ -1,8 +1,8 @@
 import { partNames } from "../../../src/commands/check/mixed/parts.ts"
-import type { Examined } from "./examine.ts"
+import type { BlindSearchResult } from "./examine.ts"
 
 /** What each part of the search found alone. `results` has the parts' results for each bug. */
-export function partsTable(results: readonly Readonly<Record<string, Examined>>[]): readonly string[] {
+export function partsTable(results: readonly Readonly<Record<string, BlindSearchResult>>[]): readonly string[] {
   const finders = results.map((one) => partNames.filter((part) => one[part]?.property != null))
   const rows = partNames.map((part) => {
     const found = finders.filter((parts) => parts.includes(part))

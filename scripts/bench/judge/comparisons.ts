@@ -7,14 +7,14 @@ import { registerLines } from "./register-lines.ts"
 import { lockRecipe, nodeData, zooKeeperLines } from "./zookeeper-lines.ts"
 
 /** Writes some histories into a folder, or finds them, and returns their paths. */
-export type Input = (directory: string) => readonly string[]
+export type JudgeBenchInput = (directory: string) => readonly string[]
 
 /** A row of the table: Quorate on an input, beside another program on the same input, or beside itself on another one. */
-export interface Comparison {
+export interface JudgeComparison {
   readonly name: string
-  readonly input: Input
+  readonly input: JudgeBenchInput
   readonly verdict?: "allowed" | "violated"
-  readonly beside: "the yardstick" | "Porcupine" | { readonly name: string; readonly input: Input }
+  readonly beside: "the yardstick" | "Porcupine" | { readonly name: string; readonly input: JudgeBenchInput }
 }
 
 function written(directory: string, lines: Iterable<object | string>): string {
@@ -33,13 +33,17 @@ function written(directory: string, lines: Iterable<object | string>): string {
 }
 
 const fileOf =
-  (lines: () => Iterable<object | string>): Input =>
+  (lines: () => Iterable<object | string>): JudgeBenchInput =>
   (directory) => [written(directory, lines())]
 
 /** An empty history of Kafka. It shows how long a program needs to start. */
 export const nothing = fileOf(() => lateRecord(0).slice(0, 1))
 
-const kafka = (name: string, load: Omit<KafkaLoad, "operations">, ...sizes: readonly number[]): readonly Comparison[] =>
+const kafka = (
+  name: string,
+  load: Omit<KafkaLoad, "operations">,
+  ...sizes: readonly number[]
+): readonly JudgeComparison[] =>
   sizes.map((operations) => ({
     name: `Kafka, ${name}, ${formatNumber(operations)} operations`,
     input: fileOf(() => kafkaLines({ ...load, operations })),
@@ -47,23 +51,23 @@ const kafka = (name: string, load: Omit<KafkaLoad, "operations">, ...sizes: read
     beside: "the yardstick",
   }))
 
-const zooKeeper = (name: string, workload: typeof nodeData): Comparison => ({
+const zooKeeper = (name: string, workload: typeof nodeData): JudgeComparison => ({
   name: `ZooKeeper, ${name}, 100,000 operations`,
   input: fileOf(() => zooKeeperLines(workload, 100_000)),
   verdict: "allowed",
   beside: { name: "10,000 operations", input: fileOf(() => zooKeeperLines(workload, 10_000)) },
 })
 
-const violation = (name: string, lines: (isWrong: boolean) => Iterable<object | string>): Comparison => ({
+const violation = (name: string, lines: (isWrong: boolean) => Iterable<object | string>): JudgeComparison => ({
   name: `${name}, 100,000 operations`,
   input: fileOf(() => lines(true)),
   verdict: "violated",
   beside: { name: "the same without it", input: fileOf(() => lines(false)) },
 })
 
-const registers = (name: string, input: Input): Comparison => ({ name, input, beside: "Porcupine" })
+const registers = (name: string, input: JudgeBenchInput): JudgeComparison => ({ name, input, beside: "Porcupine" })
 
-function publicRegisters(folder: string): Comparison {
+function publicRegisters(folder: string): JudgeComparison {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".edn"))
   return registers(`${names.length} public histories of registers`, () =>
     names.sort().map((name) => join(folder, name)),
@@ -71,7 +75,7 @@ function publicRegisters(folder: string): Comparison {
 }
 
 /** `publicFolder` holds histories of registers that Jepsen has recorded. */
-export const comparisons = (publicFolder: string | undefined): readonly Comparison[] => [
+export const comparisons = (publicFolder: string | undefined): readonly JudgeComparison[] => [
   ...kafka("20 producers", { producers: 20 }, 1_000, 10_000, 30_000, 100_000, 1_000_000),
   ...kafka("5 producers, 1 in flight, all answered", { producers: 5, inFlight: 1, lost: 0 }, 100_000, 1_000_000),
   ...kafka("50 producers, batches of 16", { producers: 50, batch: 16 }, 10_000, 100_000),

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { upTo } from "../../../src/model/up-to.ts"
 import { build, notInstalled } from "../others/checker.ts"
 import { markdown, median } from "../table.ts"
-import { type Comparison, comparisons, nothing } from "./comparisons.ts"
+import { comparisons, type JudgeComparison, nothing } from "./comparisons.ts"
 
 /** A command, with the CPU time of each run and the verdicts that it printed. */
 interface Timed {
@@ -27,7 +27,7 @@ function run(command: Timed): void {
 }
 
 /** Porcupine has no verdict for a history in which nothing succeeded, so there `unreached` counts as `allowed`. */
-function checkVerdicts({ name, verdict, beside }: Comparison, ours: Timed, other: Timed): void {
+function checkVerdicts({ name, verdict, beside }: JudgeComparison, ours: Timed, other: Timed): void {
   const found = ours.verdicts.join()
   const wanted = verdict ?? other.verdicts.join()
   const isRight =
@@ -75,7 +75,7 @@ export function judgeTable(dist: string, directory: string, rounds: number): rea
   ]
 }
 
-function rowOf({ name, beside }: Comparison, { seconds }: Timed, other: Timed, start: number): readonly string[] {
+function rowOf({ name, beside }: JudgeComparison, { seconds }: Timed, other: Timed, start: number): readonly string[] {
   const ratio = (median(seconds) - (beside === "Porcupine" ? start : 0)) / median(other.seconds)
   return [
     name,

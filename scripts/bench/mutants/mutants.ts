@@ -8,8 +8,8 @@ import { machine, report } from "../report.ts"
 import type { Mutant } from "./mutate.ts"
 import { newPool } from "./pool.ts"
 import { allMutants, scenariosOf } from "./sample.ts"
-import { type Judged, scoreTable, survivorList } from "./tables.ts"
-import type { Control, Effect, Result, Search } from "./worker.ts"
+import { type MutantVerdict, scoreTable, survivorList } from "./tables.ts"
+import type { MutantControl, MutantEffect, MutantResult, MutantSearch } from "./worker.ts"
 
 /** Measures the mutation score of `check`: `npm run bench:mutants`. BENCHMARKS.md has the method and the options. */
 const { values } = parseArgs({
@@ -30,20 +30,20 @@ const furtherSeeds = Array.from({ length: Number(values.further) }, (_, index) =
 
 /** A further search gives a mutant so many of the trials in which it takes effect. */
 const furtherTrialsMax = 60
-const weakestFirst: readonly Effect[] = ["never ran", "changed no outcome", "no property noticed"]
+const weakestFirst: readonly MutantEffect[] = ["never ran", "changed no outcome", "no property noticed"]
 
-const nameOf = (search: Search): string =>
+const nameOf = (search: MutantSearch): string =>
   search === "traces" ? "a tuned scenario" : `${search.scenario}, seed ${search.seed}`
-const checksOf = ({ file }: Mutant, seed: number): readonly Search[] =>
+const checksOf = ({ file }: Mutant, seed: number): readonly MutantSearch[] =>
   scenariosOf(file).map((scenario) => ({ scenario, seed }))
-const furtherOf = (mutant: Mutant): readonly Search[] => [
+const furtherOf = (mutant: Mutant): readonly MutantSearch[] => [
   "traces",
   ...furtherSeeds.flatMap((seed) => checksOf(mutant, seed)),
 ]
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
 const pool = await newPool(directory, sample)
-const controls = new Map<string, readonly Control[]>()
+const controls = new Map<string, readonly MutantControl[]>()
 try {
   const searches = sample.flatMap((mutant) => [...checksOf(mutant, 1), ...furtherOf(mutant)])
   await onAllCores([...new Map(searches.map((one) => [nameOf(one), one])).values()], runControl)
@@ -60,7 +60,7 @@ try {
   rmSync(directory, { recursive: true, force: true })
 }
 
-async function runControl(search: Search): Promise<void> {
+async function runControl(search: MutantSearch): Promise<void> {
   const trials = await pool.run("control", search)
   controls.set(nameOf(search), trials)
   const broken = trials.flatMap((one) => one.broken ?? [])
@@ -72,19 +72,19 @@ async function runControl(search: Search): Promise<void> {
 }
 
 /** The first find or crash in some searches, or else the strongest effect. */
-async function attempt(searches: readonly Search[], number: number, trialsMax: number): Promise<Result> {
+async function attempt(searches: readonly MutantSearch[], number: number, trialsMax: number): Promise<MutantResult> {
   let strongest = 0
   for (const search of searches) {
     const { effect, detail } = await pool
       .run("attempt", search, controls.get(nameOf(search)) ?? [], number, trialsMax)
-      .catch((error): Result => ({ effect: "crashes", detail: String(error) }))
+      .catch((error): MutantResult => ({ effect: "crashes", detail: String(error) }))
     if (!weakestFirst.includes(effect)) return { effect, detail: `${nameOf(search)}: ${detail}` }
     strongest = Math.max(strongest, weakestFirst.indexOf(effect))
   }
-  return { effect: weakestFirst[strongest] as Effect }
+  return { effect: weakestFirst[strongest] as MutantEffect }
 }
 
-async function judge(mutant: Mutant, number: number): Promise<Judged> {
+async function judge(mutant: Mutant, number: number): Promise<MutantVerdict> {
   const first = await attempt(checksOf(mutant, 1), number, Number.POSITIVE_INFINITY)
   const further = weakestFirst.includes(first.effect)
     ? await attempt(furtherOf(mutant), number, furtherTrialsMax)

@@ -6,12 +6,15 @@ import { build, type Plugin } from "esbuild"
 import { linkPackage } from "../build.ts"
 import { type Mutant, withMutants } from "./mutate.ts"
 import { modelFolder } from "./sample.ts"
-import type { Tasks } from "./worker.ts"
+import type { MutantTasks } from "./worker.ts"
 
 /** Processes that run a build with mutants. They stay, because a new one spends its first ten seconds on compiling. */
 export interface Pool {
   /** Rejects where the process dies or hangs. */
-  run<Name extends keyof Tasks>(name: Name, ...given: Parameters<Tasks[Name]>): Promise<ReturnType<Tasks[Name]>>
+  run<Name extends keyof MutantTasks>(
+    name: Name,
+    ...given: Parameters<MutantTasks[Name]>
+  ): Promise<ReturnType<MutantTasks[Name]>>
   close(): void
 }
 

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs"
 import { parse } from "yaml"
 import type { Mutant } from "./mutate.ts"
-import type { Effect } from "./worker.ts"
+import type { MutantEffect } from "./worker.ts"
 
 /** A mutant, its effect on a check with default options, and whether any search violated a property with it. */
-export interface Judged {
+export interface MutantVerdict {
   readonly mutant: Mutant
-  readonly effect: Effect
+  readonly effect: MutantEffect
   readonly isHarmful: boolean
 }
 
@@ -15,17 +15,17 @@ const readHarmless = (): Readonly<Record<string, string>> =>
   parse(readFileSync(new URL("harmless.yaml", import.meta.url), "utf8"))
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(" | ")} |`
-const folderOf = ({ mutant }: Judged): string => mutant.file.split("/")[0] ?? ""
+const folderOf = ({ mutant }: MutantVerdict): string => mutant.file.split("/")[0] ?? ""
 
-function countsOf(name: string, some: readonly Judged[]): string {
-  const count = (effect: Effect): number => some.filter((one) => one.effect === effect).length
+function countsOf(name: string, some: readonly MutantVerdict[]): string {
+  const count = (effect: MutantEffect): number => some.filter((one) => one.effect === effect).length
   const harmful = some.filter(({ isHarmful }) => isHarmful).length
   const share = harmful === 0 ? "" : ` (${Math.round((100 * count("found")) / harmful)} %)`
   return row(name, some.length, count("crashes"), harmful, `${count("found")}${share}`)
 }
 
 function survivorOf(
-  { mutant: { id, file, says }, effect, isHarmful }: Judged,
+  { mutant: { id, file, says }, effect, isHarmful }: MutantVerdict,
   harmless: ReturnType<typeof readHarmless>,
 ): string {
   const code = says.length > 80 ? `${says.slice(0, 79)}…` : says
@@ -38,7 +38,7 @@ function survivorOf(
 }
 
 /** The counts by folder. */
-export function scoreTable(all: readonly Judged[]): string {
+export function scoreTable(all: readonly MutantVerdict[]): string {
   return [
     row("Rules", "Mutants", "Crash the model", "Harmful", "Found with default options"),
     "|---|--:|--:|--:|--:|",
@@ -53,7 +53,7 @@ export function scoreTable(all: readonly Judged[]): string {
 }
 
 /** Each surviving mutant as tab-separated values: its file, its change, and why it survived. */
-export function survivorList(all: readonly Judged[]): string {
+export function survivorList(all: readonly MutantVerdict[]): string {
   const harmless = readHarmless()
   const survivors = all.filter(({ effect }) => effect !== "found" && effect !== "crashes")
   return survivors

@@ -19,7 +19,7 @@ import { packageRoot } from "../../../src/support/package-root.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
 /** What one trial has shown. */
-export interface Tried {
+export interface TrialResult {
   /** The same for trials that visited the same states. */
   readonly digest: string
   /** The known defects that it met. */
@@ -32,7 +32,7 @@ export interface Tried {
 export interface Trials {
   readonly length: number
   fixedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
-  run(number: number, corrected: readonly string[]): Tried
+  run(number: number, corrected: readonly string[]): TrialResult
 }
 
 const shouldStop = (): boolean => false
@@ -50,7 +50,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
   let subjects = newSubjects(plan)
   const work = newWorker(plan, { subjects: (...all) => subjects(...all), knownDefects: plan.knownDefects, shouldStop })
 
-  function run(number: number, corrected: readonly string[]): Tried {
+  function run(number: number, corrected: readonly string[]): TrialResult {
     subjects = newSubjects(plan)
     const { tally, states } = work({ number, corrected })
     const { broken, cells, met, healed } = tally
@@ -90,7 +90,7 @@ export function trialsOfTraces(): Trials {
     )
   }
 
-  function run(number: number): Tried {
+  function run(number: number): TrialResult {
     const trace = traces[number] ?? readTrace(join(folder, files[number] as string), systems)
     traces[number] = trace
     const { system, data } = trace

@@ -1,12 +1,12 @@
 import { compileForRuns } from "../../../src/cli/process/compiler.ts"
 import { switches } from "./switches.ts"
-import { type Trials, type Tried, trialsOfCheck, trialsOfTraces } from "./trials.ts"
+import { type TrialResult, type Trials, trialsOfCheck, trialsOfTraces } from "./trials.ts"
 
 /** A general scenario with a seed, or the scenarios of the stored traces. */
-export type Search = { readonly scenario: string; readonly seed: number } | "traces"
+export type MutantSearch = { readonly scenario: string; readonly seed: number } | "traces"
 
 /** A trial without a mutant: the mutants whose code ran, and those that would have given another value. */
-export interface Control extends Pick<Tried, "digest" | "met"> {
+export interface MutantControl extends Pick<TrialResult, "digest" | "met"> {
   readonly corrected: readonly string[]
   readonly ran: readonly number[]
   readonly differed: readonly number[]
@@ -14,27 +14,27 @@ export interface Control extends Pick<Tried, "digest" | "met"> {
 }
 
 /** How far a mutant got, from the least to the most. */
-export type Effect = "never ran" | "changed no outcome" | "no property noticed" | "crashes" | "found"
+export type MutantEffect = "never ran" | "changed no outcome" | "no property noticed" | "crashes" | "found"
 
-export interface Result {
-  readonly effect: Effect
+export interface MutantResult {
+  readonly effect: MutantEffect
   readonly detail?: string
 }
 
 let traces: Trials | undefined
 
-function trialsOf(search: Search): Trials {
+function trialsOf(search: MutantSearch): Trials {
   switches.turnOn(null)
   if (search !== "traces") return trialsOfCheck(search.scenario, search.seed)
   traces ??= trialsOfTraces()
   return traces
 }
 
-function noteDefects(metIn: Map<string, number>, { met }: Pick<Tried, "met">, number: number): void {
+function noteDefects(metIn: Map<string, number>, { met }: Pick<TrialResult, "met">, number: number): void {
   for (const id of met) if (!metIn.has(id)) metIn.set(id, number)
 }
 
-function control(search: Search): readonly Control[] {
+function control(search: MutantSearch): readonly MutantControl[] {
   const trials = trialsOf(search)
   const metIn = new Map<string, number>()
   return Array.from({ length: trials.length }, (_, number) => {
@@ -53,7 +53,12 @@ function control(search: Search): readonly Control[] {
 }
 
 /** Runs up to `trialsMax` trials in which the mutant can make a difference. The others would repeat their control step by step. */
-function attempt(search: Search, controls: readonly Control[], mutant: number, trialsMax: number): Result {
+function attempt(
+  search: MutantSearch,
+  controls: readonly MutantControl[],
+  mutant: number,
+  trialsMax: number,
+): MutantResult {
   if (controls.every(({ differed }) => !differed.includes(mutant)))
     return { effect: controls.some(({ ran }) => ran.includes(mutant)) ? "changed no outcome" : "never ran" }
   const trials = trialsOf(search)
@@ -80,9 +85,9 @@ function attempt(search: Search, controls: readonly Control[], mutant: number, t
 
 const tasks = { control, attempt }
 
-export type Tasks = typeof tasks
+export type MutantTasks = typeof tasks
 
 compileForRuns()
-process.on("message", ([name, ...given]: [keyof Tasks, ...unknown[]]) =>
+process.on("message", ([name, ...given]: [keyof MutantTasks, ...unknown[]]) =>
   process.send?.(Reflect.apply(tasks[name], undefined, given)),
 )

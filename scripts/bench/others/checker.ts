@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process"
 
 /** A model to search to the end, and how many states it is known to have. */
-export interface Workload {
+export interface CheckerWorkload {
   readonly name: string
   /** The files' name, `others/NAME.pml` and `others/NAME.m`. */
   readonly model: "kip-320" | "two-phase"
@@ -13,7 +13,7 @@ export interface Workload {
 }
 
 /** A search that was made; `wrong` says what is, where the number of states is not the known one. */
-export interface Measured {
+export interface CheckerMeasurement {
   readonly tool: string
   readonly variant: string
   readonly workload: string
@@ -26,13 +26,13 @@ export interface Measured {
 }
 
 /** A tool that is not there, and how to get it. */
-export interface Missing {
+export interface MissingChecker {
   readonly tool: string
   readonly missing: string
 }
 
 /** A search that did not come to its end. */
-export interface Failed {
+export interface FailedChecker {
   readonly tool: string
   readonly variant: string
   readonly workload: string
@@ -40,16 +40,16 @@ export interface Failed {
 }
 
 /** What a checker printed about a search, or why there is nothing to read. */
-export type Outcome = Pick<Measured, "states" | "seconds" | "megabytes"> | { readonly failed: string }
+export type CheckerOutcome = Pick<CheckerMeasurement, "states" | "seconds" | "megabytes"> | { readonly failed: string }
 
 /** One way to run a tool: `prepare` builds, in a directory of its own, what each call of its result runs. */
-export interface Variant {
+export interface CheckerVariant {
   readonly name: string
   /** What it is able to search, in a time worth waiting for. */
-  readonly models: readonly Workload["model"][]
+  readonly models: readonly CheckerWorkload["model"][]
   /** Whether states that differ by names are one: surely, perhaps, or not. */
   readonly symmetry: "exact" | "heuristic" | "none"
-  readonly prepare: (workload: Workload, directory: string) => () => Outcome
+  readonly prepare: (workload: CheckerWorkload, directory: string) => () => CheckerOutcome
 }
 
 /** A tool, and what it can be measured with. */
@@ -57,7 +57,7 @@ export interface Checker {
   readonly tool: string
   /** What to do about it if the tool is not here, and null if it is. */
   readonly missing: () => string | null
-  readonly variants: readonly Variant[]
+  readonly variants: readonly CheckerVariant[]
 }
 
 /** Whether a program can be started. */
@@ -83,11 +83,11 @@ export function build(directory: string, program: string, args: readonly string[
 }
 
 /** Runs a checker against the clock, and reads what it printed with `read`, which finds null where that is no success. */
-export function timed(
+export function runTimed(
   [program, ...args]: readonly [string, ...string[]],
   directory: string,
-  read: (printed: string) => Pick<Measured, "states" | "megabytes"> | null,
-): Outcome {
+  read: (printed: string) => Pick<CheckerMeasurement, "states" | "megabytes"> | null,
+): CheckerOutcome {
   const start = performance.now()
   const run = spawnSync(program, args, { cwd: directory, encoding: "utf8", maxBuffer: 2 ** 27, timeout: 3_600_000 })
   const seconds = (performance.now() - start) / 1_000

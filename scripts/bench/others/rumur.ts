@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { build, type Checker, notInstalled, timed, type Variant } from "./checker.ts"
+import { build, type Checker, type CheckerVariant, notInstalled, runTimed } from "./checker.ts"
 
 /** As its manual asks; `-mcx16` is for the seen set, which two threads share without a lock. */
 const flags = ["-std=c11", "-O3", "-march=native", ...(process.arch === "x64" ? ["-mcx16"] : [])]
 
-type Symmetry = Variant["symmetry"]
+type Symmetry = CheckerVariant["symmetry"]
 
-const search = (threads: number, symmetry: Symmetry, models: Variant["models"]): Variant => ({
+const search = (threads: number, symmetry: Symmetry, models: CheckerVariant["models"]): CheckerVariant => ({
   name: `${threads} thread${threads === 1 ? "" : "s"}${named[symmetry]}`,
   models,
   symmetry,
@@ -17,7 +17,7 @@ const search = (threads: number, symmetry: Symmetry, models: Variant["models"]):
     const options = ["--threads", String(threads), "--symmetry-reduction", reduction[symmetry], ...common]
     build(directory, "rumur", [...options, "--output", "model.c", "model.m"])
     build(directory, "gcc", [...flags, "-o", "model", "model.c", "-lpthread"])
-    return () => timed([join(directory, "model")], directory, readRumur)
+    return () => runTimed([join(directory, "model")], directory, readRumur)
   },
 })
 

@@ -1,6 +1,6 @@
 import { totalmem } from "node:os"
 import { join } from "node:path"
-import { build, type Checker, notInstalled, timed, type Variant } from "./checker.ts"
+import { build, type Checker, type CheckerVariant, notInstalled, runTimed } from "./checker.ts"
 
 /**
  * Every state is visited and kept whole: no partial order reduction, which has nothing to reduce in models of one process, and no
@@ -11,7 +11,7 @@ const flags = [
   `-DMEMLIM=${Math.floor(totalmem() / 2 ** 21)}`,
 ]
 
-const search = (name: string, ...define: readonly string[]): Variant => ({
+const search = (name: string, ...define: readonly string[]): CheckerVariant => ({
   name,
   models: ["kip-320", "two-phase"],
   symmetry: "none",
@@ -20,7 +20,7 @@ const search = (name: string, ...define: readonly string[]): Variant => ({
     build(directory, "spin", ["-a", ...set, join(import.meta.dirname, `${model}.pml`)])
     build(directory, "gcc", [...flags, ...define, "-o", "pan", "pan.c"])
     const slots = Math.ceil(Math.log2(2 * states))
-    return () => timed([join(directory, "pan"), `-w${slots}`, "-m100000"], directory, readSpin)
+    return () => runTimed([join(directory, "pan"), `-w${slots}`, "-m100000"], directory, readSpin)
   },
 })
 

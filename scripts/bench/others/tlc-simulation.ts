@@ -1,8 +1,8 @@
 import { onePartition } from "../one-partition.ts"
-import { type Outcome, timed } from "./checker.ts"
-import { missingForTlc, prepareTlc, type Specification } from "./tlc-command.ts"
+import { type CheckerOutcome, runTimed } from "./checker.ts"
+import { missingForTlc, prepareTlc, type TlaSpecification } from "./tlc-command.ts"
 
-const kip966: Specification = {
+const kip966: TlaSpecification = {
   variable: "KIP_966_SPECIFICATION",
   module: "kafka_replication_kip_966.tla",
   repository: "github.com/Vanlightly/kafka-tlaplus",
@@ -11,11 +11,11 @@ const kip966: Specification = {
 const runs = 2_000
 
 /** A simulation of a single run is subtracted, so the start of Java and reading the modules do not count. */
-function prepare(directory: string): () => Outcome {
+function prepare(directory: string): () => CheckerOutcome {
   const command = prepareTlc(kip966, directory)
   const options = ["-workers", "1", "-seed", "1", "-depth", String(onePartition.steps), "-deadlock"]
-  const simulate = (count: number): Outcome =>
-    timed([...command, ...options, "-simulate", `num=${count}`], directory, readSimulation)
+  const simulate = (count: number): CheckerOutcome =>
+    runTimed([...command, ...options, "-simulate", `num=${count}`], directory, readSimulation)
   return () => {
     const start = simulate(1)
     if ("failed" in start) return start

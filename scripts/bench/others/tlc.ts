@@ -1,22 +1,22 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { type Checker, timed, type Variant } from "./checker.ts"
-import { missingForTlc, prepareTlc, type Specification } from "./tlc-command.ts"
+import { type Checker, type CheckerVariant, runTimed } from "./checker.ts"
+import { missingForTlc, prepareTlc, type TlaSpecification } from "./tlc-command.ts"
 
-const kip320: Specification = {
+const kip320: TlaSpecification = {
   variable: "KAFKA_SPECIFICATION",
   module: "Kip320.tla",
   repository: "github.com/hachikuji/kafka-specification",
 }
 
-const search = (workers: number): Variant => ({
+const search = (workers: number): CheckerVariant => ({
   name: workers === 1 ? "1 worker" : `${workers} workers`,
   models: ["kip-320"],
   symmetry: "none",
   prepare: ({ constants }, directory) => {
     const command = prepareTlc(kip320, directory)
     writeFileSync(join(directory, "Kip320.cfg"), configuration(constants))
-    return () => timed([...command, "-workers", String(workers)], directory, readTlc)
+    return () => runTimed([...command, "-workers", String(workers)], directory, readTlc)
   },
 })
 

@@ -17,18 +17,18 @@ import { parseOverrides } from "../../formats/spec/overrides.ts"
 import { alignColumns, widest } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
-import { type Io, paintFor } from "../io.ts"
-import { defectJson, releasesText, remedyTexts } from "../print/defect-text.ts"
+import { createStyles, type Io } from "../io.ts"
+import { describeReleases, describeRemedies, knownBugToJson } from "../print/defect-text.ts"
 import { noteRelease } from "../print/release-note.ts"
-import { storyOnly, traceLines } from "../print/violation-lines.ts"
+import { formatTraceLines, timelineOnly } from "../print/violation-lines.ts"
 import { bugsHelp } from "./help.ts"
-import { type Catalogue, matchesAnswer } from "./matches.ts"
-import { matrix } from "./matrix.ts"
-import { type Answer, releaseAnswer, upgradeAnswer } from "./release.ts"
-import { releaseOptions, releasesIn } from "./release-options.ts"
+import { type BugCatalogue, reportMatches } from "./matches.ts"
+import { runMatrix } from "./matrix.ts"
+import { type BugsReport, reportRelease, reportUpgrade } from "./release.ts"
+import { parseReleases, releaseOptions } from "./release-options.ts"
 
 const bugsOptions = {
   ...releaseOptions,
@@ -39,22 +39,22 @@ const bugsOptions = {
 const matrixOptions = ["max-states", "budget"] as const
 
 /** `quorate bugs`: the known bugs of a release or with a symptom, all of them, or some of them reproduced now. */
-export function bugs(args: readonly string[], context: Context): number {
+export function bugs(args: readonly string[], context: CommandContext): number {
   const { io, root, help } = context
   const { values, positionals } = parse("bugs", args, bugsOptions)
   if (values.help === true) return help(bugsHelp)
   const corpus = readCorpus(join(root, "spec/bugs"))
   const { bugs: all, outOfScope } = corpus
-  const { releases, words, texts } = releasesIn(values, positionals, root)
+  const { releases, words, texts } = parseReleases(values, positionals, root)
   for (const text of texts) noteRelease(text, io)
   if (values.matrix === true && releases.length > 0)
     throw new QuorateError("USAGE", "bugs: --matrix searches all releases. Leave out --kafka and --zookeeper")
-  if (values.matrix === true) return matrix(corpus, positionals, values, context)
-  const odd = matrixOptions.find((option) => values[option] !== undefined)
-  if (odd !== undefined) throw new QuorateError("USAGE", `bugs: --${odd} is for --matrix`)
+  if (values.matrix === true) return runMatrix(corpus, positionals, values, context)
+  const strayOption = matrixOptions.find((option) => values[option] !== undefined)
+  if (strayOption !== undefined) throw new QuorateError("USAGE", `bugs: --${strayOption} is for --matrix`)
   if (releases.length > 0 || words.some((word) => findEntry(word, [...all, ...outOfScope]) === undefined)) {
     const catalogue = { bugs: buildBugCatalogue(corpus, root), errors: readCommonErrors(root) }
-    const { lines, json } = answerTo(catalogue, words, releases, values.all === true, io)
+    const { lines, json } = buildReport(catalogue, words, releases, values.all === true, io)
     io.out(values.json === true ? JSON.stringify(json, null, 2) : lines.join("\n"))
     return 0
   }
@@ -63,28 +63,37 @@ export function bugs(args: readonly string[], context: Context): number {
     : reproduce(words, corpus, values.json === true, context)
 }
 
-function answerTo(
-  catalogue: Catalogue,
+function buildReport(
+  catalogue: BugCatalogue,
   words: readonly string[],
   releases: readonly ProductRelease[],
   showsAll: boolean,
   io: Io,
-): Answer {
+): BugsReport {
   const [from, to] = releases
-  if (from === undefined || words.length > 0) return matchesAnswer(catalogue, words, releases, showsAll, io)
+  if (from === undefined || words.length > 0) return reportMatches(catalogue, words, releases, showsAll, io)
   const all = catalogue.bugs
-  return to === undefined ? releaseAnswer(all, from, showsAll, io) : upgradeAnswer(all, from, to, showsAll, io)
+  return to === undefined ? reportRelease(all, from, showsAll, io) : reportUpgrade(all, from, to, showsAll, io)
 }
 
-function listAll({ bugs: all, outOfScope }: BugCorpus, isJson: boolean, { io, root }: Context): number {
+function listAll({ bugs: all, outOfScope }: BugCorpus, isJson: boolean, { io, root }: CommandContext): number {
   const figures = readRecordedFigures(root, all)
-  const listed = all.map((bug, index) => ({ ...figures[index], ...defectJson(toCatalogueBug(bug)), real: bug.real }))
+  const listed = all.map((bug, index) => ({
+    ...figures[index],
+    ...knownBugToJson(toCatalogueBug(bug)),
+    real: bug.real,
+  }))
   if (isJson) io.out(JSON.stringify({ bugs: listed, outOfScope }, null, 2))
-  else for (const line of [...table(all, figures, io), ...outsideLines(outOfScope, io)]) io.out(line)
+  else for (const line of [...formatBugList(all, figures, io), ...formatOutOfScope(outOfScope, io)]) io.out(line)
   return 0
 }
 
-function reproduce(ids: readonly string[], corpus: BugCorpus, isJson: boolean, { io, systems }: Context): number {
+function reproduce(
+  ids: readonly string[],
+  corpus: BugCorpus,
+  isJson: boolean,
+  { io, systems }: CommandContext,
+): number {
   const chosen = ids.map((given) => requireBugEntry(given, corpus))
   const outside = chosen.filter((entry) => "outOfScope" in entry)
   const examined: ExaminedBug[] = []
@@ -92,53 +101,53 @@ function reproduce(ids: readonly string[], corpus: BugCorpus, isJson: boolean, {
     if (io.isInterrupted()) break
     const one = examineBug(bug, systems, { shouldStop: io.isInterrupted })
     examined.push(one)
-    if (!isJson) for (const line of examinedLines(one, io)) io.out(line)
+    if (!isJson) for (const line of formatExaminedBug(one, io)) io.out(line)
   }
   const figures = examined.map((one) => ({
     ...one.figures,
-    ...defectJson(toCatalogueBug(one.bug)),
+    ...knownBugToJson(toCatalogueBug(one.bug)),
     real: one.bug.real,
   }))
   if (isJson) io.out(JSON.stringify({ bugs: figures, outOfScope: outside }, null, 2))
-  else for (const line of outsideLines(outside, io)) io.out(line)
+  else for (const line of formatOutOfScope(outside, io)) io.out(line)
   if (io.isInterrupted()) return exitInterrupted
   return examined.every(({ bug, figures }) => isAsExpected(bug, figures)) ? 0 : exitCodes.violated
 }
 
 /** The bugs that the models cannot show, each with the reason. */
-function outsideLines(all: readonly OutOfScopeBug[], io: Io): readonly string[] {
+function formatOutOfScope(all: readonly OutOfScopeBug[], io: Io): readonly string[] {
   if (all.length === 0) return []
-  const { strong, faint } = paintFor(io)
+  const { strong, faint } = createStyles(io)
   return [
     "",
     `Out of scope: ${all.length}`,
     ...all.flatMap((entry) => [
       strong(entry.id),
-      ...[entry.says, ...remedyTexts(toCatalogueBug(entry))].flatMap((text) => wrapText(text, io.width, "  ")),
+      ...[entry.says, ...describeRemedies(toCatalogueBug(entry))].flatMap((text) => wrapText(text, io.width, "  ")),
       ...wrapText(entry.outOfScope, io.width, "  ").map(faint),
     ]),
   ]
 }
 
-function table(all: readonly Bug[], figures: readonly BugFigures[], io: Io): readonly string[] {
-  const { strong, faint } = paintFor(io)
+function formatBugList(all: readonly Bug[], figures: readonly BugFigures[], io: Io): readonly string[] {
+  const { strong, faint } = createStyles(io)
   const widths = [widest(all.map(({ id }) => id))]
   return [
     ...all.flatMap((bug, index) => {
       const { id, says, property } = bug
       const { before, after, random } = figures[index] as BugFigures
       const runs =
-        random.medianRuns === null ? "seldom found by random runs" : `found in ${runsText(random.medianRuns)}`
-      const gone = `${after.verdict === "holds" ? "holds" : `holds to depth ${after.depth}`} with ${currentText(bug)}`
+        random.medianRuns === null ? "seldom found by random runs" : `found in ${describeRuns(random.medianRuns)}`
+      const gone = `${after.verdict === "holds" ? "holds" : `holds to depth ${after.depth}`} with ${describeFixedRules(bug)}`
       return [
         ...alignColumns([[strong(id), `${formatCount(before.length ?? 0, "step")}, ${runs}`]], { widths }),
         ...wrapText(says, io.width, "  "),
         ...wrapText(
-          `Violates ${property}. ${releasesText(toCatalogueBug(bug))} The property ${gone}.`,
+          `Violates ${property}. ${describeReleases(toCatalogueBug(bug))} The property ${gone}.`,
           io.width,
           "  ",
         ).map(faint),
-        ...realLines(bug, io).map(faint),
+        ...formatRealServers(bug, io).map(faint),
       ]
     }),
     "",
@@ -146,20 +155,20 @@ function table(all: readonly Bug[], figures: readonly BugFigures[], io: Io): rea
   ]
 }
 
-const realLines = ({ real }: Bug, io: Io): readonly string[] =>
+const formatRealServers = ({ real }: Bug, io: Io): readonly string[] =>
   real === undefined ? [] : wrapText(formatRealServerResult(real), io.width, "  ")
 
 /** The median over ten seeds. */
-const runsText = (median: number): string => formatCount(Math.ceil(median), "random run")
+const describeRuns = (median: number): string => formatCount(Math.ceil(median), "random run")
 
 /** The rules without the bug: the current ones, unless those still have it. */
-function currentText({ mended = {} }: Bug): string {
+function describeFixedRules({ mended = {} }: Bug): string {
   const set = parseOverrides(mended).map(({ text }) => text)
   return set.length > 0 ? set.join(" and ") : "the current rule"
 }
 
-function examinedLines({ bug, figures, found, pair }: ExaminedBug, io: Io): readonly string[] {
-  const { strong, good, bad } = paintFor(io)
+function formatExaminedBug({ bug, figures, found, pair }: ExaminedBug, io: Io): readonly string[] {
+  const { strong, good, bad } = createStyles(io)
   const { before, after, random } = figures
   const set = parseOverrides(bug.choice).map(({ text }) => text)
   const rules = set.length === 0 ? "the current rules" : set.join(" and ")
@@ -175,15 +184,15 @@ function examinedLines({ bug, figures, found, pair }: ExaminedBug, io: Io): read
     ),
     ...(found === null
       ? []
-      : traceLines({ ...found.violation, model: pair.before.model, isBroken: true }, storyOnly, io)),
+      : formatTraceLines({ ...found.violation, model: pair.before.model, isBroken: true }, timelineOnly, io)),
     ...line(
-      `With ${currentText(bug)}: ${after.verdict}, ${formatCount(after.distinct, "state")} to depth ${after.depth}`,
+      `With ${describeFixedRules(bug)}: ${after.verdict}, ${formatCount(after.distinct, "state")} to depth ${after.depth}`,
     ),
     random.medianRuns === null
       ? "  Random runs do not find it with most seeds"
-      : `  Found in ${runsText(random.medianRuns)} (median of ten seeds)`,
-    ...remedyTexts(toCatalogueBug(bug)).flatMap(line),
-    ...realLines(bug, io),
+      : `  Found in ${describeRuns(random.medianRuns)} (median of ten seeds)`,
+    ...describeRemedies(toCatalogueBug(bug)).flatMap(line),
+    ...formatRealServers(bug, io),
     "",
   ]
 }

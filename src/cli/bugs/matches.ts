@@ -6,21 +6,21 @@ import { affects, type CatalogueBug, type ProductRelease } from "../../formats/s
 import { QuorateError } from "../../support/errors.ts"
 import { findNearest } from "../../support/nearest.ts"
 import { formatCount, truncateLine, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import { defectJson, releasesText, workaroundText } from "../print/defect-text.ts"
-import type { Answer } from "./release.ts"
+import { createStyles, type Io } from "../io.ts"
+import { describeReleases, describeWorkaround, knownBugToJson } from "../print/defect-text.ts"
+import type { BugsReport } from "./release.ts"
 import { products, releaseName } from "./release-options.ts"
 
 const shownMax = 6
 
 /** What `bugs` can find. */
-export interface Catalogue {
+export interface BugCatalogue {
   readonly bugs: readonly CatalogueBug[]
   readonly errors: readonly CommonError[]
 }
 
 /** The entries that some words name or describe. Fails with USAGE if there is none. */
-function matching({ bugs: all, errors: common }: Catalogue, words: readonly string[]): Catalogue {
+function findMatches({ bugs: all, errors: common }: BugCatalogue, words: readonly string[]): BugCatalogue {
   const unknown = words.filter((word) => findEntry(word, all) === undefined)
   const named = words.flatMap((word) => findEntry(word, all) ?? [])
   const [first] = unknown
@@ -43,43 +43,43 @@ function matching({ bugs: all, errors: common }: Catalogue, words: readonly stri
 const productOf = ({ system }: CatalogueBug): ProductRelease["product"] => (system === "zookeeper" ? system : "kafka")
 
 /** Null if the affected releases are unknown, or if the bug is in the other product. */
-const isIn = (defect: CatalogueBug, release: ProductRelease): boolean | null =>
-  defect.releases === undefined || productOf(defect) !== release.product ? null : affects(defect, release)
+const isIn = (bug: CatalogueBug, release: ProductRelease): boolean | null =>
+  bug.releases === undefined || productOf(bug) !== release.product ? null : affects(bug, release)
 
-function verdictText(defect: CatalogueBug, release: ProductRelease): string {
-  const product = productOf(defect)
+function describeVerdict(bug: CatalogueBug, release: ProductRelease): string {
+  const product = productOf(bug)
   if (product !== release.product) return `This is a ${products[product]} bug; check your release with --${product}.`
-  const has = isIn(defect, release)
+  const has = isIn(bug, release)
   if (has === null) return `${releaseName(release)} may have it.`
   return `${releaseName(release)} ${has ? "has" : "does not have"} it.`
 }
 
 /** The usual causes of an error, then the matching bugs. Bugs of the given releases come first. */
-export function matchesAnswer(
-  catalogue: Catalogue,
+export function reportMatches(
+  catalogue: BugCatalogue,
   words: readonly string[],
   releases: readonly ProductRelease[],
   showsAll: boolean,
   io: Io,
-): Answer {
-  const { strong, faint } = paintFor(io)
-  const isOwn = (defect: CatalogueBug): number => Number(releases.some((release) => affects(defect, release)))
-  const { bugs, errors } = matching(catalogue, words)
-  const found = bugs.toSorted((a, b) => isOwn(b) - isOwn(a))
+): BugsReport {
+  const { strong, faint } = createStyles(io)
+  const rank = (bug: CatalogueBug): number => Number(releases.some((release) => affects(bug, release)))
+  const { bugs, errors } = findMatches(catalogue, words)
+  const found = bugs.toSorted((a, b) => rank(b) - rank(a))
   const shown = showsAll ? found : found.slice(0, errors.length > 0 ? shownMax / 2 : shownMax)
   const more =
     found.length === shown.length
       ? ""
       : ` --all adds ${formatCount(found.length - shown.length, "more match", "more matches")}.`
-  const linesOf = (defect: CatalogueBug): readonly string[] => {
+  const formatMatch = (bug: CatalogueBug): readonly string[] => {
     const facts = [
-      ...new Set(releases.map((release) => verdictText(defect, release))),
-      releasesText(defect),
-      ...workaroundText(defect),
+      ...new Set(releases.map((release) => describeVerdict(bug, release))),
+      describeReleases(bug),
+      ...describeWorkaround(bug),
     ]
     return [
-      ...wrapText(`${strong(defect.id)}: ${defect.says}`, io.width, "", "  "),
-      ...(defect.symptoms ? wrapText(`Symptoms: ${defect.symptoms.join("; ")}`, io.width, "  ").map(faint) : []),
+      ...wrapText(`${strong(bug.id)}: ${bug.says}`, io.width, "", "  "),
+      ...(bug.symptoms ? wrapText(`Symptoms: ${bug.symptoms.join("; ")}`, io.width, "  ").map(faint) : []),
       ...wrapText(facts.join(" "), io.width, "  "),
       "",
     ]
@@ -91,7 +91,7 @@ export function matchesAnswer(
   ])
   const bugLines = [
     ...(errors.length > 0 ? ["If you have ruled that out, these known bugs have a similar symptom:", ""] : []),
-    ...shown.flatMap(linesOf),
+    ...shown.flatMap(formatMatch),
     ...wrapText(`A symptom can have other causes. ${io.program} bugs ID shows one bug.${more}`, io.width).map(faint),
   ]
   return {
@@ -99,7 +99,7 @@ export function matchesAnswer(
     json: {
       releases,
       usualCauses: errors.map(({ id, cause, check }) => ({ id, cause, check })),
-      matches: found.map((defect) => ({ ...defectJson(defect), inReleases: releases.map((one) => isIn(defect, one)) })),
+      matches: found.map((bug) => ({ ...knownBugToJson(bug), inReleases: releases.map((one) => isIn(bug, one)) })),
     },
   }
 }

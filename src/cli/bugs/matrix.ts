@@ -11,10 +11,10 @@ import { type BugCorpus, idJson, requireBugEntry } from "../../formats/spec/bugs
 import { type Profile, readProfiles } from "../../formats/spec/profiles.ts"
 import { alignColumns, widest } from "../../support/columns.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
-import { duration, wholeNumber } from "../input/arguments.ts"
-import { type Io, paintFor } from "../io.ts"
+import { parseDuration, parseWholeNumber } from "../input/arguments.ts"
+import { createStyles, type Io } from "../io.ts"
 
 /** Distinct states of a search at most, by default. */
 const statesMax = 2_000_000
@@ -27,10 +27,15 @@ interface MatrixOptions {
 }
 
 /** `quorate bugs --matrix [ID…]`: which version has which bug, by a search, and compared with the entries. */
-export function matrix(corpus: BugCorpus, ids: readonly string[], options: MatrixOptions, context: Context): number {
+export function runMatrix(
+  corpus: BugCorpus,
+  ids: readonly string[],
+  options: MatrixOptions,
+  context: CommandContext,
+): number {
   const { io, root, systems } = context
-  const maxStates = wholeNumber("max-states", options["max-states"], 1) ?? statesMax
-  const budget = duration("budget", options.budget) ?? Number.POSITIVE_INFINITY
+  const maxStates = parseWholeNumber("max-states", options["max-states"], 1) ?? statesMax
+  const budget = parseDuration("budget", options.budget) ?? Number.POSITIVE_INFINITY
   const profiles = readProfiles(root, systems)
   const chosen = ids.map((id) => requireBugEntry(id, corpus))
   const bugs = ids.length === 0 ? corpus.bugs : chosen.filter((entry) => "document" in entry)
@@ -45,7 +50,7 @@ export function matrix(corpus: BugCorpus, ids: readonly string[], options: Matri
     const mine = profiles.filter(({ system }) => system === name)
     const those = compared.filter(({ model }) => model === name)
     const width = widest(those.map(({ id }) => id))
-    for (const line of [...(rows.length === 0 ? [] : [""]), header(mine, width)]) say(line)
+    for (const line of [...(rows.length === 0 ? [] : [""]), formatHeader(mine, width)]) say(line)
     for (const bug of those) {
       const row = searchMatrixRow(bug, mine, systems, {
         root,
@@ -55,25 +60,29 @@ export function matrix(corpus: BugCorpus, ids: readonly string[], options: Matri
           return limit - used
         },
         shouldStop: () => io.isInterrupted() || io.now() > end,
-        ...progressOf(bug.id, io),
+        ...newProgressCallbacks(bug.id, io),
       })
       io.status("")
-      say(rowLine(row, mine, width, io))
+      say(formatRowLine(row, mine, width, io))
       rows.push(row)
     }
   }
   const marks = rows.flatMap(({ cells }) => cells.map(compareWithEntry))
-  if (options.json === true) io.out(JSON.stringify(matrixJson(rows, profiles, leftOut, corpus), null, 2))
+  if (options.json === true) io.out(JSON.stringify(matrixToJson(rows, profiles, leftOut, corpus), null, 2))
   else
-    for (const line of [...remarks(rows, io), ...leftOutLines(leftOut, io), ...summary(rows, profiles, marks)])
+    for (const line of [
+      ...formatRemarks(rows, io),
+      ...formatLeftOutLines(leftOut, io),
+      ...formatSummary(rows, profiles, marks),
+    ])
       io.out(line)
   if (io.isInterrupted()) return exitInterrupted
-  if (marks.some((mark) => wrong.includes(mark))) return exitCodes.violated
+  if (marks.some((mark) => disagreements.includes(mark))) return exitCodes.violated
   return marks.includes("undecided") ? exitCodes.undecided : 0
 }
 
 /** The results that call for a correction of an entry. */
-const wrong: readonly CellAgreement[] = ["differs", "needless", "unsaid"]
+const disagreements: readonly CellAgreement[] = ["differs", "needless", "unsaid"]
 
 const columnWidth = 6
 const signs = { found: "●", holds: "·", bounded: "~", impossible: " ", open: "?" } as const satisfies Record<
@@ -90,49 +99,50 @@ const flags = {
 } as const satisfies Record<CellAgreement, string>
 
 /** Each row is printed as soon as it is searched, so the widths are fixed before. */
-const matrixLine = (label: string, width: number, cells: readonly string[]): string =>
+const formatMatrixLine = (label: string, width: number, cells: readonly string[]): string =>
   alignColumns([[label, ...cells]], { widths: [width + 2, ...cells.map(() => columnWidth)], gap: "" }).join("")
 
 /** The versions of a system, as the heads of the columns. */
-const header = (profiles: readonly Profile[], width: number): string =>
-  matrixLine(
+const formatHeader = (profiles: readonly Profile[], width: number): string =>
+  formatMatrixLine(
     "",
     width,
-    profiles.map((profile) => column(profile, profiles)),
+    profiles.map((profile) => formatColumnName(profile, profiles)),
   )
 
 /** The name of a version without the prefix that all names share: `2.0` for `kafka-2.0`. */
-function column({ name }: Profile, all: readonly Profile[]): string {
+function formatColumnName({ name }: Profile, all: readonly Profile[]): string {
   const prefix = /^[a-z]+-/.exec(name)?.[0] ?? ""
   return all.every((one) => one.name.startsWith(prefix)) ? name.slice(prefix.length) : name
 }
 
-function rowLine({ bug, cells }: MatrixRow, profiles: readonly Profile[], width: number, io: Io): string {
-  const { strong } = paintFor(io)
+function formatRowLine({ bug, cells }: MatrixRow, profiles: readonly Profile[], width: number, io: Io): string {
+  const { strong } = createStyles(io)
   const signOf = ({ name }: Profile): string => {
     const cell = cells.find(({ profile }) => profile === name)
     return cell === undefined ? "" : `${signs[cell.verdict]}${flags[compareWithEntry(cell)]}`
   }
-  return matrixLine(strong(bug.id), width, profiles.map(signOf))
+  return formatMatrixLine(strong(bug.id), width, profiles.map(signOf))
 }
 
-function progressOf(id: string, io: Io) {
+function newProgressCallbacks(id: string, io: Io) {
   let under = ""
-  const tell = (distinct: number): void => io.status(`… ${id} under ${under}: ${formatCount(distinct, "state")}`)
+  const showProgress = (distinct: number): void =>
+    io.status(`… ${id} under ${under}: ${formatCount(distinct, "state")}`)
   return {
     onSearch: ({ name }: Profile) => {
       under = name
-      tell(0)
+      showProgress(0)
     },
-    onProgress: ({ distinct }: { readonly distinct: number }) => tell(distinct),
+    onProgress: ({ distinct }: { readonly distinct: number }) => showProgress(distinct),
   }
 }
 
 /** The differences between the search and the entries, with the explanations that the entries give. */
-function remarks(rows: readonly MatrixRow[], io: Io): readonly string[] {
+function formatRemarks(rows: readonly MatrixRow[], io: Io): readonly string[] {
   const lines = rows.flatMap(({ bug, cells }) =>
     cells.flatMap((cell) => {
-      const says = remark(cell)
+      const says = explainCell(cell)
       return says === undefined ? [] : wrapText(`${bug.id} in ${cell.profile}: ${says}`, io.width, "  ", "    ")
     }),
   )
@@ -149,24 +159,24 @@ function remarks(rows: readonly MatrixRow[], io: Io): readonly string[] {
   return [...(lines.length + unsaid.length === 0 ? [] : ["", "Where search and entries differ"]), ...lines, ...unsaid]
 }
 
-function remark(cell: MatrixCell): string | undefined {
+function explainCell(cell: MatrixCell): string | undefined {
   const { because } = cell
   switch (compareWithEntry(cell)) {
     case "agrees":
     case "unsaid":
       return undefined
     case "explained":
-      return `${outcome(cell)}. ${because}`
+      return `${describeCell(cell)}. ${because}`
     case "needless":
-      return `${outcome(cell)}, as the entry says. So \`matrix\` has nothing to explain, but says: ${because}`
+      return `${describeCell(cell)}, as the entry says. So \`matrix\` has nothing to explain, but says: ${because}`
     case "differs":
-      return `${outcome(cell)}. The entry does not explain that: correct it, or add a reason to its \`matrix\``
+      return `${describeCell(cell)}. The entry does not explain that: correct it, or add a reason to its \`matrix\``
     case "undecided":
-      return `${outcome(cell)}: undecided`
+      return `${describeCell(cell)}: undecided`
   }
 }
 
-function outcome({ verdict, length, depth, states, affected }: MatrixCell): string {
+function describeCell({ verdict, length, depth, states, affected }: MatrixCell): string {
   const claim = affected ? "has it" : "does not have it"
   const said = affected === null ? "" : `, although the entry says that this version ${claim}`
   switch (verdict) {
@@ -188,12 +198,12 @@ interface LeftOut {
   readonly why: string
 }
 
-const leftOutLines = (leftOut: readonly LeftOut[], io: Io): readonly string[] =>
+const formatLeftOutLines = (leftOut: readonly LeftOut[], io: Io): readonly string[] =>
   leftOut.length === 0
     ? []
     : ["", "Left out", ...leftOut.flatMap(({ id, why }) => wrapText(`${id}: ${why}`, io.width, "  "))]
 
-function summary(
+function formatSummary(
   rows: readonly MatrixRow[],
   profiles: readonly Profile[],
   marks: readonly CellAgreement[],
@@ -201,29 +211,29 @@ function summary(
   const searches = rows
     .flatMap(({ cells }) => cells)
     .filter(({ sameAs, verdict }) => sameAs === null && verdict !== "open" && verdict !== "impossible")
-  const unexplained = marks.filter((mark) => wrong.includes(mark)).length
+  const unexplained = marks.filter((mark) => disagreements.includes(mark)).length
   const undecided = marks.filter((mark) => mark === "undecided").length
   return [
     "",
     "● found  · not found, in up to two steps more than the bug needs  ~ not searched that far  ? not searched",
     "! contradicts the entry  * contradicts the entry, which explains why",
-    `${formatCount(rows.length, "bug")} in ${formatCount(releases(profiles).length, "version")}, by ${formatCount(searches.length, "search", "searches")}: ${formatCount(unexplained, "unexplained difference")}, ${undecided} undecided`,
+    `${formatCount(rows.length, "bug")} in ${formatCount(listReleases(profiles).length, "version")}, by ${formatCount(searches.length, "search", "searches")}: ${formatCount(unexplained, "unexplained difference")}, ${undecided} undecided`,
   ]
 }
 
 /** The versions by name. A release of several systems is one of them. */
-const releases = (profiles: readonly Profile[]): readonly Pick<Profile, "name" | "version">[] => [
+const listReleases = (profiles: readonly Profile[]): readonly Pick<Profile, "name" | "version">[] => [
   ...new Map(profiles.map(({ name, version }) => [name, { name, version }])).values(),
 ]
 
-function matrixJson(
+function matrixToJson(
   rows: readonly MatrixRow[],
   profiles: readonly Profile[],
   leftOut: readonly LeftOut[],
   corpus: BugCorpus,
 ) {
   return {
-    profiles: releases(profiles),
+    profiles: listReleases(profiles),
     bugs: rows.map(({ bug, cells }) => ({
       ...idJson(bug),
       property: bug.property,

@@ -29,12 +29,12 @@ function isRelease(text: string): boolean {
   return Object.hasOwn(products, product) && version.includes(".") && !/\d \w+ \w/.test(text)
 }
 
-function refuse(says: string): never {
-  throw new QuorateError("USAGE", `bugs: ${says}`)
+function refuse(message: string): never {
+  throw new QuorateError("USAGE", `bugs: ${message}`)
 }
 
 /** The releases that a command line names: none, one, or the two of an upgrade. `texts` spell them, and `words` are its other arguments. */
-export function releasesIn(
+export function parseReleases(
   { kafka, zookeeper, mode }: Values,
   positionals: readonly string[],
   root: string,
@@ -52,9 +52,9 @@ export function releasesIn(
   if (given === undefined && more.length > 0) refuse(`write --kafka ${more[0]} or --zookeeper ${more[0]}`)
   const product = kafka ? "kafka" : "zookeeper"
   const texts = [...(given ?? []).flatMap((text) => text.split(/,|(?<=\w)\.\./)), ...more]
-  const versions = texts.map((text) => known(text, product, root))
+  const versions = texts.map((text) => parseVersion(text, product, root))
   if (versions.length > 2) refuse(`expected one release, or two for an upgrade, found ${versions.length}`)
-  const wanted = mode === undefined ? undefined : modeFor(mode, versions[0] ?? "")
+  const wanted = mode === undefined ? undefined : parseMode(mode, versions[0] ?? "")
   const releases = versions.map((version, at): ProductRelease => {
     // MSK's versions name the mode. An upgrade to 4.0 includes the migration to KRaft.
     const own = wanted ?? (/\.kraft\b/i.test(texts[at] ?? "") ? "kraft" : undefined)
@@ -63,7 +63,7 @@ export function releasesIn(
   return { releases, words, texts }
 }
 
-const modeFor = (text: string, version: string): ReleaseMode =>
+const parseMode = (text: string, version: string): ReleaseMode =>
   modesIn(version).find((one) => one === text.toLowerCase()) ??
   refuse(`--mode: expected ${modesIn(version).join(" or ")} for Kafka ${version}, found ${text}`)
 
@@ -71,7 +71,7 @@ const modeFor = (text: string, version: string): ReleaseMode =>
 const lastLines = ["0.11.0", "1.1", "2.8", "3.9"]
 
 /** Parses and validates a version. A release line such as 3.9 means its first release, 3.9.0. */
-function known(text: string, product: ProductRelease["product"], root: string): string {
+function parseVersion(text: string, product: ProductRelease["product"], root: string): string {
   const { version = "", product: named = product } = parseReleaseName(text) ?? {}
   if (!version.includes(".") || named !== product)
     refuse(

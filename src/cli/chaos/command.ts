@@ -1,11 +1,11 @@
 import { QuorateError } from "../../support/errors.ts"
-import type { Context } from "../context.ts"
-import type { Exit } from "../exit.ts"
+import type { CommandContext } from "../context.ts"
+import type { ExitCode } from "../exit.ts"
 import { parseChaosArguments } from "./flags.ts"
 import { chaosHelp } from "./help.ts"
 
 /** `quorate chaos -- COMMAND`: checks an application's properties under random faults. */
-export function chaos(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
+export function chaos(args: readonly string[], { io, help }: Pick<CommandContext, "io" | "help">): ExitCode {
   const { values, positionals } = parseChaosArguments(args)
   if (values.help === true) return help(chaosHelp)
   if (positionals.length === 0 ? !values.config : args.at(-positionals.length - 1) !== "--")

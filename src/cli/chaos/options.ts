@@ -6,7 +6,7 @@ import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { parseDuration, parseNames, parseOneOf, parseSeed, parseWholeNumber } from "../input/arguments.ts"
 import { parseClusterOptions } from "../serve/options.ts"
 import type { ChaosValues } from "./flags.ts"
 
@@ -16,28 +16,29 @@ export function parseOptions(values: ChaosValues, isForLocks = false): Unchecked
   const among = <Name extends string>(
     flag: "property" | "promise" | "fault" | "skip-fault",
     valid: readonly Name[],
-  ): readonly Name[] => (namesIn(values[flag]) ?? []).flatMap((name) => oneOf(flag, faultLabel(name), valid) ?? [])
+  ): readonly Name[] =>
+    (parseNames(values[flag]) ?? []).flatMap((name) => parseOneOf(flag, faultLabel(name), valid) ?? [])
   const faults = isForLocks ? lockFaultNames : faultNames.map(faultLabel)
-  const olderTimeout = duration("patience", values.patience)
+  const olderTimeout = parseDuration("patience", values.patience)
   const options: UncheckedChaosOptions = {
     ...cluster,
     topics: values.topic && topics,
     set: (values.set ?? values["set-file"]) && set,
-    input: namesIn(values.input),
-    output: namesIn(values.output),
-    deadLetter: namesIn(values["dead-letter"]),
+    input: parseNames(values.input),
+    output: parseNames(values.output),
+    deadLetter: parseNames(values["dead-letter"]),
     load: values.load,
     results: values.results,
     processed: values.processed,
     env: values.env && Object.fromEntries(values.env.map(parseVariable)),
     beforeRun: values["before-run"],
-    proxy: namesIn(values.proxy),
-    servicePort: wholeNumber("service-port", values["service-port"], 1, 65_535),
-    restart: oneOf("restart", values.restart, restartPolicies),
-    startTimeout: duration("start-timeout", values["start-timeout"]),
-    expect: oneOf("expect", values.expect, expectations),
+    proxy: parseNames(values.proxy),
+    servicePort: parseWholeNumber("service-port", values["service-port"], 1, 65_535),
+    restart: parseOneOf("restart", values.restart, restartPolicies),
+    startTimeout: parseDuration("start-timeout", values["start-timeout"]),
+    expect: parseOneOf("expect", values.expect, expectations),
     idField: values["id-field"],
-    ignore: namesIn(values.ignore),
+    ignore: parseNames(values.ignore),
     allowOvercount: values["allow-overcount"],
     properties: (values.property ?? values.promise) && [
       ...among("property", propertyNames),
@@ -46,17 +47,17 @@ export function parseOptions(values: ChaosValues, isForLocks = false): Unchecked
     faults: values.fault && among("fault", ["default", ...faults]),
     skipFaults: values["skip-fault"] && among("skip-fault", faults),
     keepGoing: values["keep-going"],
-    runs: wholeNumber("runs", values.runs, 1),
-    budget: duration("budget", values.budget),
-    seed: seedNumber(values.seed),
-    parallel: wholeNumber("parallel", values.parallel, 1, 64),
-    slow: duration("slow", values.slow),
-    outage: duration("outage", values.outage),
-    timeout: duration("timeout", values.timeout) ?? olderTimeout,
-    zookeeper: wholeNumber("zookeeper", values.zookeeper, 1, 7),
-    instances: wholeNumber("instances", values.instances, 2, 9),
+    runs: parseWholeNumber("runs", values.runs, 1),
+    budget: parseDuration("budget", values.budget),
+    seed: parseSeed(values.seed),
+    parallel: parseWholeNumber("parallel", values.parallel, 1, 64),
+    slow: parseDuration("slow", values.slow),
+    outage: parseDuration("outage", values.outage),
+    timeout: parseDuration("timeout", values.timeout) ?? olderTimeout,
+    zookeeper: parseWholeNumber("zookeeper", values.zookeeper, 1, 7),
+    instances: parseWholeNumber("instances", values.instances, 2, 9),
     leading: values.leading,
-    overlap: duration("overlap", values.overlap),
+    overlap: parseDuration("overlap", values.overlap),
     logs: values.logs,
   }
   return withoutUnset(options)

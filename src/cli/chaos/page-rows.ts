@@ -1,5 +1,5 @@
 import type { RunTimeline, RunTimelineEntry } from "../../commands/chaos/types.ts"
-import type { Bar, DrawnTimeline, TimelineRow } from "../../page/chaos/data.ts"
+import type { DrawnTimeline, TimelineBar, TimelineRow } from "../../page/chaos/data.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { truncateLine } from "../../support/text.ts"
@@ -70,7 +70,7 @@ function insertWaits(events: readonly Event[]): readonly Event[] {
   })
 }
 
-function barsByRow(events: readonly Event[]): readonly (readonly Bar[])[] {
+function barsByRow(events: readonly Event[]): readonly (readonly TimelineBar[])[] {
   const spans = events.flatMap(({ kind, lanes, until }, first) => {
     if (until === undefined && kind !== "life") return []
     const last = events.findLastIndex(({ at }) => at <= (until ?? Number.POSITIVE_INFINITY))

@@ -2,7 +2,7 @@ import { descriptionOf, faultLabel } from "../../commands/chaos/catalogue.ts"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import type { RunEvidence } from "../../commands/chaos/types.ts"
 import { describeChaosReport, describeEffort } from "../../commands/chaos/words.ts"
-import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
+import type { ChaosPage, ChaosPageRun, CoverageTable } from "../../page/chaos/data.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatNumber } from "../../support/text.ts"
@@ -34,7 +34,7 @@ export function buildChaosPage(report: ReportOf, source: string, replayCommands:
   }
 }
 
-function describeFailedRun(failure: FailureOf, replayCommand: string | undefined): ShownRun {
+function describeFailedRun(failure: FailureOf, replayCommand: string | undefined): ChaosPageRun {
   const { promise: property, says, story, cure, plan, shrunkFrom, repeats, reruns, timeline } = failure
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
@@ -51,14 +51,14 @@ function describeFailedRun(failure: FailureOf, replayCommand: string | undefined
   }
 }
 
-function describeUndecidedRuns(report: ReportOf): readonly ShownRun[] {
+function describeUndecidedRuns(report: ReportOf): readonly ChaosPageRun[] {
   const facts = logFacts(report)
   const timeline = report.timeline && layOutTimeline(report.timeline)
   return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
 }
 
 /** A timeline has the lines of the excerpt already. */
-const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ShownRun["facts"] => [
+const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ChaosPageRun["facts"] => [
   {
     name: "Relevant log lines",
     says: timeline ? undefined : excerpt?.map(escapeControlCharacters).join("\n"),
@@ -67,7 +67,7 @@ const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ShownRun["facts"] =
   { name: "Full log", says: logs, isCode: true },
 ]
 
-function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): Tally {
+function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): CoverageTable {
   const rows = Object.keys(checks).map((name) => ({
     name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
     count: formatNumber(checks[name] ?? 0),
@@ -77,7 +77,7 @@ function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): Ta
   return { heads: ["Property", "Checks"], rows }
 }
 
-function outputTally({ outputs = {} }: ReportOf): Tally {
+function outputTally({ outputs = {} }: ReportOf): CoverageTable {
   const rows = Object.entries(outputs).map(([name, count]) => ({
     name,
     count: formatNumber(count),
@@ -87,7 +87,7 @@ function outputTally({ outputs = {} }: ReportOf): Tally {
 }
 
 /** Faults that were never injected share a row for each cause. */
-function faultTally({ fired, unfired = {} }: ReportOf): Tally {
+function faultTally({ fired, unfired = {} }: ReportOf): CoverageTable {
   const injected = Object.keys(fired)
     .filter((kind) => fired[kind])
     .map((kind) => ({ name: faultLabel(kind), count: formatNumber(fired[kind] ?? 0), says: descriptionOf(kind) }))

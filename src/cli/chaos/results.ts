@@ -4,7 +4,7 @@ import { serializeFailure } from "../../commands/chaos/options/saved.ts"
 import { formatChaosReport } from "../../commands/chaos/words.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import type { Io } from "../io.ts"
-import { type Case, junitXml } from "../print/junit.ts"
+import { formatJunitXml, type JunitCase } from "../print/junit.ts"
 import { writeOutput } from "../print/output-files.ts"
 import { writePages } from "../print/page-file.ts"
 import { buildChaosPage } from "./page.ts"
@@ -31,7 +31,7 @@ export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): b
     values.junit === undefined ||
     writeOutput(
       values.junit,
-      junitXml(source, report.seconds, [{ name: "chaos", cases: buildTestCases(report, findings) }]),
+      formatJunitXml(source, report.seconds, [{ name: "chaos", cases: buildTestCases(report, findings) }]),
       io,
     )
   const replays = findings.map(({ replay }) => replay)
@@ -60,8 +60,8 @@ function formatJson(report: ReportOf, findings: readonly ReplayableFailure[]): s
 }
 
 /** One test case per property, and one more for each further failure of the same property. */
-function buildTestCases(report: ReportOf, findings: readonly ReplayableFailure[]): readonly Case[] {
-  return Object.entries(report.checks).flatMap(([name, checks = 0]): Case | readonly Case[] => {
+function buildTestCases(report: ReportOf, findings: readonly ReplayableFailure[]): readonly JunitCase[] {
+  return Object.entries(report.checks).flatMap(([name, checks = 0]): JunitCase | readonly JunitCase[] => {
     const own = findings.filter(({ promise }) => promise === name)
     if (own.length > 0)
       return own.map((failure, index) => ({

@@ -6,7 +6,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import type { Io } from "../io.ts"
-import { progressLine } from "../print/progress.ts"
+import { newProgressLine } from "../print/progress.ts"
 import { noteRelease } from "../print/release-note.ts"
 import type { ChaosValues } from "./flags.ts"
 import { parseChaosRequest } from "./request.ts"
@@ -35,7 +35,7 @@ function createLogFolder(folder: string): void {
 }
 
 async function withProgress(command: readonly string[], options: UncheckedChaosOptions, io: Io): Promise<ReportOf> {
-  const progress = progressLine(io, io.now(), (line: string, seconds) => `… ${Math.round(seconds)} s: ${line}`)
+  const progress = newProgressLine(io, io.now(), (line: string, seconds) => `… ${Math.round(seconds)} s: ${line}`)
   let latest = ""
   const timer = setInterval(() => progress.show(latest), 500)
   try {

@@ -3,7 +3,7 @@ import { formatCommandLine } from "../../support/command-line.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** The options that a printed command needs to rerun or resume a check. */
-export type Repeated = Pick<
+export type RerunOptions = Pick<
   CheckRequest,
   | "overrides"
   | "properties"
@@ -21,24 +21,29 @@ export type Repeated = Pick<
 type Options = readonly (readonly [name: string, value: string | number | undefined])[]
 
 /** The command that reads files of a check, such as its traces, with its module. */
-export function commandOnFiles({ scenario }: CheckResult, program: string, ...words: readonly string[]): string {
+export function formatFileCommand({ scenario }: CheckResult, program: string, ...words: readonly string[]): string {
   const source = scenario.system.extension?.source
   return formatCommandLine(program, ...words, ...(source ? ["--module", source.file] : []))
 }
 
 /** The command that makes the same check again. */
-export const againCommand = (checked: CheckResult, request: Repeated, program: string): string =>
-  commandWith(checked, request, program, request.run, [
+export const formatRerunCommand = (checked: CheckResult, request: RerunOptions, program: string): string =>
+  formatCheckCommand(checked, request, program, request.run, [
     ["budget", checked.searched && request.isEndless ? `${Number(request.budget?.toFixed(6))}s` : undefined],
     ["shard", request.shard && `${request.shard.index}/${request.shard.count}`],
   ])
 
 /** The command that visits every state, for a scenario in which random runs found nothing. */
-export const searchCommand = (checked: CheckResult, request: Repeated, program: string): string =>
-  commandWith(checked, request, program, { engine: "exhaustive" }, [])
+export const formatSearchCommand = (checked: CheckResult, request: RerunOptions, program: string): string =>
+  formatCheckCommand(checked, request, program, { engine: "exhaustive" }, [])
 
 /** The command that continues a saved search, with a higher limit where it ended by one. */
-export function continueCommand(checked: CheckResult, file: string, request: Repeated, program: string): string {
+export function formatContinueCommand(
+  checked: CheckResult,
+  file: string,
+  request: RerunOptions,
+  program: string,
+): string {
   const { budget, maxMemory, run } = request
   const { bounds } = checked.report
   const limitOf = (wanted: (typeof bounds)[number]["bound"]) => bounds.find(({ bound }) => bound === wanted)?.limit
@@ -51,18 +56,18 @@ export function continueCommand(checked: CheckResult, file: string, request: Rep
   }
   const memory =
     maxMemory && Math.ceil(maxMemory / 1024 ** 2) * (bounds.some(({ bound }) => bound === "memory") ? 2 : 1)
-  return commandWith(checked, request, program, higher, [
+  return formatCheckCommand(checked, request, program, higher, [
     ["budget", budget && `${Number(budget.toFixed(6))}s`],
     ["max-memory", memory && `${memory}m`],
     ["checkpoint", file],
   ])
 }
 
-function commandWith(
+function formatCheckCommand(
   { scenario, report }: CheckResult,
-  { overrides, properties = [], goal, search, deadlock, strict }: Repeated,
+  { overrides, properties = [], goal, search, deadlock, strict }: RerunOptions,
   program: string,
-  { engine, runs, depth, strategy, maxStates }: Repeated["run"],
+  { engine, runs, depth, strategy, maxStates }: RerunOptions["run"],
   more: Options,
 ): string {
   const options: Options = [

@@ -11,32 +11,32 @@ import { readScenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { version } from "../../support/version.ts"
-import type { Context } from "../context.ts"
-import { type Exit, exitCodes, exitInterrupted, worst } from "../exit.ts"
+import type { CommandContext } from "../context.ts"
+import { type ExitCode, exitCodes, exitInterrupted, pickWorstExitCode } from "../exit.ts"
 import { withModule } from "../input/module.ts"
 import { refuseTrace } from "../input/wrong-file.ts"
 import { writePages } from "../print/page-file.ts"
-import { type DrawnTrace, printTraces, tracePage } from "../print/picture-options.ts"
+import { buildTracePage, type DrawnTrace, printTraces } from "../print/picture-options.ts"
 import { checkHelp } from "./help.ts"
-import { checkJson } from "./json.ts"
-import { checkLines, lengthText } from "./lines.ts"
-import { changeNotes } from "./module-lines.ts"
+import { checkToJson } from "./json.ts"
+import { describeLength, formatCheckReport } from "./lines.ts"
+import { describeChanges } from "./module-lines.ts"
 import { checkWithProgress } from "./progress.ts"
-import { type CheckRequest, checkRequest } from "./run-options.ts"
+import { type CheckRequest, parseCheckRequest } from "./run-options.ts"
 import { saveTraces } from "./save-traces.ts"
 
 /** `quorate check [SCENARIO…]`: looks for a way to violate a property of each scenario. */
-export function check(args: readonly string[], context: Context): Exit {
-  const request = checkRequest(args)
+export function check(args: readonly string[], context: CommandContext): ExitCode {
+  const request = parseCheckRequest(args)
   if (request === "help") return context.help(checkHelp)
   return withModule(request.module, context, (extension) => checkScenarios(request, extension, context))
 }
 
-function checkScenarios(request: CheckRequest, extension: SystemExtension, context: Context): number {
+function checkScenarios(request: CheckRequest, extension: SystemExtension, context: CommandContext): number {
   const { io, root } = context
   // An extended system records which rules made a difference, so each scenario gets its own.
   const scenarios = request.scenarios.map((given) =>
-    readOne(given, request, { ...context, systems: extendSystems(context.systems, extension) }),
+    loadScenario(given, request, { ...context, systems: extendSystems(context.systems, extension) }),
   )
   // A wrong option is rejected before the first check begins.
   for (const scenario of scenarios) resolveRunSettings(scenario, request)
@@ -57,7 +57,7 @@ function checkScenarios(request: CheckRequest, extension: SystemExtension, conte
 export function reportChecks(
   checks: readonly (() => CheckResult)[],
   request: CheckRequest,
-  context: Context,
+  context: CommandContext,
   origin?: ShardOrigin,
 ): number {
   const { io } = context
@@ -69,26 +69,26 @@ export function reportChecks(
   for (const [index, makeCheck] of checks.entries()) {
     const checked = makeCheck()
     const saved = saveTraces(checked, request, io)
-    const explained = knownBugs(checked, context)
+    const explained = explainViolations(checked, context)
     if (index > 0) say("")
     const own = { ...request, scenarios: request.scenarios.slice(index, index + 1) }
-    for (const line of checkLines(checked, saved, explained, own, io)) say(line)
-    results.push({ ...checkJson(checked, saved, explained), shard: origin && encodeShard(checked, request, origin) })
-    const drawn = drawnTraces(checked)
+    for (const line of formatCheckReport(checked, saved, explained, own, io)) say(line)
+    results.push({ ...checkToJson(checked, saved, explained), shard: origin && encodeShard(checked, request, origin) })
+    const drawn = drawTraces(checked)
     traces.push(...drawn)
-    pages.push(...(drawn.length > 0 ? drawn : [startOf(checked)]))
+    pages.push(...(drawn.length > 0 ? drawn : [drawInitialState(checked)]))
     codes.push(checked.stopped === "interrupted" ? exitInterrupted : exitCodes[checked.verdict])
     if (checked.stopped === "interrupted") break
     if (checked.verdict === "violated" && !writesFiles(request)) io.settled?.(exitCodes.violated)
   }
   if (request.json) io.out(JSON.stringify(request.scenarios.length === 1 ? results[0] : { results }, null, 2))
   printTraces(request.form, traces, io)
-  if (request.html !== undefined) writePages(request.html, pages.map(tracePage), io)
-  return worst(codes)
+  if (request.html !== undefined) writePages(request.html, pages.map(buildTracePage), io)
+  return pickWorstExitCode(codes)
 }
 
 /** Where nothing is violated, a page shows the start, from where its reader can run the model. */
-const startOf = ({ scenario, properties, verdict }: CheckResult): DrawnTrace => ({
+const drawInitialState = ({ scenario, properties, verdict }: CheckResult): DrawnTrace => ({
   model: scenario.model,
   system: scenario.system,
   config: scenario.config,
@@ -104,7 +104,7 @@ const startOf = ({ scenario, properties, verdict }: CheckResult): DrawnTrace => 
   ],
 })
 
-function drawnTraces(checked: CheckResult): readonly DrawnTrace[] {
+function drawTraces(checked: CheckResult): readonly DrawnTrace[] {
   const { scenario, report, properties, verdict } = checked
   return violationsOf(report).map((violation) => ({
     ...violation,
@@ -115,14 +115,14 @@ function drawnTraces(checked: CheckResult): readonly DrawnTrace[] {
     source: scenario.file,
     isBroken: verdict !== "reached",
     verdict: verdict === "reached" ? "✓ reached" : "✗ violated",
-    notes: [lengthText(violation), ...changeNotes(checked)],
+    notes: [describeLength(violation), ...describeChanges(checked)],
   }))
 }
 
 /** For each violation, the known bugs that explain it. */
-function knownBugs(
+function explainViolations(
   { scenario, report, verdict }: CheckResult,
-  { root }: Context,
+  { root }: CommandContext,
 ): readonly (readonly BugExplanation[])[] {
   const folder = join(root, "spec/bugs")
   if (verdict !== "violated" || !existsSync(folder)) return []
@@ -135,7 +135,7 @@ const writesFiles = ({ traceDir, checkpoint, html }: CheckRequest): boolean =>
   traceDir !== undefined || checkpoint !== undefined || html !== undefined
 
 /** Reads a scenario, by its name or its file. */
-export function readOne(given: string, { overrides }: CheckRequest, { io, systems, root }: Context) {
+export function loadScenario(given: string, { overrides }: CheckRequest, { io, systems, root }: CommandContext) {
   const { path, shownAs } = findScenario(given, root)
   refuseTrace(path, io.program)
   return readScenario(path, systems, { overrides, shownAs, root })

@@ -7,7 +7,7 @@ import { formatCount, formatList, formatNumber, wrapText } from "../../support/t
 import type { Io } from "../io.ts"
 
 /** How many of the actions with a budget ran, and how many runs were followed until they came to rest. */
-export function coveredLines(report: Report, io: Io): readonly string[] {
+export function formatCoverage(report: Report, io: Io): readonly string[] {
   const { actions, withoutBudget = [] } = report.coverage
   const ran = Object.values(actions).filter((count) => count > 0).length
   const all = formatCount(Object.keys(actions).length - withoutBudget.length, "action")
@@ -18,16 +18,16 @@ export function coveredLines(report: Report, io: Io): readonly string[] {
 }
 
 /** The same with the name of each action. */
-export const fullCoverageLines = (report: Report, io: Io): readonly string[] => [
-  ...coveredLines(report, io),
-  ...(report.engine === "random" ? actionLines(report.coverage, io) : searchLines(report, io)),
+export const formatFullCoverageLines = (report: Report, io: Io): readonly string[] => [
+  ...formatCoverage(report, io),
+  ...(report.engine === "random" ? formatActionLines(report.coverage, io) : formatSearchLines(report, io)),
 ]
 
 /** The actions that have a budget or need none, and were still never possible. */
-const neverPossible = ({ neverEnabled, withoutBudget = [] }: ExhaustiveReport["coverage"]): readonly string[] =>
+const findNeverEnabled = ({ neverEnabled, withoutBudget = [] }: ExhaustiveReport["coverage"]): readonly string[] =>
   neverEnabled.filter((name) => !withoutBudget.includes(name))
 
-function actionLines(coverage: Coverage, io: Io): readonly string[] {
+function formatActionLines(coverage: Coverage, io: Io): readonly string[] {
   const { actions, neverEnabled, withoutBudget = [] } = coverage
   const taken = Object.entries(actions).filter(([, count]) => count > 0)
   const counts = taken.map(([name, count]) => `${name} ${formatNumber(count)}`).join(", ")
@@ -36,14 +36,14 @@ function actionLines(coverage: Coverage, io: Io): readonly string[] {
     text === "" ? [] : wrapText(`${title}: ${text}`, io.width, "  ", "    ")
   return [
     ...part("ran", counts),
-    ...part("never enabled where these runs tried them", neverPossible(coverage).join(", ")),
+    ...part("never enabled where these runs tried them", findNeverEnabled(coverage).join(", ")),
     ...part("did not run, but may be possible", missed.join(", ")),
     ...part("not counted, because their budget is 0", withoutBudget.join(", ")),
   ]
 }
 
 /** Statistics of the state graph of an exhaustive search. */
-function searchLines(
+function formatSearchLines(
   { graph, coverage, symmetry, learned, bytesPerState, workers, states }: ExhaustiveReport,
   io: Io,
 ): readonly string[] {
@@ -55,7 +55,7 @@ function searchLines(
       : [
           `  symmetry of ${symmetry.of.join(" and ")}: these states represent ${formatCount(symmetry.represented, "state")}`,
         ]
-  const unused = neverPossible(coverage)
+  const unused = findNeverEnabled(coverage)
   const never = graph.expanded === states.distinct ? "never possible" : "not possible in the states searched"
   return [
     `Searched: ${outDegree.mean.toFixed(1)} steps possible in a state on average, ${outDegree.max} at most; none in ${formatCount(ends, "state")}`,
@@ -69,16 +69,16 @@ function searchLines(
 const namedMax = 3
 
 /** What the exhaustive searches of a check have covered, and which orders they have left out. */
-export function sweepLines(report: SearchReport | undefined, isInFull: boolean, io: Io): readonly string[] {
+export function formatSweepLines(report: SearchReport | undefined, isInFull: boolean, io: Io): readonly string[] {
   const { shortSearch, sweep, quorumSweep, storedTraces, clusters = 1 } = report ?? {}
   return [
-    ...(storedTraces && isInFull ? [storedTracesText(storedTraces)] : []),
-    ...(shortSearch && (isInFull || clusters === 1) ? [shortSearchText(shortSearch)] : []),
-    ...[sweep, quorumSweep].flatMap((one) => (one ? [sweepText(one, isInFull)] : [])),
+    ...(storedTraces && isInFull ? [describeStoredTraces(storedTraces)] : []),
+    ...(shortSearch && (isInFull || clusters === 1) ? [describeShortSearch(shortSearch)] : []),
+    ...[sweep, quorumSweep].flatMap((one) => (one ? [describeSweep(one, isInFull)] : [])),
   ].flatMap((text) => wrapText(text, io.width, "", "  "))
 }
 
-function storedTracesText({ replayed, skipped, untried }: NonNullable<SearchReport["storedTraces"]>): string {
+function describeStoredTraces({ replayed, skipped, untried }: NonNullable<SearchReport["storedTraces"]>): string {
   return [
     `Replayed: ${replayed} of ${formatCount(replayed + skipped.length + untried.length, "stored trace")}.`,
     ...(untried.length === 0 ? [] : [`This search did not get to ${untried.length}.`]),
@@ -88,10 +88,10 @@ function storedTracesText({ replayed, skipped, untried }: NonNullable<SearchRepo
   ].join(" ")
 }
 
-const shortSearchText = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
+const describeShortSearch = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
   `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${formatCount(steps, "step")} and without liveness properties`} (${formatCount(states, "state")}).`
 
-function leftOutText({ prompt: { always, sometimes } = { always: [], sometimes: [] } }: SweepReport): string {
+function describeLeftOut({ prompt: { always, sometimes } = { always: [], sometimes: [] } }: SweepReport): string {
   const groups = [
     ...(always.length === 0 ? [] : [formatList(always)]),
     ...(sometimes.length === 0 ? [] : [`in some searches ${sometimes.join(" or ")}`]),
@@ -99,7 +99,7 @@ function leftOutText({ prompt: { always, sometimes } = { always: [], sometimes: 
   return groups.length === 0 ? "" : ` Messages never delayed: ${groups.join("; ")}.`
 }
 
-function sweepText(sweep: SweepReport, isInFull: boolean): string {
+function describeSweep(sweep: SweepReport, isInFull: boolean): string {
   const { searches, complete, states, atLeast, kinds, singlesOf = 0, pairsOf, triplesOf, about } = sweep
   const some = (count: number): string => {
     if (count === kinds.length) return "faults and requests"
@@ -120,7 +120,7 @@ function sweepText(sweep: SweepReport, isInFull: boolean): string {
     ? ` ${formatNumber(complete)} of them visited every state. They check no liveness property.`
     : ""
   const size = `${formatCount(searches, "search", "searches")}, ${formatCount(states, "state")}`
-  return `Swept: ${what}, ${depth} (${size}).${leftOutText(sweep)}${more}`
+  return `Swept: ${what}, ${depth} (${size}).${describeLeftOut(sweep)}${more}`
 }
 
 /** A short check is too small a sample for the warning about few states. */
@@ -130,7 +130,7 @@ const runsToWarn = 100
 const stepsPerStateMax = 10
 
 /** Warns if many random runs kept visiting the same few states. */
-export function fewStatesWarnings({ report }: EngineResult): readonly string[] {
+export function warnOfFewStates({ report }: EngineResult): readonly string[] {
   const { distinct } = report.states
   if (report.engine !== "random" || report.runs < runsToWarn || stepsPerStateMax * distinct >= report.steps) return []
   return [
@@ -139,7 +139,11 @@ export function fewStatesWarnings({ report }: EngineResult): readonly string[] {
 }
 
 /** Warns of each reason why a pass may say less than it seems to. */
-export function unusedLines(outcome: EngineResult, unused: UnusedCheckInput | undefined, io: Io): readonly string[] {
+export function formatUnusedLines(
+  outcome: EngineResult,
+  unused: UnusedCheckInput | undefined,
+  io: Io,
+): readonly string[] {
   if (unused === undefined) return []
   const { rules, comparedRuns, budgets } = unused
   const names = formatList(budgets.map((name) => `budgets.${name}`))
@@ -148,6 +152,6 @@ export function unusedLines(outcome: EngineResult, unused: UnusedCheckInput | un
       `No step depended on ${formatList(rules)} in ${formatCount(comparedRuns, "run")} that were repeated with the usual value. The rule may need other faults.`,
     budgets.length > 0 &&
       `${hasVisitedAll(outcome) ? `No state lets a step spend ${names}` : `No run spent ${names}`}. Another setting or fault may be missing.`,
-    ...fewStatesWarnings(outcome),
+    ...warnOfFewStates(outcome),
   ].flatMap((text) => (text === false ? [] : wrapText(`! ${text}`, io.width, "  ", "    ")))
 }

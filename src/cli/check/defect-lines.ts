@@ -2,30 +2,36 @@ import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import { commandOnFiles } from "./command-again.ts"
-import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
+import { createStyles, type Io } from "../io.ts"
+import { formatFileCommand } from "./command-again.ts"
+import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
 
 /** The known bugs that a check has hit, each with its trace, and the names of the others. `files` are the saved traces. */
-export function defectLines(checked: CheckResult, files: readonly string[], detail: Detail, io: Io): readonly string[] {
+export function formatKnownBugs(
+  checked: CheckResult,
+  files: readonly string[],
+  detail: ReportDetail,
+  io: Io,
+): readonly string[] {
   const { scenario, met, verdict } = checked
   if (met === undefined || scenario.knownDefects.length === 0) return []
-  const { strong, bad } = paintFor(io)
+  const { strong, bad } = createStyles(io)
   const ids = met.map(({ id }) => id)
   if (verdict === "violated" && files.length === 0)
-    return nameLines("Known bugs hit earlier", ids, io).map((line) => `  ${line}`)
+    return formatNameList("Known bugs hit earlier", ids, io).map((line) => `  ${line}`)
   const width = Math.max(...ids.map((id) => id.length))
   const rows = met.map(({ id, violation: { property, length } }, index) => {
-    const trace = files[index] === undefined ? "" : `: ${commandOnFiles(checked, io.program, "replay", files[index])}`
+    const trace =
+      files[index] === undefined ? "" : `: ${formatFileCommand(checked, io.program, "replay", files[index])}`
     return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${formatCount(length, "step")}${trace}`
   })
   const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
-  const unmet = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
+  const notHit = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
   const title = `Known bugs, hit and then fixed in the model${more}`
   const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
   return [
-    ...(isBrief ? nameLines(title, ids, io) : [...wrapText(title, io.width).map(strong), ...rows]),
-    ...nameLines("Known bugs not hit in this check", unmet, io, minorLinesMax[detail]),
+    ...(isBrief ? formatNameList(title, ids, io) : [...wrapText(title, io.width).map(strong), ...rows]),
+    ...formatNameList("Known bugs not hit in this check", notHit, io, minorLinesMax[detail]),
   ]
 }
 
@@ -33,12 +39,12 @@ export function defectLines(checked: CheckResult, files: readonly string[], deta
 export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config))
 
-export function allowedLossLines(checked: CheckResult, detail: Detail, io: Io): readonly string[] {
+export function formatAllowedLossLines(checked: CheckResult, detail: ReportDetail, io: Io): readonly string[] {
   const allowed = allowedLossesOf(checked)
   if (allowed.length === 0 || checked.isGoalSearch) return []
   const title = "Runs with these faults skip some properties"
   if (detail !== "full")
-    return nameLines(
+    return formatNameList(
       title,
       allowed.map(([budget]) => budget),
       io,
@@ -48,8 +54,12 @@ export function allowedLossLines(checked: CheckResult, detail: Detail, io: Io): 
 }
 
 /** Losses that no property forbids: a sentence for each that happened, and the names of those that were not seen. */
-export function noticeLines({ properties, report }: CheckResult, detail: Detail, io: Io): readonly string[] {
-  const { strong, bad } = paintFor(io)
+export function formatAllowedOutcomes(
+  { properties, report }: CheckResult,
+  detail: ReportDetail,
+  io: Io,
+): readonly string[] {
+  const { strong, bad } = createStyles(io)
   const notices = properties
     .filter(isNotice)
     .map((one) => ({ ...one, seen: report.properties.find(({ name }) => name === one.name) }))
@@ -64,8 +74,8 @@ export function noticeLines({ properties, report }: CheckResult, detail: Detail,
   const title = "Allowed outcomes that occurred"
   return [
     ...(detail === "names" || happened.length === 0
-      ? nameLines(`${title} (--goal shows how)`, namesOf(true), io)
+      ? formatNameList(`${title} (--goal shows how)`, namesOf(true), io)
       : [strong(title), ...happened]),
-    ...nameLines("Allowed, but not seen in this check", namesOf(false), io, minorLinesMax[detail]),
+    ...formatNameList("Allowed, but not seen in this check", namesOf(false), io, minorLinesMax[detail]),
   ]
 }

@@ -5,17 +5,17 @@ import type { BoundHit, Violation } from "../../engine/index.ts"
 import { parentNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { rulesIn } from "../print/backing.ts"
-import { moduleJson } from "./module-lines.ts"
+import { describeProfile } from "../print/backing.ts"
+import { moduleToJson } from "./module-lines.ts"
 import type { SavedTraces } from "./save-traces.ts"
 
 /**
  * What `check --json` prints of one scenario. The same seed gives the same bytes, except `seconds` and `workers`.
  * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
  */
-export function checkJson(
+export function checkToJson(
   checked: CheckResult,
-  { traceFiles, defectFiles }: SavedTraces = { traceFiles: [], defectFiles: [] },
+  { traceFiles, knownBugFiles }: SavedTraces = { traceFiles: [], knownBugFiles: [] },
   explained: readonly (readonly BugExplanation[])[] = [],
 ) {
   const { scenario, report, verdict, stopped, seconds, settings, known, checkpoint, workers } = checked
@@ -24,10 +24,10 @@ export function checkJson(
   const wholes = new Map(scenario.properties.map((one) => [one.name, parentNameOf(one)]))
   const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
   const found = violationsOf(report).map((violation, index) => ({
-    ...violationJson(violation, traceFiles[index]),
+    ...violationToJson(violation, traceFiles[index]),
     ...partOf(violation.property),
     settings: changed,
-    ...(verdict === "violated" && { knownBugs: (explained[index] ?? []).map(explanationJson) }),
+    ...(verdict === "violated" && { knownBugs: (explained[index] ?? []).map(explanationToJson) }),
   }))
   return {
     verdict,
@@ -35,7 +35,7 @@ export function checkJson(
     model: scenario.system.name,
     scenario: scenario.file,
     profile: profileIn(scenario.system, scenario.config),
-    backing: rulesIn(scenario)[0] ?? null,
+    backing: describeProfile(scenario)[0] ?? null,
     notes: scenario.notes,
     states: { distinct: report.states.distinct, generated: report.states.generated },
     depth: report.depth,
@@ -56,7 +56,7 @@ export function checkJson(
     quorumSweep: searched?.report.quorumSweep ?? null,
     shortSearch: searched?.report.shortSearch ?? null,
     storedTraces: searched?.report.storedTraces ?? null,
-    module: moduleJson(checked),
+    module: moduleToJson(checked),
     changedRules: searched?.report.changedRules ?? [],
     directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
@@ -64,7 +64,7 @@ export function checkJson(
       id,
       says,
       settings,
-      ...violationJson(violation, defectFiles[index]),
+      ...violationToJson(violation, knownBugFiles[index]),
       ...partOf(violation.property),
     })),
     allowedLosses: scenario.allowedLosses,
@@ -75,7 +75,7 @@ export function checkJson(
         ? null
         : { states: known.distinct, complete: known.isComplete, share: report.states.distinct / known.distinct },
     checkpoint: checkpoint ?? null,
-    bounds: bounds(report.bounds, stopped),
+    bounds: boundsToJson(report.bounds, stopped),
     violation: verdict === "reached" ? null : (found[0] ?? null),
     violations: verdict === "reached" ? [] : found,
     ...(verdict === "reached" && { reached: found[0] }),
@@ -83,11 +83,11 @@ export function checkJson(
 }
 
 /** The bounds that the engine reports, with the reason if the run was stopped from outside. */
-function bounds(found: readonly BoundHit[], stopped: CheckResult["stopped"]): readonly object[] {
+function boundsToJson(found: readonly BoundHit[], stopped: CheckResult["stopped"]): readonly object[] {
   return found.map((one) => (one.bound === "stopped" ? { ...one, bound: stopped ?? one.bound } : one))
 }
 
-const explanationJson = ({ bug, without }: BugExplanation) => ({
+const explanationToJson = ({ bug, without }: BugExplanation) => ({
   ...idJson(bug),
   says: bug.says,
   affected: bug.affected,
@@ -95,7 +95,7 @@ const explanationJson = ({ bug, without }: BugExplanation) => ({
   harmlessWith: without,
 })
 
-function violationJson(violation: Violation, traceFile: string | undefined) {
+function violationToJson(violation: Violation, traceFile: string | undefined) {
   const { property, where, steps, healing, loop, unsettledAfter, length, shrunkFrom, shortest, searchedTo, path } =
     violation
   const { shrinkingStopped } = violation

@@ -6,135 +6,154 @@ import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Violation } from "../../engine/index.ts"
 import { toCatalogueBug } from "../../formats/spec/defects.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import { unmodelledIn } from "../print/backing.ts"
-import { releasesText } from "../print/defect-text.ts"
-import { type Shown, traceLines } from "../print/violation-lines.ts"
-import { againCommand, commandOnFiles, continueCommand, type Repeated, searchCommand } from "./command-again.ts"
-import { unusedLines } from "./coverage-lines.ts"
-import { allowedLossLines, defectLines } from "./defect-lines.ts"
-import { detailLines } from "./details.ts"
-import { meaningOf } from "./meaning.ts"
-import { causeNotes } from "./module-lines.ts"
-import { type Detail, nameLines } from "./name-lines.ts"
-import { overviewLines } from "./overview.ts"
-import { passLines } from "./pass-lines.ts"
+import { createStyles, type Io } from "../io.ts"
+import { findUnmodelledBugs } from "../print/backing.ts"
+import { describeReleases } from "../print/defect-text.ts"
+import { formatTraceLines, type TraceDetail } from "../print/violation-lines.ts"
+import {
+  formatContinueCommand,
+  formatFileCommand,
+  formatRerunCommand,
+  formatSearchCommand,
+  type RerunOptions,
+} from "./command-again.ts"
+import { formatUnusedLines } from "./coverage-lines.ts"
+import { formatAllowedLossLines, formatKnownBugs } from "./defect-lines.ts"
+import { formatDetails } from "./details.ts"
+import { explainVerdict } from "./meaning.ts"
+import { describeCause } from "./module-lines.ts"
+import { formatNameList, type ReportDetail } from "./name-lines.ts"
+import { formatOverviewLines } from "./overview.ts"
+import { formatPassReport } from "./pass-lines.ts"
 import type { CheckRequest } from "./run-options.ts"
 import type { SavedTraces } from "./save-traces.ts"
-import { boundLines, canContinue, headLines, knownLines, otherProperties, savedLines, sizeLines } from "./summary.ts"
+import {
+  canContinue,
+  formatBoundLines,
+  formatCheckpoint,
+  formatHeadLines,
+  formatOtherProperties,
+  formatSizeLines,
+  formatStateCoverage,
+} from "./summary.ts"
 
 /** The report of a check: each counterexample, or what was covered, and the next commands. */
-export function checkLines(
+export function formatCheckReport(
   checked: CheckResult,
   saved: SavedTraces,
   explained: Explained,
-  request: Printed,
+  request: ReportOptions,
   io: Io,
 ): readonly string[] {
-  const linesIn = (detail: Detail): readonly string[] =>
-    reportLines(checked, saved, explained, { ...request, detail }, io)
-  if (request.verbose || request.shown.changes) return linesIn("full")
+  const formatWith = (detail: ReportDetail): readonly string[] =>
+    formatReportLines(checked, saved, explained, { ...request, detail }, io)
+  if (request.verbose || request.shown.changes) return formatWith("full")
   if (isPassingVerdict(checked.verdict) && !checked.isGoalSearch)
-    return passLines(checked, saved.defectFiles, passEnding(checked, request, io), io)
-  const lines = linesIn("sentences")
+    return formatPassReport(checked, saved.knownBugFiles, formatPassEnding(checked, request, io), io)
+  const lines = formatWith("sentences")
   if (lines.length <= screenLines || checked.report.violation !== undefined) return lines
-  const brief = linesIn("names")
+  const brief = formatWith("names")
   return brief.length <= screenLines ? brief : brief.filter((line) => line !== "")
 }
 
 const screenLines = 24
 
 type Explained = readonly (readonly BugExplanation[])[]
-type Printed = Repeated & Pick<CheckRequest, "shown" | "verbose" | "scenarios" | "reports">
+type ReportOptions = RerunOptions & Pick<CheckRequest, "shown" | "verbose" | "scenarios" | "reports">
 
-function reportLines(
+function formatReportLines(
   checked: CheckResult,
-  { traceFiles, defectFiles }: SavedTraces,
+  { traceFiles, knownBugFiles }: SavedTraces,
   explained: Explained,
-  { detail, ...request }: Printed & { readonly detail: Detail },
+  { detail, ...request }: ReportOptions & { readonly detail: ReportDetail },
   io: Io,
 ): readonly string[] {
   const violations = violationsOf(checked.report)
   const isViolated = violations.length > 0
   const isDetailed = detail === "full"
   return [
-    ...headLines(checked, io),
-    ...shardLines(request, io),
-    ...(isViolated ? [] : sizeLines(checked, io)),
-    ...unusedLines(checked, checked.unused, io),
+    ...formatHeadLines(checked, io),
+    ...formatShardLines(request, io),
+    ...(isViolated ? [] : formatSizeLines(checked, io)),
+    ...formatUnusedLines(checked, checked.unused, io),
     ...violations.flatMap((violation, index) => [
       "",
-      ...violationLines(checked, violation, request.shown, io),
-      ...causeNotes(checked, violation).flatMap((note) => wrapText(note, io.width, "  ")),
-      ...explanationLines(explained[index] ?? [], io),
+      ...formatViolationLines(checked, violation, request.shown, io),
+      ...describeCause(checked, violation).flatMap((note) => wrapText(note, io.width, "  ")),
+      ...formatExplanationLines(explained[index] ?? [], io),
     ]),
-    ...(isViolated ? ["", ...otherProperties(checked), ...sizeLines(checked, io)] : []),
-    ...(isDetailed ? detailLines(checked, io) : []),
-    ...(isDetailed || isViolated ? [] : overviewLines(checked, detail, io)),
-    ...(isViolated ? [] : allowedLossLines(checked, detail, io)),
+    ...(isViolated ? ["", ...formatOtherProperties(checked), ...formatSizeLines(checked, io)] : []),
+    ...(isDetailed ? formatDetails(checked, io) : []),
+    ...(isDetailed || isViolated ? [] : formatOverviewLines(checked, detail, io)),
+    ...(isViolated ? [] : formatAllowedLossLines(checked, detail, io)),
     ...(isDetailed
-      ? nameLines("Bugs of this release that are not modelled", unmodelledIn(checked.scenario), io, screenLines)
+      ? formatNameList(
+          "Bugs of this release that are not modelled",
+          findUnmodelledBugs(checked.scenario),
+          io,
+          screenLines,
+        )
       : []),
-    ...defectLines(checked, defectFiles, detail, io),
-    ...knownLines(checked),
-    ...boundLines(checked, io),
-    ...savedLines(checked, io),
+    ...formatKnownBugs(checked, knownBugFiles, detail, io),
+    ...formatStateCoverage(checked),
+    ...formatBoundLines(checked, io),
+    ...formatCheckpoint(checked, io),
     "",
-    ...(isViolated ? [] : wrapText(meaningOf(checked), io.width)),
-    ...traceFiles.map((file) => `Replay:    ${commandOnFiles(checked, io.program, "replay", file)}`),
-    ...(isViolated ? moreLines(request.shown, traceFiles, io) : []),
+    ...(isViolated ? [] : wrapText(explainVerdict(checked), io.width)),
+    ...traceFiles.map((file) => `Replay:    ${formatFileCommand(checked, io.program, "replay", file)}`),
+    ...(isViolated ? formatFlagHints(request.shown, traceFiles, io) : []),
     ...(isViolated || isDetailed ? [] : ["See more:  --verbose (each property and goal, and the coverage)"]),
-    `Run again: ${againCommand(checked, request, io.program)}`,
-    ...deeperLines(checked, request, io),
+    `Run again: ${formatRerunCommand(checked, request, io.program)}`,
+    ...formatNextCommands(checked, request, io),
   ]
 }
 
 /** The end of a short report. Its commands name the scenario as the user did, which is shorter than its path. */
-function passEnding(checked: CheckResult, request: Printed, io: Io): readonly string[] {
+function formatPassEnding(checked: CheckResult, request: ReportOptions, io: Io): readonly string[] {
   const [file = checked.scenario.file] = request.scenarios
   const named = { ...checked, scenario: { ...checked.scenario, file } }
   const details = (command: string): string => `Details: ${command} --verbose`
   const line = details(
     request.reports
-      ? commandOnFiles(checked, io.program, "merge", ...request.reports)
-      : againCommand(named, request, io.program),
+      ? formatFileCommand(checked, io.program, "merge", ...request.reports)
+      : formatRerunCommand(named, request, io.program),
   )
   return [
-    ...shardLines(request, io),
+    ...formatShardLines(request, io),
     request.reports && line.length > io.width ? details(`${io.program} merge REPORT…`) : line,
-    ...deeperLines(named, request, io),
+    ...formatNextCommands(named, request, io),
   ]
 }
 
 /** The commands that search further. */
-function deeperLines(checked: CheckResult, request: Repeated, io: Io): readonly string[] {
+function formatNextCommands(checked: CheckResult, request: RerunOptions, io: Io): readonly string[] {
   return [
-    ...(isSearchable(checked) ? [`Prove it:  ${searchCommand(checked, request, io.program)}`] : []),
+    ...(isSearchable(checked) ? [`Prove it:  ${formatSearchCommand(checked, request, io.program)}`] : []),
     ...(canContinue(checked)
-      ? [`Continue:  ${continueCommand(checked, checked.checkpoint.file, request, io.program)}`]
+      ? [`Continue:  ${formatContinueCommand(checked, checked.checkpoint.file, request, io.program)}`]
       : []),
   ]
 }
 
-function shardLines({ shard }: Repeated, io: Io): readonly string[] {
+function formatShardLines({ shard }: RerunOptions, io: Io): readonly string[] {
   if (shard === undefined) return []
   const text = `Shard ${shard.index}/${shard.count} only. For the full verdict, merge the --json of all shards.`
   return wrapText(text, io.width, "  ")
 }
 
-function violationLines(
+function formatViolationLines(
   { scenario: { model }, properties, verdict }: CheckResult,
   violation: Violation,
-  shown: Shown,
+  shown: TraceDetail,
   io: Io,
 ): readonly string[] {
   const says = properties.find(({ name }) => name === violation.property)?.says
   const isBroken = verdict !== "reached"
   return [
-    ...wrapText(says ?? violation.property, io.width).map(paintFor(io).strong),
-    ...traceLines({ ...violation, model, isBroken }, shown, io),
+    ...wrapText(says ?? violation.property, io.width).map(createStyles(io).strong),
+    ...formatTraceLines({ ...violation, model, isBroken }, shown, io),
     ...wrapText(
-      `${isBroken ? "Violated" : "Reached"}: ${violation.property}, ${lengthText(violation)}`,
+      `${isBroken ? "Violated" : "Reached"}: ${violation.property}, ${describeLength(violation)}`,
       io.width,
       "  ",
       "    ",
@@ -143,14 +162,14 @@ function violationLines(
 }
 
 /** The known bugs behind a violation: the first two in a sentence each, and the IDs of the others. */
-function explanationLines(explained: readonly BugExplanation[], io: Io): readonly string[] {
+function formatExplanationLines(explained: readonly BugExplanation[], io: Io): readonly string[] {
   const more = explained.slice(2).map(({ bug }) => bug.id)
   return [
     ...explained
       .slice(0, 2)
       .flatMap(({ bug, without }) =>
         wrapText(
-          `Known bug: ${bug.id}. ${bug.says} With ${without.join(" and ")} the same steps do no harm. ${releasesText(toCatalogueBug(bug))}`,
+          `Known bug: ${bug.id}. ${bug.says} With ${without.join(" and ")} the same steps do no harm. ${describeReleases(toCatalogueBug(bug))}`,
           io.width,
           "  ",
           "    ",
@@ -163,7 +182,7 @@ function explanationLines(explained: readonly BugExplanation[], io: Io): readonl
 }
 
 /** How many steps violate the property, and whether fewer can. */
-export function lengthText({ length, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 }: Violation): string {
+export function describeLength({ length, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 }: Violation): string {
   const early = shrinkingStopped === true ? ", until the run was stopped" : ""
   const shrunk = shrunkFrom === undefined ? "" : ` (shrunk from ${shrunkFrom}${early})`
   let shorter = "A shorter trace may exist."
@@ -175,7 +194,7 @@ export function lengthText({ length, shortest, shrunkFrom, shrinkingStopped, sea
 }
 
 /** Flags that show more of a trace, without those that were given. */
-function moreLines({ steps, changes }: Shown, traceFiles: readonly string[], io: Io): readonly string[] {
+function formatFlagHints({ steps, changes }: TraceDetail, traceFiles: readonly string[], io: Io): readonly string[] {
   const flags = [
     ...(steps || changes ? [] : ["--steps (every step by name)"]),
     ...(changes ? [] : ["--changes (the state changes of each step)"]),

@@ -3,7 +3,7 @@ import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { formatCount } from "../../support/text.ts"
 import { allowedLossesOf } from "./defect-lines.ts"
-import { idleRulesText } from "./module-lines.ts"
+import { describeIdleRules } from "./module-lines.ts"
 
 const meanings = {
   holds: "Holds: every reachable state was visited, and none violates a property.",
@@ -26,14 +26,14 @@ const notFound = "Unreached: no trace to the goal was found within these limits.
 const notInSearch =
   "Unreached: nothing was violated, but the search did not reach every goal, so its result means little. Try larger budgets, or a larger --depth if you set one."
 
-const nothingJudged =
+const nothingChecked =
   "Unreached: nothing was checked, since no run took a step, or there was no property to check. Try more --runs or a larger --depth, or name properties with --property."
 
 /** Whether an unreached verdict comes from a goal, and not from runs that checked nothing. */
-const isJudged = (verdict: CheckResult["verdict"], { properties }: Pick<Report, "properties">): boolean =>
+const hasCheckedAnything = (verdict: CheckResult["verdict"], { properties }: Pick<Report, "properties">): boolean =>
   verdict !== "unreached" || properties.some((property) => property.verdict === "unreached")
 
-const despiteDefects: Partial<Record<CheckResult["verdict"], string>> = {
+const despiteKnownBugs: Partial<Record<CheckResult["verdict"], string>> = {
   passed: "Passed: no new violation, only known bugs. This is no proof.",
   holds:
     "Holds once the known bugs are fixed in the model: every reachable state was visited, and none violates a property.",
@@ -42,14 +42,14 @@ const despiteDefects: Partial<Record<CheckResult["verdict"], string>> = {
 }
 
 /** A meaning with what it rests on: fixed bugs, allowed losses, and the assumptions of the model. */
-function qualified(plain: string, checked: CheckResult): string {
+function addCaveats(plain: string, checked: CheckResult): string {
   const { verdict, met = [] } = checked
   const { system } = checked.scenario
   const hasLosses = allowedLossesOf(checked).length > 0
   const sentences =
     met.length > 0
       ? [
-          despiteDefects[verdict] ?? plain.replace("nothing was", "nothing else was"),
+          despiteKnownBugs[verdict] ?? plain.replace("nothing was", "nothing else was"),
           "The real system still has these bugs, and --strict fails on them.",
         ]
       : [hasLosses ? plain.replace("a property.", "a property, apart from allowed losses.") : plain]
@@ -57,34 +57,34 @@ function qualified(plain: string, checked: CheckResult): string {
 }
 
 /** Explains a verdict, with the depth that an unfinished search has proved, and the probability of a hash collision. */
-export function meaningOf(checked: CheckResult): string {
+export function explainVerdict(checked: CheckResult): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
-  if (!isGoalSearch && checked.idleRules.length > 0) return idleRulesText(checked)
+  if (!isGoalSearch && checked.idleRules.length > 0) return describeIdleRules(checked)
   if (report.engine === "random")
-    return isJudged(verdict, report) ? qualified(meanings[verdict], checked) : nothingJudged
+    return hasCheckedAnything(verdict, report) ? addCaveats(meanings[verdict], checked) : nothingChecked
   const { provedDepth, properties } = report
   const isHealingOpen = properties.some((one) => one.kind === "afterHealing" && one.verdict === "undecided")
   const proved =
     verdict === "undecided" && provedDepth !== undefined
       ? ` Proved so far: no violation on any path of up to ${formatCount(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`
       : ""
-  return `${qualified(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${collisionText(report)}`
+  return `${addCaveats(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${describeCollision(report)}`
 }
 
-const collisionText = (report: Report): string =>
+const describeCollision = (report: Report): string =>
   report.engine === "random" || report.fingerprints === undefined
     ? ""
     : ` Memory ran out, so states were compared by 64-bit hashes. The probability that a hash collision hid a state is ${report.fingerprints.odds.toExponential(1)}.`
 
 /** How much a pass proves, for the short report. */
-export function shortMeaningOf({ verdict, report, scenario, met = [], changed = [] }: CheckResult): string {
+export function explainPass({ verdict, report, scenario, met = [], changed = [] }: CheckResult): string {
   const scope = verdict === "holds" ? "for this scenario" : "up to the bound that you set"
   const fixed = "with the known bugs fixed in the model"
   const claim =
     report.engine === "random"
       ? `Random runs are no proof.${met.length === 0 && changed.length > 0 ? ` They ran ${fixed}.` : ""}`
       : `Proved ${scope}${met.length + changed.length > 0 ? `, but only ${fixed}` : ""}.`
-  return `${claim}${collisionText(report)} ${scenario.system.assumes ?? ""}`.trimEnd()
+  return `${claim}${describeCollision(report)} ${scenario.system.assumes ?? ""}`.trimEnd()
 }

@@ -5,11 +5,11 @@ import { replacedRules, restatedProperties } from "../../formats/spec/extension.
 import { formatCount, formatList, formatNumber } from "../../support/text.ts"
 
 /** What a check did with the user's properties, and with each rule that `--module` or `--set` changed. */
-export function changeNotes(checked: CheckResult): readonly string[] {
+export function describeChanges(checked: CheckResult): readonly string[] {
   const { own, unchecked, leftOut } = sortProperties(checked)
   const directed = checked.searched?.report.directedRuns ?? 0
   return [
-    ...ruleNotes(checked),
+    ...describeChangedRules(checked),
     ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} continued from such differences`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
@@ -17,7 +17,7 @@ export function changeNotes(checked: CheckResult): readonly string[] {
   ]
 }
 
-function ruleNotes({ searched, scenario, report }: CheckResult): readonly string[] {
+function describeChangedRules({ searched, scenario, report }: CheckResult): readonly string[] {
   const replaced = replacedRules(scenario.system)
   if (searched === undefined) return replaced.length === 0 ? [] : [`With your rules: ${replaced.join(", ")}`]
   const total = formatCount(searched.report.runs, "run")
@@ -45,7 +45,7 @@ function sortProperties({
 }
 
 /** Says whether a counterexample is due to the replaced rules. */
-export function causeNotes(checked: CheckResult, violation: Violation): readonly string[] {
+export function describeCause(checked: CheckResult, violation: Violation): readonly string[] {
   if (replacedRules(checked.scenario.system).length === 0 || checked.isGoalSearch) return []
   if (violation.property === "no-deadlock") return []
   return needsReplacedRules(checked, violation)
@@ -54,7 +54,7 @@ export function causeNotes(checked: CheckResult, violation: Violation): readonly
 }
 
 /** Why a check whose replaced rules changed nothing is undecided. */
-export function idleRulesText({ idleRules, scenario }: CheckResult): string {
+export function describeIdleRules({ idleRules, scenario }: CheckResult): string {
   const needs = idleRules.flatMap((name) => {
     const need = scenario.system.replaceableRules?.[name]?.needs
     return need === undefined ? [] : [` ${name} needs ${need}.`]
@@ -63,7 +63,7 @@ export function idleRulesText({ idleRules, scenario }: CheckResult): string {
 }
 
 /** The field `module` of `check --json`. */
-export function moduleJson(checked: CheckResult): object | null {
+export function moduleToJson(checked: CheckResult): object | null {
   const { system } = checked.scenario
   if (system.extension === undefined) return null
   const { own, leftOut } = sortProperties(checked)

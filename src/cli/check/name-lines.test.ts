@@ -1,15 +1,15 @@
 import { expect, test } from "vitest"
 import type { Io } from "../io.ts"
-import { nameLines } from "./name-lines.ts"
+import { formatNameList } from "./name-lines.ts"
 
 const names = ["first-name", "second-name", "third-name", "fourth-name"]
 const io = { width: 44 } as Io
 
 test("names that do not fit are counted", () => {
-  expect(nameLines("Seen", names, io, 1)).toEqual(["Seen: first-name, second-name and 2 more"])
-  expect(nameLines("Seen", names, io, 2)).toEqual(["Seen: first-name, second-name, third-name,", "  fourth-name"])
+  expect(formatNameList("Seen", names, io, 1)).toEqual(["Seen: first-name, second-name and 2 more"])
+  expect(formatNameList("Seen", names, io, 2)).toEqual(["Seen: first-name, second-name, third-name,", "  fourth-name"])
 })
 
 test("a title without names is left out", () => {
-  expect(nameLines("Seen", [], io)).toEqual([])
+  expect(formatNameList("Seen", [], io)).toEqual([])
 })

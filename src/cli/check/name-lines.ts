@@ -2,10 +2,10 @@ import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** How much a report says of each thing: all (`--verbose`), a sentence for those that matter, or only names. */
-export type Detail = "full" | "sentences" | "names"
+export type ReportDetail = "full" | "sentences" | "names"
 
 /** A title and names in at most `linesMax` lines, or as many as the first name needs. The names that do not fit are counted. */
-export function nameLines(
+export function formatNameList(
   title: string,
   names: readonly string[],
   io: Io,
@@ -23,6 +23,6 @@ export function nameLines(
 
 /** The lines that a list may take if it is of little interest. */
 export const minorLinesMax = { full: Number.POSITIVE_INFINITY, sentences: 2, names: 1 } as const satisfies Record<
-  Detail,
+  ReportDetail,
   number
 >

@@ -8,21 +8,21 @@ import {
 import type { PropertyReport } from "../../engine/index.ts"
 import { formatCount } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { coveredLines, sweepLines } from "./coverage-lines.ts"
-import { noticeLines } from "./defect-lines.ts"
-import { propertyLines } from "./details.ts"
-import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
+import { formatCoverage, formatSweepLines } from "./coverage-lines.ts"
+import { formatAllowedOutcomes } from "./defect-lines.ts"
+import { formatProperties } from "./details.ts"
+import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
 
 /** The middle of an undecided or unreached report. With its head and its end, it fits on one screen. */
-export function overviewLines(checked: CheckResult, detail: Detail, io: Io): readonly string[] {
-  const unjudged = listSkippedProperties(checked).filter(({ kind }) => kind !== "sometimes")
+export function formatOverviewLines(checked: CheckResult, detail: ReportDetail, io: Io): readonly string[] {
+  const unchecked = listSkippedProperties(checked).filter(({ kind }) => kind !== "sometimes")
   return [
     "",
-    ...(checked.isGoalSearch ? [] : judgedLines(checked, io)),
-    ...nameLines("Not guaranteed in this scenario", namesOf(unjudged), io, minorLinesMax[detail]),
-    ...coveredLines(checked.report, io),
-    ...sweepLines(checked.searched?.report, false, io),
-    ...noticeLines(checked, detail, io),
+    ...(checked.isGoalSearch ? [] : formatCheckedCounts(checked, io)),
+    ...formatNameList("Not guaranteed in this scenario", namesOf(unchecked), io, minorLinesMax[detail]),
+    ...formatCoverage(checked.report, io),
+    ...formatSweepLines(checked.searched?.report, false, io),
+    ...formatAllowedOutcomes(checked, detail, io),
   ]
 }
 
@@ -32,7 +32,7 @@ const namesOf = (named: readonly { readonly name: string }[]): readonly string[]
 const explainedMax = 3
 
 /** The number of properties that held and of goals that were reached, and the names of the others. */
-function judgedLines(checked: CheckResult, io: Io): readonly string[] {
+function formatCheckedCounts(checked: CheckResult, io: Io): readonly string[] {
   const properties = listCheckedProperties(checked)
   const goals = goalsOf(checked)
   const open = properties.filter(({ verdict }) => !isPassingVerdict(verdict))
@@ -44,8 +44,8 @@ function judgedLines(checked: CheckResult, io: Io): readonly string[] {
   const isExplained = checked.verdict === "unreached" && missed.length <= explainedMax
   return [
     `Checked: ${tallies.join(", ") || "nothing"}`,
-    ...(isExplained ? propertyLines(missed, checked, io) : nameLines("Not reached", namesOf(missed), io, 3)),
-    ...(open.length === properties.length ? [] : nameLines("Not fully checked", namesOf(open), io, 2)),
+    ...(isExplained ? formatProperties(missed, checked, io) : formatNameList("Not reached", namesOf(missed), io, 3)),
+    ...(open.length === properties.length ? [] : formatNameList("Not fully checked", namesOf(open), io, 2)),
   ]
 }
 

@@ -5,12 +5,12 @@ import { isNotice, type PropertyReport } from "../../engine/index.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { unmodelledIn } from "../print/backing.ts"
-import { fewStatesWarnings } from "./coverage-lines.ts"
+import { findUnmodelledBugs } from "../print/backing.ts"
+import { warnOfFewStates } from "./coverage-lines.ts"
 import { allowedLossesOf } from "./defect-lines.ts"
-import { shortMeaningOf } from "./meaning.ts"
-import { nameLines } from "./name-lines.ts"
-import { boundWarnings, knownLines, noteLines, savedLines, verdictLine } from "./summary.ts"
+import { explainPass } from "./meaning.ts"
+import { formatNameList } from "./name-lines.ts"
+import { formatCheckpoint, formatNoteLines, formatStateCoverage, formatVerdictLine, warnOfBounds } from "./summary.ts"
 
 const linesMax = 10
 
@@ -27,65 +27,65 @@ const layouts = [
  * The short report of a passing check, followed by the lines of `ending`. Lists of names are shortened until it fits ten
  * terminal rows. No warning is ever dropped: if there are too many, they share one long line.
  */
-export function passLines(
+export function formatPassReport(
   checked: CheckResult,
-  [defectFile]: readonly string[],
+  [knownBugFile]: readonly string[],
   ending: readonly string[],
   io: Io,
 ): readonly string[] {
   const bugs = checked.met?.map(({ id }) => id) ?? []
-  const notes = noteLines(checked, io)
+  const notes = formatNoteLines(checked, io)
   const lists = warningLists(checked)
   const bugLines = (most: number): readonly string[] => [
-    ...nameLines("Bugs of the modelled release (see bugs ID; --strict fails)", bugs, io, most, "  "),
-    ...(defectFile === undefined ? [] : [`  Their traces: ${dirname(dirname(defectFile))}`]),
+    ...formatNameList("Bugs of the modelled release (see bugs ID; --strict fails)", bugs, io, most, "  "),
+    ...(knownBugFile === undefined ? [] : [`  Their traces: ${dirname(dirname(knownBugFile))}`]),
   ]
-  const linesIn = (layout: { readonly bugs: number; readonly warning: number }): readonly string[] => [
-    ...wrapText(searchedText(checked), io.width, "  "),
-    ...wrapText(shortMeaningOf(checked), io.width, "  "),
+  const formatWith = (layout: { readonly bugs: number; readonly warning: number }): readonly string[] => [
+    ...wrapText(describeSearched(checked), io.width, "  "),
+    ...wrapText(explainPass(checked), io.width, "  "),
     ...notes,
     ...bugLines(layout.bugs),
-    ...lists.flatMap(([title, names]) => nameLines(`! ${title}`, names, io, layout.warning, "  ")),
-    ...[...fewStatesWarnings(checked), ...boundWarnings(checked)].flatMap((text) =>
+    ...lists.flatMap(([title, names]) => formatNameList(`! ${title}`, names, io, layout.warning, "  ")),
+    ...[...warnOfFewStates(checked), ...warnOfBounds(checked)].flatMap((text) =>
       wrapText(`! ${text}`, io.width, "  ", "    "),
     ),
-    ...knownLines(checked),
-    ...savedLines(checked, io),
+    ...formatStateCoverage(checked),
+    ...formatCheckpoint(checked, io),
     ...ending,
   ]
-  const uncoloured = verdictLine(checked, { hasColour: false })
+  const uncoloured = formatVerdictLine(checked, { hasColour: false })
   const fits = (lines: readonly string[]): boolean =>
     [uncoloured, ...lines].reduce((rows, line) => rows + Math.ceil(line.length / io.width), 0) <= linesMax
   return [
-    verdictLine(checked, io),
-    ...(layouts.map(linesIn).find(fits) ?? [...unwrappedLines(checked, lists, bugLines(1), io), ...ending]),
+    formatVerdictLine(checked, io),
+    ...(layouts.map(formatWith).find(fits) ?? [...formatUnwrappedLines(checked, lists, bugLines(1), io), ...ending]),
   ]
 }
 
 /** Joins the notes, and the warnings, into one line each, which the terminal wraps. */
-function unwrappedLines(
+function formatUnwrappedLines(
   checked: CheckResult,
   lists: readonly WarningList[],
   ofBugs: readonly string[],
   io: Io,
 ): readonly string[] {
   const wide = { ...io, width: Number.POSITIVE_INFINITY }
-  const notes = [...noteLines(checked, wide), ...knownLines(checked), ...savedLines(checked, wide)]
+  const notes = [...formatNoteLines(checked, wide), ...formatStateCoverage(checked), ...formatCheckpoint(checked, wide)]
   const warnings = [
     ...lists.flatMap(([title, names]) => (names.length > 0 ? [`${title}: ${joinTruncated(names, 2)}`] : [])),
-    ...fewStatesWarnings(checked),
-    ...boundWarnings(checked),
+    ...warnOfFewStates(checked),
+    ...warnOfBounds(checked),
   ]
   const sentences = (texts: readonly string[]): string =>
     texts.map((text) => text.trim().replace(/\.?$/, ".")).join(" ")
   return [
-    `  ${sentences([searchedText(checked), shortMeaningOf(checked), ...notes])}`,
+    `  ${sentences([describeSearched(checked), explainPass(checked), ...notes])}`,
     ...ofBugs,
     ...(warnings.length > 0 ? [`  ! ${sentences(warnings)}`] : []),
   ]
 }
 
-function searchedText(checked: CheckResult): string {
+function describeSearched(checked: CheckResult): string {
   const { report, seconds } = checked
   const held = listCheckedProperties(checked).filter(({ verdict }) => isPassingVerdict(verdict)).length
   const search = report.engine === "random" ? formatCount(report.runs, "random run") : "an exhaustive search"
@@ -104,7 +104,7 @@ function warningLists(checked: CheckResult): readonly WarningList[] {
   return [
     allowedOutcomes(checked),
     ["Runs with these faults skip some properties", allowedLossesOf(checked).map(([budget]) => budget)],
-    ["Bugs of this release that are not modelled", unmodelledIn(checked.scenario)],
+    ["Bugs of this release that are not modelled", findUnmodelledBugs(checked.scenario)],
     ["Not fully checked", open(listCheckedProperties(checked))],
     ["Cannot happen in this scenario", open(goalsOf(checked))],
     ["No effect seen", [...rules, ...budgets.map((name) => `budgets.${name}`)]],

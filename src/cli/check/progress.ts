@@ -5,7 +5,7 @@ import type { Progress } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { formatCount, formatNumber } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { progressLine } from "../print/progress.ts"
+import { newProgressLine } from "../print/progress.ts"
 
 /** Seconds without progress lines in a log, so that a short check prints only its report. */
 const quietSeconds = 60
@@ -19,14 +19,14 @@ export function checkWithProgress(
 ): CheckResult {
   const { engine = "random" } = merged?.settings ?? resolveRunSettings(scenario, options)
   const start = io.now()
-  const line = progressLine(io, start, (progress: Progress, seconds) => sentence(progress, engine, seconds))
+  const line = newProgressLine(io, start, (progress: Progress, seconds) => formatProgress(progress, engine, seconds))
   const show = (progress: Progress): void => {
     if (io.isTerminal || options.verbose || io.now() - start >= quietSeconds) line.show(progress)
   }
   return check(scenario, options, io, { ...line, show }, merged)
 }
 
-function sentence(progress: Progress, engine: "random" | "exhaustive", seconds: number): string {
+function formatProgress(progress: Progress, engine: "random" | "exhaustive", seconds: number): string {
   const { runs, steps, distinct, generated, depth, frontier, fairStates } = progress
   const done = engine === "random" ? steps : generated
   const rate = `${formatNumber(Math.round(done / Math.max(seconds, 0.001)))}/s`

@@ -4,12 +4,20 @@ import type { Shard } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { checkStrategies } from "../../formats/spec/scenario-schema.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { duration, memorySize, namesIn, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
-import { moduleFile, moduleOption } from "../input/module.ts"
-import { setOptions } from "../input/set-options.ts"
-import { pageFile } from "../print/page-file.ts"
-import { type PrintedForm, pictureOptions, printedForm } from "../print/picture-options.ts"
-import { type Shown, shownBy, traceOptions } from "../print/violation-lines.ts"
+import {
+  parse,
+  parseDuration,
+  parseMemorySize,
+  parseNames,
+  parseOneOf,
+  parseSeed,
+  parseWholeNumber,
+} from "../input/arguments.ts"
+import { moduleOption, parseModuleOption } from "../input/module.ts"
+import { parseSetOptions } from "../input/set-options.ts"
+import { checkPageFile } from "../print/page-file.ts"
+import { parseOutputFormat, pictureOptions, type TraceOutputFormat } from "../print/picture-options.ts"
+import { parseTraceDetail, type TraceDetail, traceOptions } from "../print/violation-lines.ts"
 
 /** The options that `merge` shares with `check`. It takes the others from the shards. */
 export const mergeOptions = {
@@ -56,16 +64,16 @@ export interface CheckRequest extends CheckOptions {
   readonly traceDir: string | undefined
   readonly json: boolean
   /** What to print of traces in place of their timelines. */
-  readonly form: PrintedForm
+  readonly form: TraceOutputFormat
   /** The file for a page about the violations. */
   readonly html: string | undefined
-  readonly shown: Shown
+  readonly shown: TraceDetail
   /** Whether to print each property and all that was covered. */
   readonly verbose: boolean
 }
 
 /** Parses the words after `check`. */
-export function checkRequest(args: readonly string[]): CheckRequest | "help" {
+export function parseCheckRequest(args: readonly string[]): CheckRequest | "help" {
   const { values, positionals } = parse("check", args, checkOptions)
   if (values.help === true) return "help"
   if (values.goal !== undefined && (values.property !== undefined || values.deadlock === true))
@@ -81,47 +89,47 @@ export function checkRequest(args: readonly string[]): CheckRequest | "help" {
       "USAGE",
       `--${savedSearch} cannot be used with --module: saved states are valid only while your functions behave the same, and Quorate cannot tell whether they do. Leave out --${savedSearch}`,
     )
-  const engine = oneOf("engine", values.engine, ["random", "exhaustive"])
-  const strategy = oneOf("strategy", values.strategy, checkStrategies)
+  const engine = parseOneOf("engine", values.engine, ["random", "exhaustive"])
+  const strategy = parseOneOf("strategy", values.strategy, checkStrategies)
   return {
     scenarios: positionals.length === 0 ? ["default"] : positionals,
-    overrides: setOptions(values.set, args),
-    properties: namesIn(values.property),
-    module: moduleFile(values.module),
+    overrides: parseSetOptions(values.set, args),
+    properties: parseNames(values.property),
+    module: parseModuleOption(values.module),
     goal: values.goal,
     run: pickGivenSettings({
       engine,
       strategy,
-      runs: wholeNumber("runs", values.runs, 1),
-      depth: wholeNumber("depth", values.depth, 1),
-      seed: seedNumber(values.seed),
-      maxStates: wholeNumber("max-states", values["max-states"], 1),
+      runs: parseWholeNumber("runs", values.runs, 1),
+      depth: parseWholeNumber("depth", values.depth, 1),
+      seed: parseSeed(values.seed),
+      maxStates: parseWholeNumber("max-states", values["max-states"], 1),
     }),
-    budget: duration("budget", values.budget),
+    budget: parseDuration("budget", values.budget),
     isEndless: values.budget !== undefined && values.runs === undefined,
-    maxMemory: memorySize("max-memory", values["max-memory"]),
+    maxMemory: parseMemorySize("max-memory", values["max-memory"]),
     checkpoint: values.checkpoint,
-    checkpointEvery: duration("checkpoint-every", values["checkpoint-every"]),
+    checkpointEvery: parseDuration("checkpoint-every", values["checkpoint-every"]),
     known: values.known,
-    shard: shardIn(values.shard),
+    shard: parseShard(values.shard),
     traceDir: values["trace-dir"],
     deadlock: values.deadlock === true,
     strict: values.strict === true,
     json: values.json === true,
-    form: printedForm(values),
-    html: pageFile(values.html),
-    shown: shownBy(values),
+    form: parseOutputFormat(values),
+    html: checkPageFile(values.html),
+    shown: parseTraceDetail(values),
     verbose: values.verbose === true,
     search: {
-      workers: wholeNumber("workers", values.workers, 1, workersMax),
-      symmetry: oneOf("symmetry", values.symmetry, ["on", "off"]),
+      workers: parseWholeNumber("workers", values.workers, 1, workersMax),
+      symmetry: parseOneOf("symmetry", values.symmetry, ["on", "off"]),
       all: values.all,
       verify: values.verify,
     },
   }
 }
 
-function shardIn(text: string | undefined): Shard | undefined {
+function parseShard(text: string | undefined): Shard | undefined {
   if (text === undefined) return undefined
   const [, index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.map(Number) ?? []
   if (index >= 1 && index <= count) return { index, count }

@@ -13,7 +13,7 @@ import type { CheckRequest } from "./run-options.ts"
 /** The files of the violations and of the known bugs, in their order. */
 export interface SavedTraces {
   readonly traceFiles: readonly string[]
-  readonly defectFiles: readonly string[]
+  readonly knownBugFiles: readonly string[]
 }
 
 /**
@@ -25,16 +25,16 @@ export function saveTraces(
   { traceDir }: CheckRequest,
   io: Io,
 ): SavedTraces {
-  const saved = { traceFiles: [] as string[], defectFiles: [] as string[] }
+  const saved = { traceFiles: [] as string[], knownBugFiles: [] as string[] }
   if (traceDir === undefined) return saved
   const save = (trace: TraceData, folder: string): string =>
     saveTrace(trace, folder, (path) => formatCommandLine(io.program, ...replayArguments(trace, path)))
   try {
     for (const violation of violationsOf(report))
       saved.traceFiles.push(save(traceOf({ ...scenario, properties }, report, violation), traceDir))
-    for (const defect of met)
-      saved.defectFiles.push(
-        save(traceOf({ ...scenario, ...defect }, report, defect.violation), join(traceDir, "known", defect.id)),
+    for (const bug of met)
+      saved.knownBugFiles.push(
+        save(traceOf({ ...scenario, ...bug }, report, bug.violation), join(traceDir, "known", bug.id)),
       )
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error

@@ -6,10 +6,10 @@ import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { Checkpoint } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
-import { checkpointFile } from "../process/checkpoint-file.ts"
+import { openCheckpointFile } from "../process/checkpoint-file.ts"
 
 const root = toyRoot()
-const onDisk: Pick<Io, "checkpoint"> = { checkpoint: (file, every) => checkpointFile(file, every, () => 0) }
+const onDisk: Pick<Io, "checkpoint"> = { checkpoint: (file, every) => openCheckpointFile(file, every, () => 0) }
 const exhaustive = (...more: readonly string[]) => ["check", "--engine", "exhaustive", ...more]
 
 /** The words of a printed command, as `sh` reads them. */

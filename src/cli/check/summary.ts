@@ -3,32 +3,35 @@ import { isPassingVerdict, listCheckedProperties } from "../../commands/check/re
 import type { CheckpointStatus } from "../../commands/check/saved-search.ts"
 import type { BoundHit } from "../../engine/index.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import { rulesIn } from "../print/backing.ts"
-import { changeNotes } from "./module-lines.ts"
+import { createStyles, type Io } from "../io.ts"
+import { describeProfile } from "../print/backing.ts"
+import { describeChanges } from "./module-lines.ts"
 
 /** The first line of every report. */
-export function verdictLine({ scenario, verdict, met = [] }: CheckResult, io: Pick<Io, "hasColour" | "seal">): string {
-  const paint = paintFor(io)
+export function formatVerdictLine(
+  { scenario, verdict, met = [] }: CheckResult,
+  io: Pick<Io, "hasColour" | "seal">,
+): string {
+  const paint = createStyles(io)
   const mark = isPassingVerdict(verdict) ? paint.good("✓") : paint.bad("✗")
   const except = met.length === 0 || verdict === "violated" ? "" : `, but hit ${formatCount(met.length, "known bug")}`
   return `${mark} ${paint.strong(verdict)}: ${scenario.file}${except}`
 }
 
 /** The release whose rules apply, and notes on the scenario's settings. */
-export const noteLines = (checked: CheckResult, io: Io): readonly string[] =>
-  [...rulesIn(checked.scenario), ...checked.scenario.notes, ...changeNotes(checked)].flatMap((note) =>
+export const formatNoteLines = (checked: CheckResult, io: Io): readonly string[] =>
+  [...describeProfile(checked.scenario), ...checked.scenario.notes, ...describeChanges(checked)].flatMap((note) =>
     wrapText(note, io.width, "  "),
   )
 
 /** The verdict, the scenario and its settings. */
-export function headLines(checked: CheckResult, io: Io): readonly string[] {
+export function formatHeadLines(checked: CheckResult, io: Io): readonly string[] {
   const { scenario, searched, changed = [] } = checked
   const stored = searched?.report.storedTraces?.violated
   return [
-    verdictLine(checked, io),
+    formatVerdictLine(checked, io),
     ...wrapText(scenario.about, io.width, "  "),
-    ...noteLines(checked, io),
+    ...formatNoteLines(checked, io),
     ...(stored ? [`  Found with the stored trace ${stored}`] : []),
     ...(changed.length === 0
       ? []
@@ -42,11 +45,11 @@ export function headLines(checked: CheckResult, io: Io): readonly string[] {
 }
 
 /** How much was run or searched. */
-export const sizeLines = (checked: CheckResult, io: Io): readonly string[] =>
-  wrapText(sizeSentence(checked), io.width, "  ").map(paintFor(io).faint)
+export const formatSizeLines = (checked: CheckResult, io: Io): readonly string[] =>
+  wrapText(describeSize(checked), io.width, "  ").map(createStyles(io).faint)
 
 /** The properties that were not violated, by their number. */
-export function otherProperties(checked: CheckResult): readonly string[] {
+export function formatOtherProperties(checked: CheckResult): readonly string[] {
   const others = listCheckedProperties(checked).filter(({ verdict }) => verdict !== "violated")
   const kept = others.filter(({ verdict }) => isPassingVerdict(verdict)).length
   const open = others.length - kept
@@ -57,7 +60,7 @@ export function otherProperties(checked: CheckResult): readonly string[] {
   return parts.length === 0 ? [] : [`  ${parts.join(", ")}`]
 }
 
-function sizeSentence({ report, seconds, searched }: CheckResult): string {
+function describeSize({ report, seconds, searched }: CheckResult): string {
   const { distinct, generated } = report.states
   const time = `${seconds.toFixed(1)} s`
   if (report.engine === "exhaustive")
@@ -69,7 +72,7 @@ function sizeSentence({ report, seconds, searched }: CheckResult): string {
 }
 
 /** What share of the states of a saved search the runs came across. */
-export function knownLines({ report, known }: CheckResult): readonly string[] {
+export function formatStateCoverage({ report, known }: CheckResult): readonly string[] {
   if (known === undefined) return []
   const share = ((report.states.distinct / known.distinct) * 100).toFixed(1)
   const which = known.isComplete ? "that exist" : "that the saved search had found so far"
@@ -90,20 +93,20 @@ const stoppedWords = {
   memory: "Memory ran out",
 } as const
 
-const healingCut =
+const livenessUndecided =
   "Liveness properties are undecided: they need every fair run from every state, and there were too many. Use --property to check the other properties alone"
 
 /** What cut the run or the search short. */
-export const boundWarnings = ({ report: { bounds }, stopped }: CheckResult): readonly string[] =>
+export const warnOfBounds = ({ report: { bounds }, stopped }: CheckResult): readonly string[] =>
   bounds.map(({ bound, limit, of }) => {
     const words = bound === "stopped" && stopped !== undefined ? stoppedWords[stopped] : boundWords[bound]
     const most = limit === undefined ? "" : ` (${formatNumber(limit)})`
-    const healing = of === "fairRuns" ? ` ${healingCut}.` : ""
+    const healing = of === "fairRuns" ? ` ${livenessUndecided}.` : ""
     return `${words}${most}.${healing}`
   })
 
-export function boundLines(checked: CheckResult, io: Io): readonly string[] {
-  const lines = boundWarnings(checked).flatMap((text) => wrapText(text, io.width, "  "))
+export function formatBoundLines(checked: CheckResult, io: Io): readonly string[] {
+  const lines = warnOfBounds(checked).flatMap((text) => wrapText(text, io.width, "  "))
   return lines.length === 0 ? [] : ["", ...lines]
 }
 
@@ -112,7 +115,7 @@ export const canContinue = (checked: CheckResult): checked is CheckResult & { re
   checked.checkpoint?.resumable === true && checked.report.bounds.length > 0
 
 /** Where a search can continue from, and why it was not saved, if so. */
-export function savedLines(checked: CheckResult, io: Io): readonly string[] {
+export function formatCheckpoint(checked: CheckResult, io: Io): readonly string[] {
   const { checkpoint, report } = checked
   if (checkpoint === undefined) return []
   const { file, failure, resumable } = checkpoint

@@ -1,9 +1,9 @@
 import { relative } from "node:path"
 import type { CheckResult } from "../../commands/check/outcome.ts"
-import { rollingRestart, someFail } from "../../commands/survive/failures.ts"
-import { understand } from "../../commands/survive/interpret/understand.ts"
-import { kindsOf } from "../../commands/survive/kinds.ts"
-import { rowOf } from "../../commands/survive/rows.ts"
+import { failAny, rollingRestart } from "../../commands/survive/failures.ts"
+import { interpretInputs } from "../../commands/survive/interpret/understand.ts"
+import { classifyTopics } from "../../commands/survive/kinds.ts"
+import { computeRow } from "../../commands/survive/rows.ts"
 import type { Violation } from "../../engine/index.ts"
 import { scenarioFile } from "../../formats/spec/find-scenario.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
@@ -12,16 +12,16 @@ import { alignColumns } from "../../support/columns.ts"
 import { quoteForShell } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { readOne } from "../check/command.ts"
+import { loadScenario } from "../check/command.ts"
 import { checkWithProgress } from "../check/progress.ts"
-import { checkRequest } from "../check/run-options.ts"
-import type { Context, Demonstration } from "../context.ts"
+import { parseCheckRequest } from "../check/run-options.ts"
+import type { CommandContext, Demonstration } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
-import { type Io, paintFor } from "../io.ts"
-import { storyOnly, traceLines } from "../print/violation-lines.ts"
-import { quorumLines } from "../quorum/command.ts"
-import { failureTable } from "../survive/table.ts"
+import { createStyles, type Io } from "../io.ts"
+import { formatTraceLines, timelineOnly } from "../print/violation-lines.ts"
+import { formatQuorumLines } from "../quorum/command.ts"
+import { formatFailureTable } from "../survive/table.ts"
 import { demoHelp } from "./help.ts"
 
 /** The bug that `npm start` shows: records lost by truncating to the high watermark. */
@@ -45,7 +45,7 @@ const introduction =
   "Quorate checks the rules by which Kafka and ZooKeeper keep data safe. It runs a model of the cluster through every order of events, faults included, and looks for one that violates a property, such as: an acknowledged record is never lost."
 
 /** `quorate demo`: what the default cluster survives, a search that finds nothing, a famous bug, the same steps under the current rule, and a split brain. */
-export function demo(args: readonly string[], context: Context): number {
+export function demo(args: readonly string[], context: CommandContext): number {
   const { io, demonstration } = context
   const { values, positionals } = parse("demo", args, {})
   if (values.help === true) return context.help(demoHelp)
@@ -55,47 +55,47 @@ export function demo(args: readonly string[], context: Context): number {
     throw new QuorateError("USAGE", "demo: --json is for check and replay; the demo is for people")
   const { scenario, current, former, about, title, story, mistake } = demonstration
   const section = (heading: string, lines: readonly string[]): void => {
-    for (const line of ["", paintFor(io).strong(heading), ...lines]) io.out(line)
+    for (const line of ["", createStyles(io).strong(heading), ...lines]) io.out(line)
   }
 
   for (const line of wrapText(introduction, io.width)) io.out(line)
   section(
     "1. What three brokers with three replicas survive",
-    usualFailures(io).map((line) => `  ${line}`),
+    formatUsualFailures(io).map((line) => `  ${line}`),
   )
   section(
     "2. Why four ZooKeeper servers are no better than three",
-    quorumLines([3, 4, 5]).map((line) => `  ${line}`),
+    formatQuorumLines([3, 4, 5]).map((line) => `  ${line}`),
   )
-  const sound = checked([scenario, "--set", current], context)
+  const sound = runCheck([scenario, "--set", current], context)
   if (sound.stopped === "interrupted") return exitInterrupted
-  section(`3. ${about}: every order of events`, resultLines(sound, io))
-  const broken = checked([scenario, "--set", former], context)
+  section(`3. ${about}: every order of events`, formatResultLines(sound, io))
+  const broken = runCheck([scenario, "--set", former], context)
   if (broken.stopped === "interrupted") return exitInterrupted
-  section(`4. ${title}`, [...wrapText(story, io.width, "  "), ...resultLines(broken, io)])
+  section(`4. ${title}`, [...wrapText(story, io.width, "  "), ...formatResultLines(broken, io)])
   const { violation } = broken.report
-  const isHarmless = violation !== undefined && sayHarmless(sound, broken, violation, section, io)
+  const isHarmless = violation !== undefined && showFixedReplay(sound, broken, violation, section, io)
   if (mistake !== undefined) {
-    const wrong = checked([mistake.scenario], context)
+    const wrong = runCheck([mistake.scenario], context)
     if (wrong.stopped === "interrupted") return exitInterrupted
-    section(`6. ${mistake.title}`, [...wrapText(mistake.story, io.width, "  "), ...resultLines(wrong, io)])
+    section(`6. ${mistake.title}`, [...wrapText(mistake.story, io.width, "  "), ...formatResultLines(wrong, io)])
   }
-  section("What to type next", nextLines(context))
+  section("What to type next", formatNextLines(context))
   if (exitCodes[sound.verdict] !== 0) return exitCodes[sound.verdict]
   return isHarmless ? 0 : exitCodes.undecided
 }
 
 /** Runs `check` with these words. */
-function checked(words: readonly string[], context: Context): CheckResult {
-  const request = checkRequest(words)
+function runCheck(words: readonly string[], context: CommandContext): CheckResult {
+  const request = parseCheckRequest(words)
   if (request === "help") throw new QuorateError("USAGE", "demo: expected a scenario, found a call for help")
-  const scenario = readOne(request.scenarios[0] ?? "", request, context)
+  const scenario = loadScenario(request.scenarios[0] ?? "", request, context)
   return checkWithProgress(context.io, scenario, request)
 }
 
 /** How much was searched, and the counterexample if there is one. */
-function resultLines({ scenario, report, properties, seconds }: CheckResult, io: Io): readonly string[] {
-  const { good, bad, strong } = paintFor(io)
+function formatResultLines({ scenario, report, properties, seconds }: CheckResult, io: Io): readonly string[] {
+  const { good, bad, strong } = createStyles(io)
   const { violation } = report
   const size = `${formatCount(report.states.distinct, "state")} in ${seconds.toFixed(1)} s`
   if (violation === undefined) return [`  ${good("✓")} ${size}: no property is violated.`]
@@ -104,12 +104,12 @@ function resultLines({ scenario, report, properties, seconds }: CheckResult, io:
     `  ${bad("✗")} ${size}: a property is violated, in ${formatCount(violation.length, "step")}.`,
     ...wrapText(says, io.width, "    ").map(strong),
     "",
-    ...traceLines({ ...violation, model: scenario.model, isBroken: true }, storyOnly, io),
+    ...formatTraceLines({ ...violation, model: scenario.model, isBroken: true }, timelineOnly, io),
   ]
 }
 
 /** Runs the steps of a violation under the current rule, and says whether they violate the property there too. */
-function sayHarmless(
+function showFixedReplay(
   sound: CheckResult,
   { scenario, report, properties }: CheckResult,
   violation: Violation,
@@ -133,14 +133,14 @@ function sayHarmless(
   })
   const isHarmless = judgement.kind === "fixed"
   section("5. The same steps with the current rule", [
-    ...traceLines({ ...violation, model, isBroken: !isHarmless }, storyOnly, io),
+    ...formatTraceLines({ ...violation, model, isBroken: !isHarmless }, timelineOnly, io),
     `  ${isHarmless ? "✓ The property holds." : "✗ The property is violated here too."}`,
   ])
   return isHarmless
 }
 
 /** Commands to continue with. */
-function nextLines({ io: { program }, root, demonstration: { scenario } }: Context): readonly string[] {
+function formatNextLines({ io: { program }, root, demonstration: { scenario } }: CommandContext): readonly string[] {
   const example = relative("", scenarioFile("default", root).path)
   const commands = [
     [`check ${scenario} --steps`, "this bug, step by step"],
@@ -154,12 +154,12 @@ function nextLines({ io: { program }, root, demonstration: { scenario } }: Conte
 }
 
 /** What the default cluster does after the failures that happen most. */
-function usualFailures(io: Io): readonly string[] {
-  const failures = [someFail("broker", 1), someFail("broker", 2), someFail("zookeeper", 1), rollingRestart]
-  const rows = understand([], {}).flatMap(({ layout }) =>
-    kindsOf(layout.topics).flatMap((kind) => failures.map((failure) => rowOf(layout, kind, failure))),
+function formatUsualFailures(io: Io): readonly string[] {
+  const failures = [failAny("broker", 1), failAny("broker", 2), failAny("zookeeper", 1), rollingRestart]
+  const rows = interpretInputs([], {}).flatMap(({ layout }) =>
+    classifyTopics(layout.topics).flatMap((kind) => failures.map((failure) => computeRow(layout, kind, failure))),
   )
   const why =
     "A write with acks=all needs two live replicas, because min.insync.replicas=2. A new topic needs a broker for each replica."
-  return [...failureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapText(why, io.width - 2)]
+  return [...formatFailureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapText(why, io.width - 2)]
 }

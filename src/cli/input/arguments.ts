@@ -3,22 +3,26 @@ import { seedRange } from "../../engine/check-options.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 
-export type Options = NonNullable<ParseArgsConfig["options"]>
+export type OptionDefinitions = NonNullable<ParseArgsConfig["options"]>
 
 /** Options that every command has. */
 export const commonOptions = {
   help: { type: "boolean", short: "h" },
   json: { type: "boolean" },
   verbose: { type: "boolean" },
-} as const satisfies Options
+} as const satisfies OptionDefinitions
 
 /** The parsed words after a command. */
-type Parsed<T extends Options> = ReturnType<
+type Parsed<T extends OptionDefinitions> = ReturnType<
   typeof parseArgs<{ args: string[]; options: typeof commonOptions & T; allowPositionals: true; strict: true }>
 >
 
 /** Parses the words after a command into options and others. An error is a `QuorateError` that names the nearest option. */
-export function parse<const T extends Options>(command: string, args: readonly string[], options: T): Parsed<T> {
+export function parse<const T extends OptionDefinitions>(
+  command: string,
+  args: readonly string[],
+  options: T,
+): Parsed<T> {
   const all = { ...commonOptions, ...options }
   const dash = args.find((word) => /^[\u2012-\u2015]/.test(word))
   if (dash !== undefined) {
@@ -30,11 +34,11 @@ export function parse<const T extends Options>(command: string, args: readonly s
     const words = args.map((word, at) => (args[at - 1] === "--set" ? word.replace(/^- +/, "") : word))
     return parseArgs({ args: words, options: all, allowPositionals: true, strict: true })
   } catch (error) {
-    throw new QuorateError("USAGE", mistake(command, error, Object.keys(all), args), { cause: error })
+    throw new QuorateError("USAGE", explainParseError(command, error, Object.keys(all), args), { cause: error })
   }
 }
 
-function mistake(command: string, error: unknown, names: readonly string[], args: readonly string[]): string {
+function explainParseError(command: string, error: unknown, names: readonly string[], args: readonly string[]): string {
   const message = (error instanceof Error ? error.message : String(error)).split("\n", 1)[0] ?? ""
   const found = /^Unknown option '(-[^']*)'/.exec(message)?.[1]
   // One hyphen before a word: the parser takes each letter for an option of its own.
@@ -53,21 +57,21 @@ function mistake(command: string, error: unknown, names: readonly string[], args
 const thousands: Readonly<Record<string, number>> = { "": 1, k: 1_000, m: 1_000_000 }
 
 /** A whole number as people type it: `10000`, `10_000`, `10,000` or `10k`. */
-function countIn(text: string): number {
+function parseCount(text: string): number {
   const digits = /^\d{1,3}(,\d{3})+$/.test(text) ? text.replaceAll(",", "") : text.replaceAll("_", "")
   const [, number, unit = ""] = /^(-?\d{1,15})([km]?)$/i.exec(digits) ?? []
   return number === undefined ? Number.NaN : Number(number) * (thousands[unit.toLowerCase()] ?? 1)
 }
 
 /** The value of an option that takes a whole number. */
-export function wholeNumber(
+export function parseWholeNumber(
   option: string,
   text: string | undefined,
   least: number,
   most = Number.MAX_SAFE_INTEGER,
 ): number | undefined {
   if (text === undefined) return undefined
-  const value = countIn(text)
+  const value = parseCount(text)
   if (value >= least && value <= most) return value
   const from = least > Number.MIN_SAFE_INTEGER ? ` of at least ${least}` : ""
   const bound = most < Number.MAX_SAFE_INTEGER ? ` from ${least} to ${most}` : from
@@ -75,11 +79,11 @@ export function wholeNumber(
 }
 
 /** The value of `--seed`. */
-export const seedNumber = (text: string | undefined): number | undefined =>
-  wholeNumber("seed", text, seedRange.least, seedRange.most)
+export const parseSeed = (text: string | undefined): number | undefined =>
+  parseWholeNumber("seed", text, seedRange.least, seedRange.most)
 
 /** The value of an option that takes one of a few words. */
-export function oneOf<const T extends string>(
+export function parseOneOf<const T extends string>(
   option: string,
   text: string | undefined,
   valid: readonly T[],
@@ -97,14 +101,14 @@ const seconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const
 const bytes = { "": 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 } as const
 
 /** A time in seconds: `60s`, `5m`, `500ms`. */
-export const duration = (option: string, text: string | undefined): number | undefined =>
-  measure(option, text, seconds, "a time such as 60s, 5m or 1h")
+export const parseDuration = (option: string, text: string | undefined): number | undefined =>
+  parseQuantity(option, text, seconds, "a time such as 60s, 5m or 1h")
 
 /** An amount of memory in bytes: `2g`, `512m`. */
-export const memorySize = (option: string, text: string | undefined): number | undefined =>
-  measure(option, text, bytes, "an amount of memory such as 2g or 512m")
+export const parseMemorySize = (option: string, text: string | undefined): number | undefined =>
+  parseQuantity(option, text, bytes, "an amount of memory such as 2g or 512m")
 
-function measure(
+function parseQuantity(
   option: string,
   text: string | undefined,
   units: Readonly<Record<string, number>>,
@@ -118,5 +122,5 @@ function measure(
 }
 
 /** The values of an option that may be repeated, and may list several names with commas. */
-export const namesIn = (given: readonly string[] | undefined): readonly string[] | undefined =>
+export const parseNames = (given: readonly string[] | undefined): readonly string[] | undefined =>
   given?.flatMap((names) => names.split(",").map((name) => name.trim()))

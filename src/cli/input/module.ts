@@ -10,19 +10,23 @@ import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { findIntendedName } from "../../support/similar-names.ts"
-import type { Context } from "../context.ts"
-import type { Exit } from "../exit.ts"
+import type { CommandContext } from "../context.ts"
+import type { ExitCode } from "../exit.ts"
 
 /** `--module` may be given once. It is parsed as a list, because otherwise the last one would silently win. */
 export const moduleOption = { module: { type: "string", multiple: true } } as const
 
-export function moduleFile(files: readonly string[] = []): string | undefined {
+export function parseModuleOption(files: readonly string[] = []): string | undefined {
   if (files.length <= 1) return files[0]
   throw new QuorateError("USAGE", `--module: expected one file, found ${files.length}. Import them into one module`)
 }
 
 /** Runs a command with the properties and rules of `--module`. Nothing else makes Quorate load a user's code. */
-export function withModule(file: string | undefined, { io }: Context, run: (extension: SystemExtension) => Exit): Exit {
+export function withModule(
+  file: string | undefined,
+  { io }: CommandContext,
+  run: (extension: SystemExtension) => ExitCode,
+): ExitCode {
   if (file === undefined) return run({})
   return loadModule(file).then(({ extension, unusedExports }) => {
     if (unusedExports.length > 0)

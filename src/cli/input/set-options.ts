@@ -2,7 +2,7 @@ import { type Override, parseOverride } from "../../formats/spec/overrides.ts"
 import { QuorateError } from "../../support/errors.ts"
 
 /** The values of `--set`. Without an equals sign, the words after it are probably the value, and the message says so. */
-export function setOptions(texts: readonly string[] = [], args: readonly string[] = []): readonly Override[] {
+export function parseSetOptions(texts: readonly string[] = [], args: readonly string[] = []): readonly Override[] {
   return texts.map((text) => {
     if (text.includes("=")) return parseOverride(text)
     const [path = "", written = ""] = text.split(/:\s*/, 2)

@@ -3,11 +3,11 @@ import { historyFormats, historyInFile } from "../../oracle/history/read/history
 import type { HistoryReport } from "../../oracle/history/report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
-import type { Context } from "../context.ts"
-import { exitCodes, exitInterrupted, worst } from "../exit.ts"
-import { duration, oneOf, parse } from "../input/arguments.ts"
+import type { CommandContext } from "../context.ts"
+import { exitCodes, exitInterrupted, pickWorstExitCode } from "../exit.ts"
+import { parse, parseDuration, parseOneOf } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
-import { pageFile, writePages } from "../print/page-file.ts"
+import { checkPageFile, writePages } from "../print/page-file.ts"
 import { judgeHelp } from "./help.ts"
 import { formatDetails, formatVerdict, formatWitness } from "./lines.ts"
 import { createHistoryPage } from "./page.ts"
@@ -26,13 +26,13 @@ const parseArguments = (args: readonly string[]) =>
 type Values = ReturnType<typeof parseArguments>["values"]
 
 /** `quorate judge HISTORY…`: whether a correct system could have given the responses that clients recorded. */
-export function judge(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): number {
+export function judge(args: readonly string[], { io, help }: Pick<CommandContext, "io" | "help">): number {
   const { values, positionals } = parseArguments(args)
   if (values.help === true) return help(judgeHelp)
   if (positionals.length === 0)
     throw new QuorateError("USAGE", "judge: expected a history file, or - for standard input, found none")
-  const stopping = newStopConditions(io, duration("budget", values.budget))
-  const html = pageFile(values.html)
+  const stopping = newStopConditions(io, parseDuration("budget", values.budget))
+  const html = checkPageFile(values.html)
   const results = positionals.map((file) => {
     const judged = withPrintableErrors(() => judgeFile(file, values, stopping, io))
     return {
@@ -51,7 +51,7 @@ export function judge(args: readonly string[], { io, help }: Pick<Context, "io" 
     results.flatMap(({ pages }) => pages),
     io,
   )
-  return worst(results.map(({ code }) => code))
+  return pickWorstExitCode(results.map(({ code }) => code))
 }
 
 /** Prints the verdict as soon as it is known, unless the result is JSON. */
@@ -64,7 +64,10 @@ function judgeFile(
   const print = (lines: () => readonly string[]): void => {
     if (values.json !== true) for (const line of lines()) io.out(line)
   }
-  const history = historyInFile(file, { format: oneOf("format", values.format, historyFormats), shouldStop: isOverdue })
+  const history = historyInFile(file, {
+    format: parseOneOf("format", values.format, historyFormats),
+    shouldStop: isOverdue,
+  })
   const report = judgeHistory(history, {
     shouldStop,
     config: readConfig(history, values),

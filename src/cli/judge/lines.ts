@@ -2,7 +2,7 @@ import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracl
 import { truncate } from "../../oracle/history/shortened.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import {
   type CheckedHistory,
   describeOperation,
@@ -16,7 +16,7 @@ import {
 
 /** The verdict on one history for people. */
 export function formatVerdict(name: string, verdict: HistoryReport["verdict"], io: Io): readonly string[] {
-  const { good, bad, strong } = paintFor(io)
+  const { good, bad, strong } = createStyles(io)
   const paint = verdict === "allowed" ? good : verdict === "violated" ? bad : String
   return wrapText(
     `${paint(marks[verdict])} ${strong(verdict)}: ${escapeControlCharacters(name)}: ${meanings[verdict]}`,
@@ -42,7 +42,7 @@ export function formatDetails(judged: CheckedHistory, io: Io): readonly string[]
 export const formatWitness = ({ witness }: HistoryReport, io: Io): readonly string[] =>
   witness.flatMap(({ part, lines }) => [
     "",
-    paintFor(io).strong(escapeControlCharacters(part)),
+    createStyles(io).strong(escapeControlCharacters(part)),
     ...lines.map((line) => `  ${escapeControlCharacters(truncate(line))}`),
   ])
 
@@ -53,7 +53,7 @@ function formatViolation(violation: HistoryViolation, place: string, io: Io): re
   const { line, allowed, promise: property, anomaly, matters } = violation
   return [
     "",
-    ...paragraph(`${place} ${line}: ${describeViolation(violation)}`, io, "", "  ").map(paintFor(io).strong),
+    ...paragraph(`${place} ${line}: ${describeViolation(violation)}`, io, "", "  ").map(createStyles(io).strong),
     ...(allowed.length === 0 ? [] : paragraph(`Expected: ${allowed.join(", or ")}`, io)),
     ...(property === undefined ? [] : paragraph(`Violated: ${property.name}. ${property.says}`, io)),
     ...(anomaly === undefined ? [] : paragraph(`Jepsen calls this ${anomaly}.`, io)),

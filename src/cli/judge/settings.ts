@@ -4,7 +4,7 @@ import { unlessStopped } from "../../oracle/history/read/limits.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { SchemaShape } from "../../support/shape.ts"
 import { formatList } from "../../support/text.ts"
-import { type Options, oneOf } from "../input/arguments.ts"
+import { type OptionDefinitions, parseOneOf } from "../input/arguments.ts"
 
 /** A key of a system's `config`, as an option. */
 export interface HistorySetting {
@@ -24,8 +24,8 @@ export const settings: readonly HistorySetting[] = [...settingsBySystem].flatMap
   })),
 )
 
-export const settingOptions: Options = Object.fromEntries(
-  settings.flatMap(({ option, shape }): [string, Options[string]][] =>
+export const settingOptions: OptionDefinitions = Object.fromEntries(
+  settings.flatMap(({ option, shape }): [string, OptionDefinitions[string]][] =>
     shape.type === "boolean"
       ? [option, `no-${option}`].map((name) => [name, { type: "boolean" }])
       : [[option, { type: "string" }]],
@@ -64,5 +64,5 @@ function readValue({ option, shape }: HistorySetting, values: Values): unknown {
     throw new QuorateError("USAGE", `judge: expected --${option} or --no-${option}, found both`)
   if (typeof given !== "string") return given === true
   if (shape.type === "array") return given.split(",").flatMap((item) => item.trim() || [])
-  return shape.type === "string" && shape.enum !== undefined ? oneOf(option, given, shape.enum.map(String)) : given
+  return shape.type === "string" && shape.enum !== undefined ? parseOneOf(option, given, shape.enum.map(String)) : given
 }

@@ -6,17 +6,17 @@ import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 import { type RunSettings, readScenario, type Scenario, withoutExpectedFailures } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
-import { duration, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
-import { setOptions } from "../input/set-options.ts"
+import { parse, parseDuration, parseSeed, parseWholeNumber } from "../input/arguments.ts"
+import { parseSetOptions } from "../input/set-options.ts"
 import type { Io } from "../io.ts"
 import { knockoutHelp } from "./help.ts"
-import { knockoutJson } from "./json.ts"
-import { knockoutLines } from "./lines.ts"
+import { knockoutToJson } from "./json.ts"
+import { formatKnockoutLines } from "./lines.ts"
 
 /** Seconds for all of it by default: enough to see something, and not so long that a user gives up. */
-const usualBudget = 300
+const defaultBudget = 300
 
 const options = {
   budget: { type: "string" },
@@ -26,24 +26,24 @@ const options = {
 } as const
 
 /** `quorate knockout SCENARIO`: which rule protects which property, found by changing each rule in turn. */
-export function knockout(args: readonly string[], context: Context): number {
+export function knockout(args: readonly string[], context: CommandContext): number {
   const { io, root, systems, help } = context
   const { values, positionals } = parse("knockout", args, options)
   if (values.help === true) return help(knockoutHelp)
   const [given = "usual-faults", ...more] = positionals
   if (more.length > 0) throw new QuorateError("USAGE", `knockout: expected one scenario, found ${more.join(" ")} too`)
   const { path, shownAs } = findScenario(given, root)
-  const overrides = setOptions(values.set, args)
+  const overrides = parseSetOptions(values.set, args)
   const scenario = withoutExpectedFailures(readScenario(path, systems, { overrides, shownAs, root }))
   for (const note of scenario.notes) io.err(`note: ${note}`)
-  const budget = duration("budget", values.budget) ?? usualBudget
-  const runs = wholeNumber("runs", values.runs, 1)
-  const seed = seedNumber(values.seed)
+  const budget = parseDuration("budget", values.budget) ?? defaultBudget
+  const runs = parseWholeNumber("runs", values.runs, 1)
+  const seed = parseSeed(values.seed)
   const settings = { ...scenario.run, ...(runs === undefined ? {} : { runs }), ...(seed === undefined ? {} : { seed }) }
   const found = search(scenario, settings, budget, context)
   io.status("")
-  if (values.json === true) io.out(JSON.stringify(knockoutJson(scenario, settings, found), null, 2))
-  else for (const line of knockoutLines(scenario, found, io)) io.out(line)
+  if (values.json === true) io.out(JSON.stringify(knockoutToJson(scenario, settings, found), null, 2))
+  else for (const line of formatKnockoutLines(scenario, found, io)) io.out(line)
   if (io.isInterrupted()) return exitInterrupted
   return found.unchanged.breaks.length > 0 ? exitCodes.violated : 0
 }
@@ -52,7 +52,7 @@ function search(
   scenario: Scenario,
   settings: RunSettings,
   budget: number,
-  { io, root, systems }: Context,
+  { io, root, systems }: CommandContext,
 ): KnockoutResult {
   const end = io.now() + budget
   return knockoutOf(scenario, systems, {

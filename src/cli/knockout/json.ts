@@ -4,7 +4,7 @@ import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 
 /** What `knockout --json` prints. */
-export function knockoutJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult) {
+export function knockoutToJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult) {
   const gaps = findGaps(found)
   return {
     scenario: scenario.file,

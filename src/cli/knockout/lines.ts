@@ -5,18 +5,18 @@ import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { alignColumns } from "../../support/columns.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which property, and the gaps. */
-export function knockoutLines(scenario: Scenario, found: KnockoutResult, io: Io): readonly string[] {
-  const { strong } = paintFor(io)
+export function formatKnockoutLines(scenario: Scenario, found: KnockoutResult, io: Io): readonly string[] {
+  const { strong } = createStyles(io)
   const { rows, properties, unchanged } = found
   const names = properties
     .map(({ name }) => name)
     .filter((name) => rows.some(({ broken }) => broken.some(({ property }) => property === name)))
   const files = [
     ...new Set(
-      rows.flatMap(({ broken }) => broken.flatMap(({ file, by }) => (file === null ? [] : [placeText(file, by)]))),
+      rows.flatMap(({ broken }) => broken.flatMap(({ file, by }) => (file === null ? [] : [describePlace(file, by)]))),
     ),
   ]
   const lines = (title: string, body: readonly string[]): readonly string[] =>
@@ -28,7 +28,7 @@ export function knockoutLines(scenario: Scenario, found: KnockoutResult, io: Io)
       "Violated without any change, and left out below",
       unchanged.breaks.map(({ property, length }) => `  ${property}, in ${formatCount(length, "step")}`),
     ),
-    ...blocks(names, files, io).flatMap((block) => ["", ...matrixLines(found, names, block, files)]),
+    ...splitColumns(names, files, io).flatMap((block) => ["", ...formatMatrixLines(found, names, block, files)]),
     "",
     "  N   steps of the shortest trace found     N!  no shorter trace exists",
     "  ·   not violated                          ?   not violated so far, but time ran out",
@@ -39,11 +39,11 @@ export function knockoutLines(scenario: Scenario, found: KnockoutResult, io: Io)
     ),
     ...lines(
       "Rules that protect each property",
-      names.flatMap((name, index) => protectors(found, name, index, io)),
+      names.flatMap((name, index) => formatProtectingRules(found, name, index, io)),
     ),
     ...lines(
       "Changes that violate no property",
-      rows.flatMap((row) => unnoticedLines(row, io)),
+      rows.flatMap((row) => formatUnnoticedLines(row, io)),
     ),
     ...lines(
       "Changes that violate a property, although the rule's entry explains why they would not",
@@ -53,14 +53,14 @@ export function knockoutLines(scenario: Scenario, found: KnockoutResult, io: Io)
           : [],
       ),
     ),
-    ...lines("Properties that no rule protects", unprotectedLines(found, io)),
+    ...lines("Properties that no rule protects", formatUnprotectedLines(found, io)),
     "",
-    summary(found, scenario.run),
+    formatSummary(found, scenario.run),
   ]
 }
 
 /** Columns that fit beside each other. */
-function blocks(names: readonly string[], files: readonly string[], io: Io): readonly (readonly string[])[] {
+function splitColumns(names: readonly string[], files: readonly string[], io: Io): readonly (readonly string[])[] {
   const many = Math.max(1, Math.floor((io.width - labelWidth) / cellWidth(files)))
   return Array.from({ length: Math.ceil(names.length / many) }, (_, index) =>
     names.slice(index * many, (index + 1) * many),
@@ -71,7 +71,7 @@ const labelWidth = 24
 /** Two digits, a mark, the letters of a file, and a space. */
 const cellWidth = (files: readonly string[]): number => (files.length > 26 ? 6 : 5)
 
-function matrixLines(
+function formatMatrixLines(
   { rows }: KnockoutResult,
   names: readonly string[],
   block: readonly string[],
@@ -88,28 +88,28 @@ function matrixLines(
     ...rows.flatMap((row, index) => {
       const { rule, value, instead } = row.change
       const isFirst = rows[index - 1]?.change.rule.id !== rule.id
-      const cells = block.map((name) => cell(row, name, files))
+      const cells = block.map((name) => formatCell(row, name, files))
       return [...(isFirst ? [`${rule.id}, here ${instead}`] : []), ...line(`  ${value}`, cells)]
     }),
   ]
 }
 
-function cell({ here, broken, isPossible }: KnockoutRow, name: string, files: readonly string[]): string {
+function formatCell({ here, broken, isPossible }: KnockoutRow, name: string, files: readonly string[]): string {
   const known = broken.find(({ property }) => property === name)
   if (known === undefined && !isPossible) return ""
   if (known === undefined) return here === null || here.isCut ? "?" : "·"
   const { length, shortest, file, by } = known
-  return `${length}${shortest ? "!" : ""}${file === null ? "" : letter(files.indexOf(placeText(file, by)))}`
+  return `${length}${shortest ? "!" : ""}${file === null ? "" : letter(files.indexOf(describePlace(file, by)))}`
 }
 
 /** a, b, …, z, aa, ab, … */
 const letter = (index: number): string =>
   index < 26 ? String.fromCharCode(97 + index) : `${letter(Math.floor(index / 26) - 1)}${letter(index % 26)}`
 
-const placeText = (file: string, by: KnockoutViolation["by"]): string =>
+const describePlace = (file: string, by: KnockoutViolation["by"]): string =>
   by === "trace" ? file : `runs in the scenario of ${file}`
 
-function protectors({ rows }: KnockoutResult, name: string, index: number, io: Io): readonly string[] {
+function formatProtectingRules({ rows }: KnockoutResult, name: string, index: number, io: Io): readonly string[] {
   const rules = new Set(
     rows.filter(({ broken }) => broken.some(({ property }) => property === name)).map(({ change }) => change.rule.id),
   )
@@ -117,16 +117,17 @@ function protectors({ rows }: KnockoutResult, name: string, index: number, io: I
 }
 
 /** Why a change violates no property, or that this is a gap. */
-function unnoticedLines(row: KnockoutRow, io: Io): readonly string[] {
+function formatUnnoticedLines(row: KnockoutRow, io: Io): readonly string[] {
   if (row.broken.length > 0) return []
   const [first] = row.together
   const says = !row.isPossible
     ? "the scenario cannot be built with it"
-    : (row.why ?? (first === undefined ? `a gap: no property was violated by it${triedText(row)}` : togetherText(row)))
+    : (row.why ??
+      (first === undefined ? `a gap: no property was violated by it${describeTried(row)}` : describeTogether(row)))
   return wrapText(`${formatRuleChange(row.change)}: ${says}`, io.width, "  ", "    ")
 }
 
-function triedText({ here, small }: KnockoutRow): string {
+function describeTried({ here, small }: KnockoutRow): string {
   const parts = [
     ...(here === null ? ["this scenario was not tried"] : []),
     ...(here?.isCut === true && here.runsMax > 0
@@ -140,7 +141,7 @@ function triedText({ here, small }: KnockoutRow): string {
   return parts.length === 0 ? "" : `, but ${parts.join(", and ")}`
 }
 
-function togetherText({ together, change }: KnockoutRow): string {
+function describeTogether({ together, change }: KnockoutRow): string {
   const combinations = together.map(({ set, property, length, file }) => {
     const others = Object.entries(set)
       .filter(([id]) => id !== change.rule.id)
@@ -151,7 +152,7 @@ function togetherText({ together, change }: KnockoutRow): string {
 }
 
 /** The properties that no single change violates, with the rules that they rest on. */
-function unprotectedLines(found: KnockoutResult, io: Io): readonly string[] {
+function formatUnprotectedLines(found: KnockoutResult, io: Io): readonly string[] {
   const gaps = findGaps(found).properties
   const { rows, properties, unchanged } = found
   const isBroken = (name: string): boolean =>
@@ -172,7 +173,7 @@ function unprotectedLines(found: KnockoutResult, io: Io): readonly string[] {
     })
 }
 
-function summary(found: KnockoutResult, { engine = "random" }: RunSettings): string {
+function formatSummary(found: KnockoutResult, { engine = "random" }: RunSettings): string {
   const { rows } = found
   const { changes, properties } = findGaps(found)
   const broken = rows.filter((row) => row.broken.length > 0).length

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import type { Action, Model } from "../../engine/index.ts"
-import { variantsOf } from "./variants.ts"
+import { buildVariants } from "./variants.ts"
 
 /** A choice for an action that has none at the start. */
 const anyChoice = {
@@ -31,7 +31,7 @@ function wordsFor({ story, initial }: Model<object>, { name, choices }: Action<o
 
 test.each(systems.map((system) => [system.name, system] as const))("every action of %s has words", (_name, system) => {
   // Building every variant takes seconds, so only the slow suite sees the actions that a setting adds.
-  const models = isThorough ? variantsOf(system).map(({ model }) => model) : [system.model(system.config.parse({}))]
+  const models = isThorough ? buildVariants(system).map(({ model }) => model) : [system.model(system.config.parse({}))]
   const actions = models.flatMap((model) =>
     model.actions.map((one) => ({ name: one.name, words: wordsFor(model, one).join("; ") })),
   )

@@ -5,7 +5,7 @@ import { isMap } from "../../support/text.ts"
 const stepsMost = 500
 
 /** Examples of an action's choices. Those that depend on the state come from a short run, which takes the rarest action first. */
-export function choicesOf({ choices }: Action<object>, model: Model<object>): readonly unknown[] {
+export function sampleChoices({ choices }: Action<object>, model: Model<object>): readonly unknown[] {
   if (typeof choices !== "function") return choices
   const taken = new Map<string, number>()
   let state: object | undefined = initialState(model)
@@ -22,7 +22,7 @@ export function choicesOf({ choices }: Action<object>, model: Model<object>): re
 }
 
 /** A field of an action's choices. */
-export interface Field {
+export interface ChoiceField {
   readonly name: string
   /** Examples: larger sizes and other settings give more. */
   readonly values: readonly unknown[]
@@ -31,7 +31,7 @@ export interface Field {
 }
 
 /** The fields of an action, given its choices in several configurations. Values come from the first one that has the field. */
-export function fieldsOf(lists: readonly (readonly unknown[])[]): readonly Field[] {
+export function collectFields(lists: readonly (readonly unknown[])[]): readonly ChoiceField[] {
   const records = lists.map((choices) => choices.filter(isMap))
   return [...new Set(records.flat().flatMap((choice) => Object.keys(choice)))].map((name) => {
     const first = records.find((choices) => choices.some((choice) => name in choice)) ?? []

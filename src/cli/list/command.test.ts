@@ -10,8 +10,8 @@ import { applyOverrides, parseOverride } from "../../formats/spec/overrides.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { groupBy } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { type ListedModel, listedModel } from "./model.ts"
-import { addingSettings } from "./variants.ts"
+import { describeModel, type ListedModel } from "./model.ts"
+import { featureSettings } from "./variants.ts"
 
 const root = toyRoot()
 const list = (...words: readonly string[]): string =>
@@ -77,7 +77,7 @@ test("the fields of choices that only later states have come from a run", () => 
 })
 
 describe("the models of the package", () => {
-  const models = systems.map(listedModel)
+  const models = systems.map(describeModel)
   const listed = models.flatMap(({ actions, properties }) => [...actions, ...properties])
 
   test("list every action and property that the sources define; if not, add to addingSettings", () => {
@@ -92,7 +92,7 @@ describe("the models of the package", () => {
 
   test("need each of addingSettings", () => {
     const needed = listed.flatMap(({ needs }) => needs)
-    expect(addingSettings.flat().filter((one) => !needed.includes(one))).toEqual([])
+    expect(featureSettings.flat().filter((one) => !needed.includes(one))).toEqual([])
   })
 
   test.runIf(isThorough)(

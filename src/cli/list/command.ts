@@ -6,40 +6,41 @@ import { alignColumns } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { wrapText } from "../../support/text.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import { listHelp } from "./help.ts"
-import { listedModel } from "./model.ts"
-import { entry, modelLines } from "./model-lines.ts"
+import { describeModel } from "./model.ts"
+import { formatEntry, formatModelLines } from "./model-lines.ts"
 
 /** `quorate list [MODEL]`: the models and the scenarios of the package, or all that one model has. */
-export function list(args: readonly string[], { io, root, systems, help }: Context): number {
+export function list(args: readonly string[], { io, root, systems, help }: CommandContext): number {
   const { values, positionals } = parse("list", args, {})
   if (values.help === true) return help(listHelp)
   const [wanted, ...more] = positionals
   if (more.length > 0) throw new QuorateError("USAGE", `list: expected one model, found ${positionals.join(" ")}`)
   if (wanted !== undefined) {
-    const model = listedModel(systemCalled(wanted, systems))
-    for (const line of values.json === true ? [JSON.stringify(model, null, 2)] : modelLines(model, io)) io.out(line)
+    const model = describeModel(findSystem(wanted, systems))
+    for (const line of values.json === true ? [JSON.stringify(model, null, 2)] : formatModelLines(model, io))
+      io.out(line)
     return 0
   }
   if (values.json !== true && values.verbose !== true) {
     const modelNames = systems.map(({ name }) => name)
-    for (const line of overviewLines(listScenarioNames(root), modelNames, io)) io.out(line)
+    for (const line of formatOverviewLines(listScenarioNames(root), modelNames, io)) io.out(line)
     return 0
   }
-  const models = systems.map(modelOf)
+  const models = systems.map(summarizeModel)
   const scenarios = listScenarioNames(root).map((name) => {
     const { path, shownAs } = scenarioFile(name, root)
     return scenarioRow(name, readScenario(path, systems, { shownAs, root }))
   })
   if (values.json === true) io.out(JSON.stringify({ models, scenarios }, null, 2))
-  else for (const line of lines(models, scenarios, io)) io.out(line)
+  else for (const line of formatVerboseList(models, scenarios, io)) io.out(line)
   return 0
 }
 
-function systemCalled(wanted: string, systems: readonly System[]): System {
+function findSystem(wanted: string, systems: readonly System[]): System {
   const found = systems.find(({ name }) => name === wanted)
   if (found !== undefined) return found
   const valid = formatSuggestion(
@@ -50,7 +51,7 @@ function systemCalled(wanted: string, systems: readonly System[]): System {
 }
 
 /** A model with its default configuration; its properties do not depend on sizes. */
-function modelOf(system: System) {
+function summarizeModel(system: System) {
   const config = system.config.parse({})
   return {
     name: system.name,
@@ -62,21 +63,21 @@ function modelOf(system: System) {
 
 const scenarioRow = (name: string, { file, about, system }: Scenario) => ({ name, file, about, model: system.name })
 
-function lines(
-  models: readonly ReturnType<typeof modelOf>[],
+function formatVerboseList(
+  models: readonly ReturnType<typeof summarizeModel>[],
   scenarios: readonly ReturnType<typeof scenarioRow>[],
   io: Io,
 ): readonly string[] {
-  const { strong } = paintFor(io)
+  const { strong } = createStyles(io)
   return [
     strong("Scenarios"),
-    ...scenarios.flatMap(({ name, about }) => entry(name, [], about, io)),
+    ...scenarios.flatMap(({ name, about }) => formatEntry(name, [], about, io)),
     "",
     ...models.flatMap(({ name, about, actions, properties }) => [
       strong(`Model ${name}`),
       ...wrapText(about, io.width, "  "),
       `  ${actions.length} actions, ${properties.length} properties and goals:`,
-      ...properties.flatMap((property) => entry(property.name, [], property.says, io)),
+      ...properties.flatMap((property) => formatEntry(property.name, [], property.says, io)),
       "",
     ]),
     `Run a scenario: ${io.program} check SCENARIO`,
@@ -97,17 +98,17 @@ const mainScenarios = [
 ] as const
 
 /** What `list` prints without options: the scenarios, the models and the next commands, on one screen. */
-function overviewLines(scenarios: readonly string[], models: readonly string[], io: Io): readonly string[] {
-  const { strong } = paintFor(io)
+function formatOverviewLines(scenarios: readonly string[], models: readonly string[], io: Io): readonly string[] {
+  const { strong } = createStyles(io)
   const main = mainScenarios.filter(([name]) => scenarios.includes(name))
   const others = scenarios.filter((name) => !main.some(([one]) => one === name))
   return [
     strong("Scenarios"),
     ...alignColumns(main.map(([name, about]) => [`  ${name}`, about])),
-    ...(others.length === 0 ? [] : wrapText(`More: ${byFolder(others)}`, io.width, "  ", "    ")),
+    ...(others.length === 0 ? [] : wrapText(`More: ${groupByFolder(others)}`, io.width, "  ", "    ")),
     "",
     strong("Models"),
-    ...wrapText(byFolder(models), io.width, "  "),
+    ...wrapText(groupByFolder(models), io.width, "  "),
     "",
     ...alignColumns([
       [`${io.program} check SCENARIO`, "run a scenario"],
@@ -118,7 +119,7 @@ function overviewLines(scenarios: readonly string[], models: readonly string[], 
 }
 
 /** Writes a shared prefix once: `published/{kraft, zab}`. */
-const byFolder = (names: readonly string[]): string =>
+const groupByFolder = (names: readonly string[]): string =>
   [...groupBy(names, (name) => name.slice(0, name.lastIndexOf("/") + 1))]
     .flatMap(([folder, group]) =>
       folder === "" || group.length === 1

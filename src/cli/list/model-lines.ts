@@ -1,12 +1,12 @@
 import { stringify } from "yaml"
 import type { ActionKind } from "../../engine/index.ts"
 import { wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import type { Field } from "./choices.ts"
+import { createStyles, type Io } from "../io.ts"
+import type { ChoiceField } from "./choices.ts"
 import type { ListedAction, ListedBudget, ListedModel, ListedProperty } from "./model.ts"
 
 /** A name with a few facts, and a text below it. */
-export function entry(name: string, facts: readonly string[], text: string, io: Io): readonly string[] {
+export function formatEntry(name: string, facts: readonly string[], text: string, io: Io): readonly string[] {
   const head = facts.length === 0 ? [`  ${name}`] : wrapText(facts.join(" · "), io.width, `  ${name}  `, "      ")
   return [...head, ...(text === "" ? [] : wrapText(text, io.width, "      "))]
 }
@@ -28,14 +28,17 @@ const actionKinds: readonly (readonly [ActionKind, string])[] = [
 ]
 
 /** One model as text, in sections. */
-export function modelLines({ name, about, properties, budgets, actions }: ListedModel, io: Io): readonly string[] {
-  const { strong } = paintFor(io)
+export function formatModelLines(
+  { name, about, properties, budgets, actions }: ListedModel,
+  io: Io,
+): readonly string[] {
+  const { strong } = createStyles(io)
   const section = (title: string, says: string, entries: readonly (readonly string[])[]): readonly string[] =>
     entries.length === 0
       ? []
       : ["", ...wrapText(`${title} (${entries.length}): ${says}`, io.width).map(strong), ...entries.flat()]
   const chosen = (isWanted: (one: ListedProperty) => boolean): readonly (readonly string[])[] =>
-    properties.filter(isWanted).map((one) => propertyLines(one, io))
+    properties.filter(isWanted).map((one) => formatPropertyLines(one, io))
   const isGoal = ({ kind }: ListedProperty): boolean => kind === "sometimes"
   const isConditional = ({ onRequest, condition }: ListedProperty): boolean => onRequest || condition !== null
   return [
@@ -64,13 +67,13 @@ export function modelLines({ name, about, properties, budgets, actions }: Listed
     ...section(
       "Budgets",
       "how often something can happen in one run; change one with --set budgets.NAME=N",
-      budgets.map((one) => budgetLines(one, io)),
+      budgets.map((one) => formatBudgetLines(one, io)),
     ),
     ...actionKinds.flatMap(([kind, says]) =>
       section(
         `Actions of kind ${kind}`,
         says,
-        actions.filter((one) => one.kind === kind).map((one) => actionLines(one, io)),
+        actions.filter((one) => one.kind === kind).map((one) => formatActionLines(one, io)),
       ),
     ),
     "",
@@ -78,42 +81,55 @@ export function modelLines({ name, about, properties, budgets, actions }: Listed
     ...actions
       .filter(({ needs }) => needs.length === 0)
       .slice(0, 1)
-      .map(({ name: action, example }) => `  - ${yamlOf({ action, choice: example })}`),
+      .map(({ name: action, example }) => `  - ${toYaml({ action, choice: example })}`),
   ]
 }
 
-const needed = (needs: readonly string[]): readonly string[] =>
+const formatPreconditions = (needs: readonly string[]): readonly string[] =>
   needs.length === 0 ? [] : [`with ${needs.join(" and ")}`]
 
-function propertyLines({ name, kind, says, faultsStay, needs, condition }: ListedProperty, io: Io): readonly string[] {
+function formatPropertyLines(
+  { name, kind, says, faultsStay, needs, condition }: ListedProperty,
+  io: Io,
+): readonly string[] {
   const words = kind === "sometimes" ? [] : [kinds[faultsStay ? "whileFaultsStay" : kind]]
-  return entry(name, [...words, ...needed(needs)], condition === null ? says : `${says}. It needs ${condition}`, io)
+  return formatEntry(
+    name,
+    [...words, ...formatPreconditions(needs)],
+    condition === null ? says : `${says}. It needs ${condition}`,
+    io,
+  )
 }
 
-function budgetLines({ name, default: standard, says, spentBy }: ListedBudget, io: Io): readonly string[] {
+function formatBudgetLines({ name, default: standard, says, spentBy }: ListedBudget, io: Io): readonly string[] {
   const spent = spentBy.length === 0 ? "no action of this model spends it" : `spent by ${spentBy.join(", ")}`
-  return entry(name, [`${standard} by default`, spent], says, io)
+  return formatEntry(name, [`${standard} by default`, spent], says, io)
 }
 
-function actionLines(
+function formatActionLines(
   { name, spends, fields, example, dependsOnState, needs }: ListedAction,
   io: Io,
 ): readonly string[] {
   const facts = [
     ...(spends === null ? [] : [`spends ${spends}`]),
     ...(dependsOnState ? ["its choices depend on the state"] : []),
-    ...needed(needs),
+    ...formatPreconditions(needs),
   ]
-  return entry(name, facts, fields.length === 0 ? yamlOf(example) : `{ ${fields.map(fieldText).join(", ")} }`, io)
+  return formatEntry(
+    name,
+    facts,
+    fields.length === 0 ? toYaml(example) : `{ ${fields.map(describeField).join(", ")} }`,
+    io,
+  )
 }
 
 const valuesShown = 8
 
-function fieldText({ name, values, isOptional }: Field): string {
-  const shown = [...values.slice(0, valuesShown).map(yamlOf), ...(values.length > valuesShown ? ["…"] : [])]
+function describeField({ name, values, isOptional }: ChoiceField): string {
+  const shown = [...values.slice(0, valuesShown).map(toYaml), ...(values.length > valuesShown ? ["…"] : [])]
   return `${name}${isOptional ? "?" : ""}: ${shown.join("|")}`
 }
 
 /** A value as a trace needs it: the text "1" keeps its quotes. */
-const yamlOf = (value: unknown): string =>
+const toYaml = (value: unknown): string =>
   stringify(value, { collectionStyle: "flow", compat: "yaml-1.1", lineWidth: 0 }).trim()

@@ -2,8 +2,8 @@ import type { ActionKind, Property } from "../../engine/index.ts"
 import { isNotice } from "../../engine/property.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
-import { choicesOf, type Field, fieldsOf } from "./choices.ts"
-import { foundIn, type Variant, variantsOf } from "./variants.ts"
+import { type ChoiceField, collectFields, sampleChoices } from "./choices.ts"
+import { buildVariants, findInVariants, type ModelVariant } from "./variants.ts"
 
 export interface ListedProperty {
   readonly name: string
@@ -22,7 +22,7 @@ export interface ListedAction {
   readonly name: string
   readonly kind: ActionKind
   readonly spends: string | null
-  readonly fields: readonly Field[]
+  readonly fields: readonly ChoiceField[]
   /** One whole choice. */
   readonly example: unknown
   readonly dependsOnState: boolean
@@ -45,20 +45,20 @@ export interface ListedModel {
   readonly actions: readonly ListedAction[]
 }
 
-export function listedModel(system: System): ListedModel {
-  const variants = variantsOf(system)
-  const actions = actionsOf(variants)
-  const properties = propertiesOf(system, variants)
-  return { name: system.name, about: system.about, properties, budgets: budgetsOf(system, actions), actions }
+export function describeModel(system: System): ListedModel {
+  const variants = buildVariants(system)
+  const actions = listActions(variants)
+  const properties = listProperties(system, variants)
+  return { name: system.name, about: system.about, properties, budgets: listBudgets(system, actions), actions }
 }
 
-function propertiesOf(system: System, variants: readonly Variant[]): readonly ListedProperty[] {
-  const unjudged = system.unpromised?.(system.config.parse({})) ?? []
-  return foundIn(variants, ({ properties }) => properties).map(({ all: [one], needs }) => ({
+function listProperties(system: System, variants: readonly ModelVariant[]): readonly ListedProperty[] {
+  const unchecked = system.unpromised?.(system.config.parse({})) ?? []
+  return findInVariants(variants, ({ properties }) => properties).map(({ all: [one], needs }) => ({
     name: one.name,
     kind: one.kind,
     says: one.says,
-    onRequest: one.kind !== "sometimes" && unjudged.some(({ name }) => name === one.name),
+    onRequest: one.kind !== "sometimes" && unchecked.some(({ name }) => name === one.name),
     condition: system.needOf?.(one.name) ?? null,
     isNotice: isNotice(one),
     faultsStay: one.kind === "afterHealing" && one.faultsStay === true,
@@ -66,23 +66,23 @@ function propertiesOf(system: System, variants: readonly Variant[]): readonly Li
   }))
 }
 
-function actionsOf(variants: readonly Variant[]): readonly ListedAction[] {
+function listActions(variants: readonly ModelVariant[]): readonly ListedAction[] {
   // A model may keep an action that its settings give no choice.
-  const found = foundIn(variants, ({ model }) =>
+  const found = findInVariants(variants, ({ model }) =>
     model.actions
-      .map((one) => ({ ...one, examples: choicesOf(one, model) }))
+      .map((one) => ({ ...one, examples: sampleChoices(one, model) }))
       .filter(({ examples }) => examples.length > 0),
   )
   return found
     .map(({ all, needs }): ListedAction => {
       const [{ name, kind, spends = null, choices, examples }] = all
-      const fields = fieldsOf(all.map((one) => one.examples))
+      const fields = collectFields(all.map((one) => one.examples))
       return { name, kind, spends, fields, example: examples[0], dependsOnState: typeof choices === "function", needs }
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-function budgetsOf({ config }: System, actions: readonly ListedAction[]): readonly ListedBudget[] {
+function listBudgets({ config }: System, actions: readonly ListedAction[]): readonly ListedBudget[] {
   const shape = shapeOf(config)
   return keysAt(shape, ["budgets"]).map((name) => {
     const [{ default: standard = 0, description = "" } = {}] = shapesAt(shape, ["budgets", name])

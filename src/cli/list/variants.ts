@@ -9,7 +9,7 @@ import { shapeOf, shapesAt } from "../../support/shape.ts"
  * Settings that give a model more actions, fields or properties than its defaults do. To try every value of every key would take
  * seconds. A test fails when an action or a property of the package needs an entry here.
  */
-export const addingSettings: readonly (readonly string[])[] = [
+export const featureSettings: readonly (readonly string[])[] = [
   ["prompt=[clients]", "late=1"],
   ["sites={east: {processes: [client1]}}"],
   ["kafka.producer=retries"],
@@ -45,7 +45,7 @@ export const addingSettings: readonly (readonly string[])[] = [
 ]
 
 /** A model with some settings, at one level of detail. */
-export interface Variant {
+export interface ModelVariant {
   readonly settings: readonly string[]
   /** The setting of the level, where the model has several. */
   readonly grain: string | undefined
@@ -53,8 +53,8 @@ export interface Variant {
   readonly properties: readonly Property<object>[]
 }
 
-/** The default configuration first, then each of `addingSettings` that the system knows. Each comes at every level of detail. */
-export function variantsOf(system: System): readonly Variant[] {
+/** The default configuration first, then each of `featureSettings` that the system knows. Each comes at every level of detail. */
+export function buildVariants(system: System): readonly ModelVariant[] {
   const shape = shapeOf(system.config)
   const isKnown = (text: string): boolean => shapesAt(shape, parseOverride(text).path).length > 0
   const levels = ruleChoices(system).find(({ path }) => path.at(-1) === "grain")
@@ -62,7 +62,7 @@ export function variantsOf(system: System): readonly Variant[] {
   // A cold start has the same actions, and saves the steps that settle the model.
   const quick = ["start=cold"].filter(isKnown)
   const defaults = system.config.parse({})
-  return [[], ...addingSettings.filter((settings) => settings.every(isKnown))].flatMap((settings) =>
+  return [[], ...featureSettings.filter((settings) => settings.every(isKnown))].flatMap((settings) =>
     grains.map((grain) => {
       const config = applyOverrides(
         system,
@@ -75,17 +75,17 @@ export function variantsOf(system: System): readonly Variant[] {
 }
 
 /** An action or a property, in each variant that has it. */
-export interface Found<T> {
+export interface VariantMatch<T> {
   readonly all: readonly [T, ...T[]]
   /** Settings with which the model has it. In `kraft.grain=quorum|voters`, either value will do. */
   readonly needs: readonly string[]
 }
 
 /** The things that `among` finds in any variant, once for each name. */
-export function foundIn<T extends { readonly name: string }>(
-  variants: readonly Variant[],
-  among: (variant: Variant) => readonly T[],
-): readonly Found<T>[] {
+export function findInVariants<T extends { readonly name: string }>(
+  variants: readonly ModelVariant[],
+  among: (variant: ModelVariant) => readonly T[],
+): readonly VariantMatch<T>[] {
   const levels = new Set(variants.map(({ grain }) => grain)).size
   const everywhere = variants.flatMap((variant) => among(variant).map((one) => ({ one, ...variant })))
   return [...groupBy(everywhere, ({ one }) => one.name).values()].map(([first, ...others]) => {

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
-import { fileIn, narrowTerminal, quorate, type Result, rowsOf, toyRoot } from "../../../test/toy-io.ts"
+import { type CommandResult, fileIn, narrowTerminal, quorate, rowsOf, toyRoot } from "../../../test/toy-io.ts"
 import { jugs } from "../../../test/toy-systems.ts"
 import { hashData } from "../../commands/check/shard-json.ts"
 import type { Io } from "../io.ts"
@@ -10,9 +10,9 @@ const shard = (part: string, words: readonly string[] = [], io: Partial<Io> = {}
   quorate(root, ["check", ...words, "--shard", part, "--json"], io).out
 const filesOf = (reports: readonly (string | Uint8Array)[]): readonly string[] =>
   reports.map((report, index) => fileIn(root, `${index + 1}.json`, report))
-const merge = (reports: readonly (string | Uint8Array)[], ...words: readonly string[]): Result =>
+const merge = (reports: readonly (string | Uint8Array)[], ...words: readonly string[]): CommandResult =>
   quorate(root, ["merge", ...filesOf(reports), ...words])
-const timeless = ({ code, out }: Result) => ({ code, out: out.replace(/"seconds": [\d.]+|[\d.]+\s+s$/m, "") })
+const timeless = ({ code, out }: CommandResult) => ({ code, out: out.replace(/"seconds": [\d.]+|[\d.]+\s+s$/m, "") })
 
 const first = shard("1/2")
 const second = shard("2/2")

@@ -7,19 +7,19 @@ import { version } from "../../support/version.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { reportChecks } from "../check/command.ts"
 import { checkWithProgress } from "../check/progress.ts"
-import { type CheckRequest, checkRequest, mergeOptions } from "../check/run-options.ts"
-import type { Context } from "../context.ts"
-import type { Exit } from "../exit.ts"
+import { type CheckRequest, mergeOptions, parseCheckRequest } from "../check/run-options.ts"
+import type { CommandContext } from "../context.ts"
+import type { ExitCode } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
 import { withModule } from "../input/module.ts"
-import { setOptions } from "../input/set-options.ts"
+import { parseSetOptions } from "../input/set-options.ts"
 import { mergeHelp } from "./help.ts"
-import { completeShards, readShard, type ShardFile } from "./shard-set.ts"
+import { readAllShards, readShard, type ShardFile } from "./shard-set.ts"
 
 /** `quorate merge REPORT…`: makes the check of some shards again, with their tallies in place of the runs. */
-export function merge(args: readonly string[], context: Context): Exit {
+export function merge(args: readonly string[], context: CommandContext): ExitCode {
   const { positionals: files } = parse("merge", args, mergeOptions)
-  const own = checkRequest(args)
+  const own = parseCheckRequest(args)
   if (own === "help") return context.help(mergeHelp)
   return withModule(own.module, context, (extension) => mergeShards(files, own, extension, context))
 }
@@ -28,11 +28,11 @@ function mergeShards(
   files: readonly string[],
   own: CheckRequest,
   extension: SystemExtension,
-  context: Context,
+  context: CommandContext,
 ): number {
   const { io, root } = context
   const systems = extendSystems(context.systems, extension)
-  const shards = completeShards(files, version(root))
+  const shards = readAllShards(files, version(root))
   const [first] = shards
   if (first === undefined) throw new QuorateError("USAGE", "merge: expected the reports of all shards, found none")
   const { source } = first
@@ -48,7 +48,7 @@ function mergeShards(
     ...own,
     reports: files,
     scenarios: [source.file],
-    overrides: setOptions(source.set),
+    overrides: parseSetOptions(source.set),
     run: source.run,
     properties: property ?? undefined,
     goal: goal ?? undefined,

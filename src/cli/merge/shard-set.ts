@@ -16,7 +16,7 @@ export interface ShardFile extends Omit<ShardJson, "tally"> {
 const namedMax = 20
 
 /** One file for each shard of a check, in their order. Fails unless the files are all shards of one check. */
-export function completeShards(files: readonly string[], version: string): readonly ShardFile[] {
+export function readAllShards(files: readonly string[], version: string): readonly ShardFile[] {
   const byIndex = new Map<number, ShardFile>()
   let first: ShardFile | undefined
   for (const file of files) {
@@ -24,19 +24,19 @@ export function completeShards(files: readonly string[], version: string): reado
     const shard = { ...rest, file, tallyDigest: hashData(tally), steps: tally.steps, isBroken: tally.broken !== null }
     first ??= shard
     refuseForeign(shard, first)
-    byIndex.set(shard.index, betterOf(byIndex.get(shard.index) ?? shard, shard))
+    byIndex.set(shard.index, pickBetter(byIndex.get(shard.index) ?? shard, shard))
   }
   refuseMissing(byIndex, first?.count ?? 0)
   const shards = [...byIndex.values()].sort((a, b) => a.index - b.index)
-  const cut = shards.find((shard) => worthOf(shard) === 0)
+  const cut = shards.find((shard) => rankShard(shard) === 0)
   if (cut === undefined) return shards
   const why = cut.stopped === "memory" ? "ran out of memory" : "was interrupted"
   throw new QuorateError("FILE", `${cut.file}: shard ${cut.index}/${cut.count} ${why}. Run this shard again`)
 }
 
 function refuseForeign(shard: ShardFile, first: ShardFile): void {
-  const found = traitsOf(shard)
-  const expected = traitsOf(first)
+  const found = listCheckOptions(shard)
+  const expected = listCheckOptions(first)
   const name = [...found.keys(), ...expected.keys()].find((key) => found.get(key) !== expected.get(key))
   if (name === undefined) return
   const difference =
@@ -49,7 +49,7 @@ function refuseForeign(shard: ShardFile, first: ShardFile): void {
   )
 }
 
-const traitsOf = ({ check: { model, ...options }, count }: ShardFile): ReadonlyMap<string, string> =>
+const listCheckOptions = ({ check: { model, ...options }, count }: ShardFile): ReadonlyMap<string, string> =>
   new Map(
     Object.entries({ model, ...options, "the number of shards": count })
       .filter(([, value]) => value !== null)
@@ -57,18 +57,18 @@ const traitsOf = ({ check: { model, ...options }, count }: ShardFile): ReadonlyM
   )
 
 /** Of two reports of the same shard, the one that came further. Two complete ones must agree. */
-function betterOf(one: ShardFile, other: ShardFile): ShardFile {
+function pickBetter(one: ShardFile, other: ShardFile): ShardFile {
   if (one.stopped === null && other.stopped === null && one.tallyDigest !== other.tallyDigest)
     throw new QuorateError(
       "FILE",
       `${other.file}: ${one.file} is shard ${one.index}/${one.count} too, and has different results. Run all shards with the same build of Quorate`,
     )
-  if (worthOf(other) !== worthOf(one)) return worthOf(other) > worthOf(one) ? other : one
+  if (rankShard(other) !== rankShard(one)) return rankShard(other) > rankShard(one) ? other : one
   return other.steps > one.steps ? other : one
 }
 
 /** Higher is better, and 0 is unusable. A stopped shard counts only if it had found a violation, or if its `--budget` was over. */
-function worthOf({ stopped, isBroken }: ShardFile): number {
+function rankShard({ stopped, isBroken }: ShardFile): number {
   if (stopped === null) return 3
   if (isBroken) return 2
   return stopped === "time" ? 1 : 0
@@ -94,12 +94,12 @@ const again = "Run this shard again"
 
 /** Reads the report of a shard that this version of Quorate wrote, or says why the file is none. */
 export function readShard(file: string, version: string): ShardJson {
-  const refusal = (says: string): QuorateError => new QuorateError("FILE", `${file}: ${says}`)
+  const refusal = (message: string): QuorateError => new QuorateError("FILE", `${file}: ${message}`)
   const text = readText(file, bytesMax).trim()
   if (text === "") throw refusal(`the file is empty, so its shard has not finished. ${again}`)
   if (!text.startsWith("{"))
     throw refusal("expected JSON, found other text. Save only the stdout of check --shard 3/16 --json")
-  const report = parsed(text)
+  const report = tryParseJson(text)
   if (report === undefined) throw refusal(`its JSON is truncated or corrupt. ${again}`)
   const failure = partAt(report, ["error", "message"])
   if (typeof failure === "string") throw refusal(`this shard ended with an error: ${JSON.stringify(failure)}`)
@@ -116,7 +116,7 @@ export function readShard(file: string, version: string): ShardJson {
 const isIntact = ({ checksum, ...content }: ShardJson): boolean =>
   checksum === hashData(content) && content.index <= content.count
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

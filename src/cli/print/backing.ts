@@ -1,4 +1,4 @@
-import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
+import { listStoredRecordings } from "../../commands/lockstep/recording/stored.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
 import type { System } from "../../formats/spec/system.ts"
@@ -10,15 +10,15 @@ import { formatCount, formatList } from "../../support/text.ts"
 const historyFrom = "3.9"
 
 /** A stored recording that the model follows. */
-export interface BackingTape {
+export interface EvidenceRecording {
   readonly release: string
   /** Its path in the package. */
   readonly file: string
 }
 
 /** Why the rules of a profile can be trusted. */
-export interface Backing {
-  readonly tapes: readonly BackingTape[]
+export interface ProfileEvidence {
+  readonly tapes: readonly EvidenceRecording[]
   /** The same, and what else backs it, in a sentence. */
   readonly backing: string
 }
@@ -27,10 +27,17 @@ const kafkaLine = (name: string): string | undefined =>
   name.startsWith("kafka-") ? releaseLineOf(name.slice(6)) : undefined
 
 /** A recording backs only the model of its mode. One of Kafka backs all profiles of its line. */
-export function backingOf(profile: string, system: string, stored = storedTapes(packageRoot)): Backing {
+export function findEvidence(
+  profile: string,
+  system: string,
+  stored = listStoredRecordings(packageRoot),
+): ProfileEvidence {
   const line = kafkaLine(profile)
   const tapes = stored
-    .filter((tape) => tape.system === system && (line ? kafkaLine(tape.release) === line : tape.release === profile))
+    .filter(
+      (recording) =>
+        recording.system === system && (line ? kafkaLine(recording.release) === line : recording.release === profile),
+    )
     .map(({ release, name }) => ({ release, file: `spec/tapes/${name}` }))
   const isRead = system !== "compaction" && line !== undefined && compareVersions(line, historyFrom) >= 0
   const releases = formatList([...new Set(tapes.map(({ release }) => release))])
@@ -45,17 +52,23 @@ export function backingOf(profile: string, system: string, stored = storedTapes(
 }
 
 /** The line that stands beside a verdict about a release. */
-export const rulesText = (profile: string, system: string): string =>
-  `With the rules of ${profile}. ${backingOf(profile, system).backing}`
+export const describeRules = (profile: string, system: string): string =>
+  `With the rules of ${profile}. ${findEvidence(profile, system).backing}`
 
 /** The same for the profile that a configuration names, if it names one. */
-export function rulesIn({ system, config }: { readonly system: System; readonly config: unknown }): readonly string[] {
+export function describeProfile({
+  system,
+  config,
+}: {
+  readonly system: System
+  readonly config: unknown
+}): readonly string[] {
   const profile = profileIn(system, config)
-  return profile === null ? [] : [rulesText(profile, system.name)]
+  return profile === null ? [] : [describeRules(profile, system.name)]
 }
 
 /** The known bugs of a configuration's release that no check can find, because the model lacks their rules. */
-export function unmodelledIn({
+export function findUnmodelledBugs({
   system,
   config,
 }: {

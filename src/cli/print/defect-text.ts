@@ -4,9 +4,9 @@ import { type CatalogueBug, modeOf } from "../../formats/spec/defects.ts"
 export const modeNames = { kraft: "KRaft", zookeeper: "ZooKeeper" } as const
 
 /** Which releases have a bug, and which do not. */
-export function releasesText(defect: CatalogueBug): string {
-  const { affected, fixed, isPredicted, rule } = defect
-  const mode = modeOf(defect)
+export function describeReleases(bug: CatalogueBug): string {
+  const { affected, fixed, isPredicted, rule } = bug
+  const mode = modeOf(bug)
   const only = mode === undefined || /ZooKeeper|^no release/.test(affected ?? "") ? "" : `, with ${modeNames[mode]}`
   return [
     affected && `Affected: ${affected}${only}.`,
@@ -18,27 +18,25 @@ export function releasesText(defect: CatalogueBug): string {
     .join(" ")
 }
 
-export const workaroundText = ({ workaround, harm }: CatalogueBug): readonly string[] =>
+export const describeWorkaround = ({ workaround, harm }: CatalogueBug): readonly string[] =>
   harm === undefined ? [] : [workaround === undefined ? "No workaround is known." : `Workaround: ${workaround}.`]
 
 /** The answer to "am I affected, and what do I do?" */
-export const remedyTexts = (defect: CatalogueBug): readonly string[] =>
-  [
-    releasesText(defect),
-    ...(defect.fix === undefined ? [] : [`The fix: ${defect.fix}`]),
-    ...workaroundText(defect),
-  ].filter((text) => text !== "")
+export const describeRemedies = (bug: CatalogueBug): readonly string[] =>
+  [describeReleases(bug), ...(bug.fix === undefined ? [] : [`The fix: ${bug.fix}`]), ...describeWorkaround(bug)].filter(
+    (text) => text !== "",
+  )
 
-export const defectJson = (defect: CatalogueBug) => ({
-  ...idJson(defect),
-  says: defect.says,
-  harm: defect.harm ?? null,
-  takes: defect.takes ?? null,
-  mode: modeOf(defect) ?? null,
-  affected: defect.affected ?? null,
-  fixed: defect.fixed ?? null,
-  fix: defect.fix ?? null,
-  workaround: defect.workaround ?? null,
-  symptoms: defect.symptoms ?? [],
-  isPredicted: defect.isPredicted,
+export const knownBugToJson = (bug: CatalogueBug) => ({
+  ...idJson(bug),
+  says: bug.says,
+  harm: bug.harm ?? null,
+  takes: bug.takes ?? null,
+  mode: modeOf(bug) ?? null,
+  affected: bug.affected ?? null,
+  fixed: bug.fixed ?? null,
+  fix: bug.fix ?? null,
+  workaround: bug.workaround ?? null,
+  symptoms: bug.symptoms ?? [],
+  isPredicted: bug.isPredicted,
 })

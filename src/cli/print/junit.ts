@@ -1,4 +1,4 @@
-export interface Case {
+export interface JunitCase {
   readonly name: string
   readonly checks: number
   /** Absent if the case passed. */
@@ -6,35 +6,35 @@ export interface Case {
   readonly details: readonly string[]
 }
 
-export function junitXml(
+export function formatJunitXml(
   title: string,
   seconds: number,
-  suites: readonly { readonly name: string; readonly cases: readonly Case[] }[],
+  suites: readonly { readonly name: string; readonly cases: readonly JunitCase[] }[],
 ): string {
   const all = {
     name: title,
-    ...countsOf(suites.flatMap(({ cases }) => cases)),
+    ...countCases(suites.flatMap(({ cases }) => cases)),
     time: seconds.toFixed(3),
   }
   const body = suites.flatMap(({ name, cases }) =>
     element(
       "testsuite",
-      { name, ...countsOf(cases) },
-      cases.flatMap((one) => caseLines(one, name)),
+      { name, ...countCases(cases) },
+      cases.flatMap((one) => formatCaseLines(one, name)),
     ),
   )
   return ['<?xml version="1.0" encoding="UTF-8"?>', ...element("testsuites", all, body), ""].join("\n")
 }
 
-function countsOf(cases: readonly Case[]): Attributes {
+function countCases(cases: readonly JunitCase[]): Attributes {
   const count = (tag: string): number => cases.filter(({ outcome }) => outcome?.tag === tag).length
   return { tests: cases.length, failures: count("failure"), errors: count("error"), skipped: count("skipped") }
 }
 
-function caseLines({ name, checks, outcome, details }: Case, classname: string): readonly string[] {
+function formatCaseLines({ name, checks, outcome, details }: JunitCase, classname: string): readonly string[] {
   const tag = outcome?.tag ?? "system-out"
   const attributes = outcome === undefined ? {} : { message: outcome.message }
-  const inner = `<${opening(tag, attributes)}>${escaped(details.join("\n"))}</${tag}>`
+  const inner = `<${formatOpeningTag(tag, attributes)}>${escapeXml(details.join("\n"))}</${tag}>`
   const isPlain = outcome === undefined && details.length === 0
   return element("testcase", { classname, name, assertions: checks }, isPlain ? [] : [inner])
 }
@@ -43,14 +43,14 @@ type Attributes = Readonly<Record<string, string | number>>
 
 const element = (tag: string, attributes: Attributes, inner: readonly string[]): readonly string[] =>
   inner.length === 0
-    ? [`<${opening(tag, attributes)}/>`]
-    : [`<${opening(tag, attributes)}>`, ...inner.map((line) => `  ${line}`), `</${tag}>`]
+    ? [`<${formatOpeningTag(tag, attributes)}/>`]
+    : [`<${formatOpeningTag(tag, attributes)}>`, ...inner.map((line) => `  ${line}`), `</${tag}>`]
 
-const opening = (tag: string, attributes: Attributes): string =>
-  [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(String(value))}"`)].join(" ")
+const formatOpeningTag = (tag: string, attributes: Attributes): string =>
+  [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escapeXml(String(value))}"`)].join(" ")
 
 /** XML has no way to write most control characters, half a surrogate pair, U+FFFE or U+FFFF. */
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text
     .replaceAll(/[^\P{Cc}\n]|[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
     .replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)

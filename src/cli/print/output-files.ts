@@ -3,7 +3,7 @@ import { dirname, resolve } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
 import type { Io } from "../io.ts"
-import { pageFile } from "./page-file.ts"
+import { checkPageFile } from "./page-file.ts"
 
 const inputs = ["known", "replay", "command-config", "records", "config", "set-file", "tls-cert", "tls-key"] as const
 const outputs = ["save", "junit", "html", "record", "write-ca"] as const
@@ -13,22 +13,23 @@ export function checkOutputFiles(
   values: Partial<Record<(typeof inputs)[number], string | string[]> & Record<(typeof outputs)[number], string>>,
 ): void {
   const named = new Map<string, string>()
-  for (const option of inputs) for (const file of [values[option] ?? []].flat()) named.set(placeOf(file), option)
+  for (const option of inputs)
+    for (const file of [values[option] ?? []].flat()) named.set(resolveRealPath(file), option)
   for (const option of outputs) {
     const file = values[option]
     if (file === undefined) continue
     if (file === "") throw new QuorateError("USAGE", `--${option}: expected a file, found nothing`)
-    const obstacle = obstacleTo(file)
+    const obstacle = whyUnwritable(file)
     if (obstacle !== undefined) throw new QuorateError("FILE", `--${option} ${file}: ${obstacle}`)
-    const other = named.get(placeOf(file))
+    const other = named.get(resolveRealPath(file))
     if (other !== undefined)
       throw new QuorateError("USAGE", `--${option} ${file} would overwrite the file of --${other}; choose another name`)
-    named.set(placeOf(file), option)
+    named.set(resolveRealPath(file), option)
   }
-  pageFile(values.html)
+  checkPageFile(values.html)
 }
 
-function placeOf(file: string): string {
+function resolveRealPath(file: string): string {
   try {
     return realpathSync(file)
   } catch {
@@ -36,7 +37,7 @@ function placeOf(file: string): string {
   }
 }
 
-function obstacleTo(file: string): string | undefined {
+function whyUnwritable(file: string): string | undefined {
   const folder = dirname(file)
   try {
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { PageData } from "../../page/page-data.ts"
-import { pageText } from "./page-text.ts"
+import { renderPage } from "./page-text.ts"
 
 const root = toyRoot()
 const folder = mkdtempSync(join(tmpdir(), "quorate-pages-"))
@@ -77,7 +77,7 @@ test("text from users stays text", () => {
     model: { system: hostile, config: hostile, property: hostile, where: { [hostile]: hostile } },
     stored: { baseline: "none", config: {} },
   }
-  const text = pageText(data)
+  const text = renderPage(data)
   const [, json = ""] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(text) ?? []
   expect(JSON.parse(json)).toEqual(data)
   const markup = text.replace(/<script>.*<\/script>/s, "").replace(json, "")

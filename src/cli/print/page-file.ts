@@ -5,10 +5,10 @@ import { QuorateError } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
 import type { Io } from "../io.ts"
 import { replaceFile } from "../process/replace-file.ts"
-import { pageText } from "./page-text.ts"
+import { renderPage } from "./page-text.ts"
 
 /** The value of `--html`. A wrong one is rejected before the work begins, and so is a file that is no page. */
-export function pageFile(file: string | undefined): string | undefined {
+export function checkPageFile(file: string | undefined): string | undefined {
   if (file === undefined) return undefined
   if (!/^\.html?$/i.test(extname(file)))
     throw new QuorateError("USAGE", `--html: expected a file that ends with .html, found ${file}`)
@@ -28,7 +28,7 @@ export function writePages(file: string | undefined, pages: readonly PageData[],
     const path = index === 0 ? file : file.replace(/(?=\.html?$)/i, `-${index + 1}`)
     const draft = `${path}.${process.pid}.tmp`
     try {
-      writeFileSync(draft, pageText(page))
+      writeFileSync(draft, renderPage(page))
       replaceFile(draft, path)
       io.err(`Page: ${path}`)
     } catch (error) {

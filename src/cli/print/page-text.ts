@@ -19,7 +19,7 @@ let known: PageCode | undefined
  * A page that needs no other file and no network. Its policy lets a browser run our code only, so nothing in a trace or a
  * history could, even if it got past the escaping.
  */
-export function pageText(data: PageData): string {
+export function renderPage(data: PageData): string {
   known ??= loadPageCode()
   const { browserScript, renderPage } = known
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
@@ -34,7 +34,7 @@ export function pageText(data: PageData): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${escaped(data.title)}</title>
+<title>${escapeHtml(data.title)}</title>
 <style>${style}</style>
 </head>
 <body>
@@ -46,7 +46,7 @@ ${isStatic ? "" : scripts}</body>
 
 const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
 function loadPageCode(): PageCode {

@@ -20,15 +20,15 @@ export const pictureOptions = {
 } as const
 
 /** What takes the place of the timeline on stdout. */
-export type PrintedForm = "mermaid" | "svg" | "itf" | undefined
+export type TraceOutputFormat = "mermaid" | "svg" | "itf" | undefined
 
 /** The form that was asked for. Only one document fits on stdout. */
-export function printedForm(values: {
+export function parseOutputFormat(values: {
   readonly mermaid?: boolean | undefined
   readonly svg?: boolean | undefined
   readonly itf?: boolean | undefined
   readonly json?: boolean | undefined
-}): PrintedForm {
+}): TraceOutputFormat {
   const given = (["mermaid", "svg", "itf", "json"] as const).filter((name) => values[name] === true)
   if (given.length > 1)
     throw new QuorateError(
@@ -61,13 +61,13 @@ export interface DrawnTrace {
 }
 
 /** Where the property is violated, and why. */
-const findingsOf = (trace: DrawnTrace): readonly string[] =>
+const describeViolation = (trace: DrawnTrace): readonly string[] =>
   trace.isBroken
     ? formatWhereAndWhy(buildTimeline(trace.model, trace), Number.POSITIVE_INFINITY).map((line) => line.trim())
     : []
 
 /** The page of a trace. */
-export function tracePage(trace: DrawnTrace): TracePage {
+export function buildTracePage(trace: DrawnTrace): TracePage {
   const { model, system, config, property, where, says, source, isBroken, verdict, notes } = trace
   return {
     kind: "trace",
@@ -75,7 +75,7 @@ export function tracePage(trace: DrawnTrace): TracePage {
     says,
     verdict,
     isBroken,
-    notes: [...findingsOf(trace), ...notes],
+    notes: [...describeViolation(trace), ...notes],
     source,
     picture: drawDiagram(model, trace),
     model: { system: system.name, config, property, where, ...(system.extension && { needsModule: true }) },
@@ -84,7 +84,7 @@ export function tracePage(trace: DrawnTrace): TracePage {
 }
 
 /** Prints traces in one of the forms for other programs. */
-export function printTraces(form: PrintedForm, traces: readonly DrawnTrace[], io: Io): void {
+export function printTraces(form: TraceOutputFormat, traces: readonly DrawnTrace[], io: Io): void {
   const [first] = traces
   if (form === undefined) return
   if (first === undefined) io.err(`note: --${form}: no property is violated, so there is no trace to print`)

@@ -4,7 +4,7 @@ import type { Io } from "../io.ts"
 const period = { terminal: 0.1, elsewhere: 10 } as const
 
 /** Shows the progress of a run: one line that changes on a terminal, a new line now and then elsewhere. */
-export function progressLine<Progress>(
+export function newProgressLine<Progress>(
   io: Io,
   start: number,
   sentence: (progress: Progress, seconds: number) => string,

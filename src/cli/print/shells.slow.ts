@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { describeShells, exitCodeOf, inShell } from "../../../test/processes.ts"
-import { fileIn, type Result, toyRoot } from "../../../test/toy-io.ts"
+import { type CommandResult, fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const program = [process.execPath, bundledCommand()]
@@ -21,7 +21,7 @@ chmodSync(
 )
 
 /** Starts a command as a terminal does, and sends a signal to all its processes when the check has begun. */
-function interrupted(argv: readonly string[], signal: NodeJS.Signals, shell = "sh"): Promise<Result> {
+function interrupted(argv: readonly string[], signal: NodeJS.Signals, shell = "sh"): Promise<CommandResult> {
   const [first = "", ...rest] = argv
   const env = { ...process.env, npm_config_script_shell: shell }
   const child = spawn(first, rest, { cwd: project, detached: true, env })

@@ -6,27 +6,27 @@ import { formatTimeline, formatWhereAndWhy } from "../../formats/trace/story-lin
 import { withChanges } from "../../formats/trace/violation.ts"
 import { formatWhere } from "../../formats/trace/where.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 
 /** How much of a trace is printed beside its timeline: every step by name, or with all that it changed. */
-export interface Shown {
+export interface TraceDetail {
   readonly steps: boolean
   readonly changes: boolean
 }
 
-export const storyOnly: Shown = { steps: false, changes: false }
+export const timelineOnly: TraceDetail = { steps: false, changes: false }
 
 /** Options of every command that prints a trace. */
 export const traceOptions = { steps: { type: "boolean" }, changes: { type: "boolean" } } as const
 
 /** The values of these options. */
-export const shownBy = ({
+export const parseTraceDetail = ({
   steps = false,
   changes = false,
 }: {
   readonly steps?: boolean | undefined
   readonly changes?: boolean | undefined
-}): Shown => ({ steps, changes })
+}): TraceDetail => ({ steps, changes })
 
 /** A trace to be printed. */
 export interface PrintedTrace extends TraceParts {
@@ -38,21 +38,21 @@ export interface PrintedTrace extends TraceParts {
 }
 
 /** The timeline of a trace, where it violates its property, and as much of its steps as was asked for. */
-export function traceLines(trace: PrintedTrace, shown: Shown, io: Io): readonly string[] {
+export function formatTraceLines(trace: PrintedTrace, shown: TraceDetail, io: Io): readonly string[] {
   const { model, unsettledAfter, where, isBroken } = trace
-  const emphasis = paintFor(io)
-  const story = buildTimeline(model, trace)
-  const place = shown.changes ? formatWhere(where, { isWhole: true }) : story.place
+  const emphasis = createStyles(io)
+  const timeline = buildTimeline(model, trace)
+  const place = shown.changes ? formatWhere(where, { isWhole: true }) : timeline.place
   return [
-    ...formatTimeline(story, { width: io.width, emphasis, isBroken, unsettledAfter }),
-    ...(story.legend === undefined ? [] : wrapText(story.legend, io.width, "  ").map(emphasis.faint)),
-    ...(isBroken ? formatWhereAndWhy({ ...story, place }, io.width) : []),
-    ...(shown.steps || shown.changes ? everyStep(trace, shown, io) : []),
+    ...formatTimeline(timeline, { width: io.width, emphasis, isBroken, unsettledAfter }),
+    ...(timeline.legend === undefined ? [] : wrapText(timeline.legend, io.width, "  ").map(emphasis.faint)),
+    ...(isBroken ? formatWhereAndWhy({ ...timeline, place }, io.width) : []),
+    ...(shown.steps || shown.changes ? formatEveryStep(trace, shown, io) : []),
   ]
 }
 
-function everyStep({ model, steps, healing = [], loop = [] }: PrintedTrace, { changes }: Shown, io: Io) {
-  const { strong, faint } = paintFor(io)
+function formatEveryStep({ model, steps, healing = [], loop = [] }: PrintedTrace, { changes }: TraceDetail, io: Io) {
+  const { strong, faint } = createStyles(io)
   const all = withChanges(model, [...steps, ...healing, ...loop], inFull)
   const shown = changes ? all : all.map(({ action, choice }) => ({ action, choice }))
   const part = (title: string, from: number, count: number): readonly string[] =>

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { twoPhase } from "../../../test/toys/two-phase.ts"
 import { exhaustive } from "../../engine/index.ts"
-import { checkpointFile } from "./checkpoint-file.ts"
+import { openCheckpointFile } from "./checkpoint-file.ts"
 
 const bytes = (text: string): Uint8Array[] => [new TextEncoder().encode(text)]
 
@@ -17,7 +17,7 @@ function place(name = "a.search") {
   return {
     folder,
     path,
-    open: (every = 60) => checkpointFile(path, every, now),
+    open: (every = 60) => openCheckpointFile(path, every, now),
     pass: (seconds: number) => {
       time += seconds
     },

@@ -20,7 +20,7 @@ import { replaceFile } from "./replace-file.ts"
  * and replaces it once it is complete, so there is always a complete one. If the file exists at the start, the search
  * continues from it. A file that cannot be written is rejected now, and not after the first minutes of the search.
  */
-export function checkpointFile(path: string, every: number, now: () => number): Checkpoint {
+export function openCheckpointFile(path: string, every: number, now: () => number): Checkpoint {
   const target = existsSync(path) ? realpathSync(path) : path
   const draft = `${target}.${process.pid}.tmp`
   let triedAt = now()
@@ -30,7 +30,7 @@ export function checkpointFile(path: string, every: number, now: () => number): 
     try {
       work()
     } catch (error) {
-      throw error instanceof Error && "syscall" in error ? notSaved(path, error) : error
+      throw error instanceof Error && "syscall" in error ? newSaveError(path, error) : error
     } finally {
       rmSync(draft, { force: true })
     }
@@ -53,7 +53,7 @@ export function checkpointFile(path: string, every: number, now: () => number): 
         triedAt = now()
       }
     },
-    load: loaderOf(path),
+    load: createLoader(path),
   }
 }
 
@@ -77,13 +77,13 @@ const reasons: Readonly<Record<string, string>> = {
   EROFS: "the file system is read-only",
 }
 
-function notSaved(path: string, error: Error): QuorateError {
+function newSaveError(path: string, error: Error): QuorateError {
   const why = reasons["code" in error ? String(error.code) : ""] ?? error.message
   return new QuorateError("FILE", `${path}: the search cannot be saved there: ${why}`, { cause: error })
 }
 
 /** Reads the file piece by piece. It is open only while a piece is read, so that the next save can replace it on Windows. */
-function loaderOf(path: string): Checkpoint["load"] {
+function createLoader(path: string): Checkpoint["load"] {
   if (!existsSync(path)) return undefined
   let position = 0
   return (count) => {

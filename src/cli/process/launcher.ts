@@ -22,10 +22,10 @@ const isStartedByNpm = (env: NodeJS.ProcessEnv): boolean =>
  */
 export function onLauncherExit(stop: () => void): void {
   if (process.platform === "win32" || !isStartedByNpm(process.env)) return
-  const first = ancestors()
+  const first = listAncestors()
   if (first === undefined) return
   const timer = setInterval(() => {
-    const now = ancestors() ?? first
+    const now = listAncestors() ?? first
     // An orphan gets a new parent. If that happened during start-up, no Node process is among the ancestors.
     const hasLauncher = now.some(({ name }) => /npm|node|MainThread/.test(name))
     if (hasLauncher && now.every(({ pid }, at) => pid === first[at]?.pid)) return
@@ -35,11 +35,11 @@ export function onLauncherExit(stop: () => void): void {
 }
 
 /** From the parent up to npm, or to the first process. Undefined if the system does not show them. */
-function ancestors(pid = process.ppid): readonly Ancestor[] | undefined {
+function listAncestors(pid = process.ppid): readonly Ancestor[] | undefined {
   if (pid === 0) return []
   const { name, parent } = describe(pid) ?? {}
   if (name === undefined) return undefined
-  const rest = name.startsWith("npm") ? [] : ancestors(Number(parent))
+  const rest = name.startsWith("npm") ? [] : listAncestors(Number(parent))
   return rest && [{ pid, name }, ...rest]
 }
 

@@ -7,7 +7,7 @@ const fullAt = 0.85
 /** Bytes that stay free in any case, because other threads can take them between two measurements. */
 const reserve = 128 * 1024 ** 2
 /** Seconds between two measurements, which cost some time, and between two collections, which cost a lot. */
-const lookEvery = 0.02
+const measureEvery = 0.02
 const collectEvery = 2
 /** From this share of the limit on, garbage is collected to find out how much memory is really used. */
 const collectAt = 0.9
@@ -22,20 +22,20 @@ export function newMemoryWatch(now: () => number): Io["memory"] {
   const memory = machineMemory()
   const limit = Math.max(Math.min(memory * fullAt, memory - reserve), memory / 2)
   let used = 0
-  let lookedAt = Number.NEGATIVE_INFINITY
+  let measuredAt = Number.NEGATIVE_INFINITY
   let collectedAt = Number.NEGATIVE_INFINITY
 
-  function look(isHeapFull: boolean): void {
+  function measure(isHeapFull: boolean): void {
     used = isHeapFull ? Number.POSITIVE_INFINITY : process.memoryUsage.rss()
-    lookedAt = now()
+    measuredAt = now()
   }
 
   return (most = limit, needed = 0) => {
     const wanted = Math.min(limit, most)
-    if (now() - lookedAt >= lookEvery) look(isNearlyFull())
+    if (now() - measuredAt >= measureEvery) measure(isNearlyFull())
     const isShort = used + needed >= wanted
     if (isShort || (used >= wanted * collectAt && now() - collectedAt >= collectEvery)) {
-      look(collectGarbage())
+      measure(collectGarbage())
       collectedAt = now()
     }
     const isFull = isShort && used + needed >= wanted * spareFrom

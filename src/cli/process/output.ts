@@ -3,7 +3,7 @@ import { Socket } from "node:net"
 import { exitUnwritable } from "../exit.ts"
 
 /** Prints what a command says. */
-export interface Output {
+export interface ProcessOutput {
   /** One line for stdout: results. */
   readonly out: (line: string) => void
   /** One line for stderr: errors, notes, progress. */
@@ -20,7 +20,7 @@ type Write = (text: string) => void
  * The results must arrive, or the exit code says that they did not. If their reader goes away, as `head` and `grep -q` do, the
  * command continues for the sake of its exit code. Notes and progress may get lost.
  */
-export function newOutput(): Output {
+export function newOutput(): ProcessOutput {
   let settled: number | undefined
   let isRead = true
   let hasStatus = false
@@ -64,14 +64,17 @@ export function newOutput(): Output {
   }
 }
 
-interface Trouble {
+interface WriteErrorHandlers {
   /** Whoever read a pipe or a terminal is gone. */
   readonly unread?: () => void
   /** A file cannot be written. */
   readonly failed?: (error: Error) => void
 }
 
-function writeTo(stream: NodeJS.WritableStream & { readonly fd: number }, { unread, failed }: Trouble): Write {
+function writeTo(
+  stream: NodeJS.WritableStream & { readonly fd: number },
+  { unread, failed }: WriteErrorHandlers,
+): Write {
   if (stream instanceof Socket) {
     stream.on("error", () => unread?.())
     return (text) => void stream.write(text)

@@ -1,8 +1,8 @@
 import { renameSync } from "node:fs"
 
 /** Milliseconds to try for, and the longest pause between two attempts. */
-const patience = { total: 10_000, pauseMax: 100 } as const
-const refusals = ["EPERM", "EACCES", "EBUSY"]
+const retryTimes = { total: 10_000, pauseMax: 100 } as const
+const retriedCodes = ["EPERM", "EACCES", "EBUSY"]
 
 interface System {
   readonly platform: NodeJS.Platform
@@ -21,13 +21,13 @@ const thisSystem: System = {
  * them open. That mostly ends soon, so we try again for a while.
  */
 export function replaceFile(from: string, to: string, { platform, rename, wait }: System = thisSystem): void {
-  for (let [waited, pause] = [0, 10]; ; waited += pause, pause = Math.min(pause + 10, patience.pauseMax)) {
+  for (let [waited, pause] = [0, 10]; ; waited += pause, pause = Math.min(pause + 10, retryTimes.pauseMax)) {
     try {
       rename(from, to)
       return
     } catch (error) {
       const code = error instanceof Error && "code" in error ? String(error.code) : ""
-      if (platform !== "win32" || !refusals.includes(code) || waited >= patience.total) throw error
+      if (platform !== "win32" || !retriedCodes.includes(code) || waited >= retryTimes.total) throw error
     }
     wait(pause)
   }

@@ -1,10 +1,10 @@
 import { isOutOfMemory } from "../../support/errors.ts"
 import { exitBug, exitCodes } from "../exit.ts"
 import { memoryRanOut } from "./machine-memory.ts"
-import type { Output } from "./output.ts"
+import type { ProcessOutput } from "./output.ts"
 
 /** Reports an error that no command has caught, and gives the exit code. */
-export function reportError(thrown: unknown, argv: readonly string[], { out, err }: Output): number {
+export function reportError(thrown: unknown, argv: readonly string[], { out, err }: ProcessOutput): number {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown))
   const isMemory = isOutOfMemory(error)
   const message = isMemory ? memoryRanOut : `quorate has a bug: ${error.message}`

@@ -5,7 +5,7 @@ import { systems } from "../../../properties/systems.ts"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { until } from "../../../test/time.ts"
-import { fileIn, quorate, type Result, toyRoot } from "../../../test/toy-io.ts"
+import { type CommandResult, fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import { readFailure } from "../../engine/exhaustive/parts/shared-meeting.ts"
 import { newSharedMemory } from "../../engine/exhaustive/shared-memory.ts"
 import { type Crew, exhaustive } from "../../engine/index.ts"
@@ -42,7 +42,7 @@ if (!isMainThread && parentPort !== null && workerData === undefined) fates[proc
 )
 
 /** Searches with two threads, of which the second has this fate, and interrupts the program if it prints `interruptAt`. */
-function search(fate: string, more: readonly string[], interruptAt?: string): Promise<Result> {
+function search(fate: string, more: readonly string[], interruptAt?: string): Promise<CommandResult> {
   // The second thread joins only a large search.
   const words = ["check", "published/kip-320", "--set", "logSize=3", "--set", "maxRecords=3", "--workers", "2", ...more]
   const child = spawn(process.execPath, [bundledCommand(), ...words], {

@@ -4,7 +4,7 @@ import { forwardInput } from "./console-input.ts"
 import { endInTime } from "./deadline.ts"
 import { heapMegabytes } from "./machine-memory.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
-import type { Output } from "./output.ts"
+import type { ProcessOutput } from "./output.ts"
 import { reportError } from "./report-error.ts"
 import { newSearchThreads } from "./search-threads.ts"
 import { onStopSignal } from "./stop-signals.ts"
@@ -15,11 +15,11 @@ import { startThread } from "./thread.ts"
  * Runs a command in another thread, so that this one can receive signals and print while the engine is busy. This thread loads
  * little, since every command waits for it.
  */
-export function supervise(argv: readonly string[], output: Output): void {
+export function supervise(argv: readonly string[], output: ProcessOutput): void {
   const interrupted = new SharedArrayBuffer(4)
   const input: WorkerInput = { argv, interrupted, ...terminal() }
   const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes() }
-  const searchThreads = newSearchThreads(argv[0] === "chaos" ? 0 : workersIn(argv) - 1)
+  const searchThreads = newSearchThreads(argv[0] === "chaos" ? 0 : parseWorkers(argv) - 1)
   const isJudge = argv[0] === "judge"
   // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
   if (isJudge && argv.includes("-")) process.stdin.pause()
@@ -39,7 +39,7 @@ export function supervise(argv: readonly string[], output: Output): void {
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others take over its runs: ${message}`)
-  const worker = startThread(threadFor(argv), {
+  const worker = startThread(chooseThread(argv), {
     workerData: input,
     resourceLimits,
     // An application inherits the environment, which must be the user's own.
@@ -61,13 +61,13 @@ export function supervise(argv: readonly string[], output: Output): void {
 }
 
 /** The thread that loads the least code for a command line. */
-function threadFor([command = "", ...args]: readonly string[]): string {
+function chooseThread([command = "", ...args]: readonly string[]): string {
   if (["judge", "test", "serve"].includes(command)) return `${command}-worker`
   return ["check", "replay", "bugs"].includes(command) && !args.includes("--real") ? "check-worker" : "worker"
 }
 
 /** The value of `--workers`, read early so that the threads start at once. The command reports a wrong value. */
-function workersIn(argv: readonly string[]): number {
+function parseWorkers(argv: readonly string[]): number {
   const at = argv.findIndex((word) => word === "--workers" || word.startsWith("--workers="))
   const count = Number(argv[at]?.split("=", 2)[1] ?? argv[at + 1])
   return at === -1 || !Number.isInteger(count) ? 1 : Math.min(Math.max(count, 1), workersMax)

@@ -1,10 +1,10 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
 import { invariant } from "../../support/errors.ts"
-import type { Exit } from "../exit.ts"
+import type { ExitCode } from "../exit.ts"
 import type { Io } from "../io.ts"
-import { harmless } from "../io.ts"
-import { checkpointFile } from "./checkpoint-file.ts"
+import { escapeOutput } from "../io.ts"
+import { openCheckpointFile } from "./checkpoint-file.ts"
 import { compileForRuns } from "./compiler.ts"
 import { newMemoryWatch } from "./memory-watch.ts"
 import type { WorkerInput, WorkerMessage } from "./messages.ts"
@@ -14,14 +14,14 @@ invariant(port !== null, "the worker runs in a thread of its own")
 const send = (message: WorkerMessage): void => port.postMessage(message)
 const now = (): number => performance.now() / 1000
 
-const ioFor = (input: WorkerInput, flag: Int32Array, width: Int32Array): Io => ({
+const createIo = (input: WorkerInput, flag: Int32Array, width: Int32Array): Io => ({
   out: (line) => send({ kind: "out", line }),
   err: (line) => send({ kind: "err", line }),
   status: (line) => input.isTerminal && send({ kind: "status", line }),
   now,
   isInterrupted: () => Atomics.load(flag, 0) > 0,
   memory: newMemoryWatch(now),
-  checkpoint: (file, every) => checkpointFile(file, every, now),
+  checkpoint: (file, every) => openCheckpointFile(file, every, now),
   startSearch: (job, threads) => send({ kind: "search", job, threads }),
   startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
   prepareRuns: compileForRuns,
@@ -37,8 +37,8 @@ const ioFor = (input: WorkerInput, flag: Int32Array, width: Int32Array): Io => (
 })
 
 /** Runs the command of this thread, and sends its exit code to the main thread. */
-export async function work(command: (argv: readonly string[], io: Io) => Exit): Promise<void> {
+export async function work(command: (argv: readonly string[], io: Io) => ExitCode): Promise<void> {
   const input = workerData as WorkerInput
-  const io = ioFor(input, new Int32Array(input.interrupted), new Int32Array(input.width))
-  send({ kind: "exit", code: await command(input.argv, harmless(io)) })
+  const io = createIo(input, new Int32Array(input.interrupted), new Int32Array(input.width))
+  send({ kind: "exit", code: await command(input.argv, escapeOutput(io)) })
 }

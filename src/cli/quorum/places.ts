@@ -6,7 +6,7 @@ import { formatCount } from "../../support/text.ts"
 const serversMax = 15
 
 /** How the servers of several places decide together. */
-export interface Places {
+export interface SiteQuorum {
   readonly servers: number
   /** The number of servers in each place. */
   readonly places: readonly number[]
@@ -26,7 +26,7 @@ interface Votes {
 }
 
 /** Reads `7=2,1=0`: server 7 counts twice, and server 1 not at all. */
-export function weightsIn(text: string | undefined): ReadonlyMap<number, number> {
+export function parseWeights(text: string | undefined): ReadonlyMap<number, number> {
   const parts = text === undefined ? [] : text.split(",")
   return new Map(
     parts.map((part) => {
@@ -38,7 +38,7 @@ export function weightsIn(text: string | undefined): ReadonlyMap<number, number>
 }
 
 /** What can fail where servers stand at several sites, such as `2+2+1`. */
-export function placesOf(text: string, { areGroups, weights }: Votes): Places {
+export function computeSiteQuorum(text: string, { areGroups, weights }: Votes): SiteQuorum {
   const places = text.split("+").map(Number)
   const servers = places.reduce((sum, size) => sum + size, 0)
   if (servers > serversMax)
@@ -46,10 +46,10 @@ export function placesOf(text: string, { areGroups, weights }: Votes): Places {
   const odd = [...weights.keys()].find((id) => id > servers)
   if (odd !== undefined)
     throw new QuorateError("USAGE", `--weights: expected servers from 1 to ${servers}, found ${odd}`)
-  const placeOf = places.flatMap((size, index) => Array.from({ length: size }, () => index + 1))
-  const voters: readonly WeightedVoter<number>[] = placeOf.map((place, index) => ({
+  const siteOf = places.flatMap((size, index) => Array.from({ length: size }, () => index + 1))
+  const voters: readonly WeightedVoter<number>[] = siteOf.map((site, index) => ({
     id: index + 1,
-    group: areGroups ? place : 1,
+    group: areGroups ? site : 1,
     weight: weights.get(index + 1) ?? 1,
   }))
   const isQuorum = (members: readonly number[]): boolean => isHierarchicalQuorum(members, voters)
@@ -64,12 +64,18 @@ export function placesOf(text: string, { areGroups, weights }: Votes): Places {
     failuresTolerated: Math.max(0, servers - Math.max(...sizes(false)) - 1),
     placesThatMayFail: places
       .map((_, index) => index + 1)
-      .filter((place) => isQuorum(voters.filter((_voter, index) => placeOf[index] !== place).map(({ id }) => id))),
+      .filter((site) => isQuorum(voters.filter((_voter, index) => siteOf[index] !== site).map(({ id }) => id))),
   }
 }
 
 /** The same in words. */
-export function placesLine({ servers, places, quorum, failuresTolerated, placesThatMayFail }: Places): string {
+export function formatSiteQuorum({
+  servers,
+  places,
+  quorum,
+  failuresTolerated,
+  placesThatMayFail,
+}: SiteQuorum): string {
   const all = places.length
   const few = placesThatMayFail.join(" or ")
   let which = `only site ${few} may fail`

@@ -13,11 +13,11 @@ import { runTermExample } from "../../formats/trace/term-run.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { formatList, wrapText } from "../../support/text.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
-import { paintFor } from "../io.ts"
-import { storyOnly, traceLines } from "../print/violation-lines.ts"
-import { sourceText } from "./rules.ts"
+import { createStyles } from "../io.ts"
+import { formatTraceLines, timelineOnly } from "../print/violation-lines.ts"
+import { describeSource } from "./rules.ts"
 
 export const explainHelp = `quorate explain [TERM]
 
@@ -31,7 +31,7 @@ $ quorate explain min.insync.replicas
 $ quorate explain liveness`
 
 /** `quorate explain [TERM]`: what a word of Kafka or ZooKeeper means, with a tiny run that shows it. */
-export function explain(args: readonly string[], context: Context): number {
+export function explain(args: readonly string[], context: CommandContext): number {
   const { io, root, help } = context
   const { values, positionals } = parse("explain", args, {})
   if (values.help === true) return help(explainHelp)
@@ -40,18 +40,18 @@ export function explain(args: readonly string[], context: Context): number {
   if (positionals.length === 0) {
     if (values.json === true)
       io.out(JSON.stringify({ terms: terms.map(({ term, also, says }) => ({ term, also, says })) }, null, 2))
-    else for (const line of overview(terms, context)) io.out(line)
+    else for (const line of formatOverview(terms, context)) io.out(line)
     return 0
   }
   const given = positionals.join(" ")
-  const term = termCalled(given, withRuns)
+  const term = findTerm(given, withRuns)
   const explained = term
-    ? explanation(term, context)
-    : definition(
-        termCalled(given, allGlossaryEntries) ??
-          bugCalled(given, context) ??
-          propertyCalled(given, context) ??
-          liveRuleCalled(given) ??
+    ? explainTerm(term, context)
+    : defineWord(
+        findTerm(given, allGlossaryEntries) ??
+          findBug(given, context) ??
+          findProperty(given, context) ??
+          findLiveRule(given) ??
           refuse(given, terms),
         context,
       )
@@ -61,12 +61,12 @@ export function explain(args: readonly string[], context: Context): number {
 }
 
 /** Case, spaces, dots and hyphens do not matter. */
-const plain = (word: string): string => word.toLowerCase().replaceAll(/[^a-z0-9=]/g, "")
+const normalize = (word: string): string => word.toLowerCase().replaceAll(/[^a-z0-9=]/g, "")
 
-const termCalled = <T extends GlossaryEntry>(given: string, terms: readonly T[]): T | undefined =>
-  terms.find(({ term, also }) => [term, ...also].some((word) => plain(word) === plain(given)))
+const findTerm = <T extends GlossaryEntry>(given: string, terms: readonly T[]): T | undefined =>
+  terms.find(({ term, also }) => [term, ...also].some((word) => normalize(word) === normalize(given)))
 
-function bugCalled(given: string, { io, root }: Context): GlossaryEntry | undefined {
+function findBug(given: string, { io, root }: CommandContext): GlossaryEntry | undefined {
   const bug = findEntry(given, readBugs(join(root, "spec/bugs")))
   if (bug === undefined) return undefined
   const real = bug.real === undefined ? "" : ` ${formatRealServerResult(bug.real)}`
@@ -75,7 +75,7 @@ function bugCalled(given: string, { io, root }: Context): GlossaryEntry | undefi
 }
 
 /** A property in parts names the parts of every model that has it. */
-function propertyCalled(given: string, { systems }: Context): GlossaryEntry | undefined {
+function findProperty(given: string, { systems }: CommandContext): GlossaryEntry | undefined {
   const all = systems.flatMap((system) => propertiesByName(system, system.config.parse({})))
   const property = all.find(({ name }) => name === given)
   if (property === undefined) return undefined
@@ -88,7 +88,7 @@ function propertyCalled(given: string, { systems }: Context): GlossaryEntry | un
 }
 
 /** A rule of `quorate test`. Both systems may have one of this name. */
-function liveRuleCalled(given: string): GlossaryEntry | undefined {
+function findLiveRule(given: string): GlossaryEntry | undefined {
   const rules = selectRules(liveSystems).filter(({ name }) => name === parseRuleName(given))
   const [rule] = rules
   if (rule === undefined) return undefined
@@ -107,8 +107,8 @@ function refuse(given: string, terms: readonly GlossaryEntry[]): never {
   throw new QuorateError("USAGE", `explain: expected a known term, found ${given}${formatSuggestion(given, words)}`)
 }
 
-function overview(terms: readonly GlossaryEntry[], { io }: Context): readonly string[] {
-  const { strong } = paintFor(io)
+function formatOverview(terms: readonly GlossaryEntry[], { io }: CommandContext): readonly string[] {
+  const { strong } = createStyles(io)
   return [
     ...terms.flatMap(({ term, says }) => [strong(term), ...wrapText(firstSentence(says), io.width, "  ")]),
     "",
@@ -119,16 +119,16 @@ function overview(terms: readonly GlossaryEntry[], { io }: Context): readonly st
 const firstSentence = (text: string): string => /^.*?\.(?= [A-Z]|$)/s.exec(text)?.[0] ?? text
 
 /** A word that has no run. Its JSON has the fields of the others. */
-const definition = ({ term, also, says }: GlossaryEntry, { io }: Context) => ({
+const defineWord = ({ term, also, says }: GlossaryEntry, { io }: CommandContext) => ({
   lines: [
-    `${paintFor(io).strong(term)}${also.length === 0 ? "" : ` (also: ${also.join(", ")})`}`,
+    `${createStyles(io).strong(term)}${also.length === 0 ? "" : ` (also: ${also.join(", ")})`}`,
     ...wrapText(says, io.width, "  "),
   ],
   json: { term, also, says, rules: [], steps: [] },
 })
 
-function explanation(term: ExplainedTerm, { io, root, systems }: Context) {
-  const { strong, faint } = paintFor(io)
+function explainTerm(term: ExplainedTerm, { io, root, systems }: CommandContext) {
+  const { strong, faint } = createStyles(io)
   const { model, steps: all } = runTermExample(term, systems)
   const { where } = term
   // Drops the minor steps at the end, which the timeline does not show.
@@ -140,11 +140,11 @@ function explanation(term: ExplainedTerm, { io, root, systems }: Context) {
       strong(term.term),
       ...wrapText(term.says, io.width, "  "),
       "",
-      ...traceLines({ model, steps, where, isBroken: false }, storyOnly, io),
+      ...formatTraceLines({ model, steps, where, isBroken: false }, timelineOnly, io),
       "",
       ...rules.flatMap(({ id, says, source }) => [
         ...wrapText(`Rule ${id}: ${says}`, io.width, "  ", "    "),
-        faint(`    ${sourceText(source)}`),
+        faint(`    ${describeSource(source)}`),
       ]),
     ],
     json: {

@@ -1,4 +1,4 @@
-import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
+import { listStoredRecordings } from "../../commands/lockstep/recording/stored.ts"
 import { profileChoices } from "../../formats/spec/choices.ts"
 import { newOmissionFinder, type ProfileOmission } from "../../formats/spec/left-out.ts"
 import { describeUnknownProfile, type Profile, readProfiles, resolveProfile } from "../../formats/spec/profiles.ts"
@@ -8,11 +8,11 @@ import { groupBy } from "../../support/collections.ts"
 import { alignColumns } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { wrapText } from "../../support/text.ts"
-import type { Context } from "../context.ts"
+import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
-import { type Io, paintFor } from "../io.ts"
-import { type Backing, backingOf } from "../print/backing.ts"
-import { hiddenText } from "./rules.ts"
+import { createStyles, type Io } from "../io.ts"
+import { findEvidence, type ProfileEvidence } from "../print/backing.ts"
+import { describeHidden } from "./rules.ts"
 
 export const profilesHelp = `quorate profiles [NAME…]
 
@@ -32,35 +32,38 @@ $ quorate check --set kafka.profile=kafka-2.0
 $ quorate check ensemble --set zookeeper.profile=zookeeper-3.8.0`
 
 /** `quorate profiles [NAME…]`: what each rule was in which versions, or all rules of some versions. */
-export function profiles(args: readonly string[], { io, root, systems, help }: Context): number {
+export function profiles(args: readonly string[], { io, root, systems, help }: CommandContext): number {
   const { values, positionals } = parse("profiles", args, {})
   if (values.help === true) return help(profilesHelp)
   const all = readProfiles(root, systems)
-  const named = positionals.flatMap((given) => profilesNamed(given, all, { io, root, systems }))
-  const tapes = storedTapes(root)
+  const named = positionals.flatMap((given) => findProfiles(given, all, { io, root, systems }))
+  const recordings = listStoredRecordings(root)
   const chosen = all
     .filter(
       ({ name, system }) => positionals.length === 0 || named.some((one) => one.name === name && one.system === system),
     )
-    .map((profile) => ({ ...profile, ...backingOf(profile.name, profile.system, tapes) }))
+    .map((profile) => ({ ...profile, ...findEvidence(profile.name, profile.system, recordings) }))
   if (values.json !== true && positionals.length === 0) {
-    for (const line of overview(chosen, systems, io)) io.out(line)
+    for (const line of formatOverview(chosen, systems, io)) io.out(line)
     return 0
   }
   const leftOut = newOmissionFinder(root, systems)
   const complete = chosen.map((profile) => ({ ...profile, leftOut: leftOut(profile) }))
   if (values.json === true) io.out(JSON.stringify({ profiles: complete }, null, 2))
   else
-    for (const line of complete.flatMap((one) => [...whole(one, all, io), ...notInDefault(one, all, systems, io)]))
+    for (const line of complete.flatMap((one) => [
+      ...formatProfile(one, all, io),
+      ...formatNonDefaultRules(one, all, systems, io),
+    ]))
       io.out(line)
   return 0
 }
 
 /** The profiles of that name, or else the profile that each model uses for that release. A bare version means Kafka. */
-function profilesNamed(
+function findProfiles(
   given: string,
   all: readonly Profile[],
-  { io, root, systems }: Pick<Context, "io" | "root" | "systems">,
+  { io, root, systems }: Pick<CommandContext, "io" | "root" | "systems">,
 ): readonly Profile[] {
   const exact = all.filter(({ name }) => name === given)
   if (exact.length > 0) return exact
@@ -79,13 +82,13 @@ function profilesNamed(
 }
 
 /** A version with what its release does that the model does not. */
-interface Complete extends Profile, Backing {
+interface Complete extends Profile, ProfileEvidence {
   readonly leftOut: readonly ProfileOmission[]
 }
 
-function whole(profile: Complete, all: readonly Profile[], io: Io): readonly string[] {
+function formatProfile(profile: Complete, all: readonly Profile[], io: Io): readonly string[] {
   const { name, system, version, about, choices, leftOut, backing } = profile
-  const { strong } = paintFor(io)
+  const { strong } = createStyles(io)
   const isOneOfSeveral = all.some((other) => other.name === name && other.system !== system)
   return [
     `${strong(name)}, as ${version}${isOneOfSeveral ? `, for the model ${system}` : ""}`,
@@ -100,12 +103,12 @@ function whole(profile: Complete, all: readonly Profile[], io: Io): readonly str
       ),
     ),
     ...(leftOut.length === 0 ? [] : ["  Not in this profile:"]),
-    ...leftOut.flatMap((one) => wrapText(`${hiddenText(one)} (${foundAt(one)})`, io.width, "    ", "      ")),
+    ...leftOut.flatMap((one) => wrapText(`${describeHidden(one)} (${foundAt(one)})`, io.width, "    ", "      ")),
   ]
 }
 
 /** The rules that the newest release of a system still has, and the default does not. No release behaves as the default there. */
-function notInDefault(
+function formatNonDefaultRules(
   profile: Profile,
   all: readonly Profile[],
   systems: readonly System[],
@@ -131,8 +134,12 @@ const foundAt = ({ rule, choice }: ProfileOmission): string =>
         .join(", ")
 
 /** Every rule that some version has differently: each of its values, and the versions with it. */
-function overview(all: readonly (Profile & Backing)[], systems: readonly System[], io: Io): readonly string[] {
-  const { strong } = paintFor(io)
+function formatOverview(
+  all: readonly (Profile & ProfileEvidence)[],
+  systems: readonly System[],
+  io: Io,
+): readonly string[] {
+  const { strong } = createStyles(io)
   const rulesOf = new Map(systems.map((system) => [system.name, profileChoices(system)]))
   const rules = new Map([...rulesOf.values()].flat().map((rule) => [rule.id, rule]))
   return [
@@ -143,25 +150,25 @@ function overview(all: readonly (Profile & Backing)[], systems: readonly System[
       // A release does the same in all systems that have the rule.
       const valueIn = new Map(versions.map(({ name, choices }) => [name, choices[id]?.is ?? current]))
       const having = (value: string): readonly string[] => [
-        ...inRows([...valueIn.keys()], (name) => valueIn.get(name) === value),
+        ...formatRanges([...valueIn.keys()], (name) => valueIn.get(name) === value),
         ...(value === current ? ["current"] : []),
       ]
       const history = values.toReversed().filter((value) => having(value).length > 0)
       return [strong(id), ...alignColumns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
     }),
     "",
-    ...backingLines(all, io),
+    ...formatEvidence(all, io),
     "",
     `${new Set(all.map(({ name }) => name)).size} versions. To see all rules of one, and when each changed: ${io.program} profiles NAME`,
   ]
 }
 
 /** For each model, the profiles with the same backing. */
-const backingLines = (all: readonly (Profile & Backing)[], io: Io): readonly string[] =>
+const formatEvidence = (all: readonly (Profile & ProfileEvidence)[], io: Io): readonly string[] =>
   [...groupBy(all, ({ system }) => system)].flatMap(([system, own]) => [
-    paintFor(io).strong(`Profiles of the model ${system}`),
+    createStyles(io).strong(`Profiles of the model ${system}`),
     ...[...groupBy(own, ({ backing }) => backing)].flatMap(([backing, same]) => {
-      const names = inRows(
+      const names = formatRanges(
         own.map(({ name }) => name),
         (name) => same.some((one) => one.name === name),
       )
@@ -170,7 +177,7 @@ const backingLines = (all: readonly (Profile & Backing)[], io: Io): readonly str
   ])
 
 /** The versions that pass. More than two neighbours are named by the first and the last. */
-function inRows(names: readonly string[], passes: (name: string) => boolean): readonly string[] {
+function formatRanges(names: readonly string[], passes: (name: string) => boolean): readonly string[] {
   const rows: string[][] = [[]]
   for (const name of names)
     if (passes(name)) rows.at(-1)?.push(name)

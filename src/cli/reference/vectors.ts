@@ -1,7 +1,7 @@
 import { generateVectors, vectorSystems } from "../../commands/vectors/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import type { Context } from "../context.ts"
-import { oneOf, parse, wholeNumber } from "../input/arguments.ts"
+import type { CommandContext } from "../context.ts"
+import { parse, parseOneOf, parseWholeNumber } from "../input/arguments.ts"
 
 export const vectorsHelp = `quorate vectors --system kafka|zookeeper
 
@@ -16,7 +16,7 @@ Example
 $ quorate vectors --system zookeeper --steps 10`
 
 /** `quorate vectors`: requests with all their right responses, to test another implementation. */
-export function vectors(args: readonly string[], { io, help }: Context): number {
+export function vectors(args: readonly string[], { io, help }: CommandContext): number {
   const { values, positionals } = parse("vectors", args, {
     system: { type: "string" },
     seed: { type: "string" },
@@ -25,11 +25,11 @@ export function vectors(args: readonly string[], { io, help }: Context): number 
   if (values.help === true) return help(vectorsHelp)
   if (positionals.length > 0)
     throw new QuorateError("USAGE", `vectors: expected no more arguments, found ${positionals.join(" ")}`)
-  const system = oneOf("system", values.system, vectorSystems)
+  const system = parseOneOf("system", values.system, vectorSystems)
   if (system === undefined)
     throw new QuorateError("USAGE", `vectors: expected --system with one of ${vectorSystems.join(", ")}, found none`)
-  const steps = wholeNumber("steps", values.steps, 1, 100_000) ?? 100
-  const seed = wholeNumber("seed", values.seed, -(2 ** 31), 2 ** 31 - 1) ?? 1
+  const steps = parseWholeNumber("steps", values.steps, 1, 100_000) ?? 100
+  const seed = parseWholeNumber("seed", values.seed, -(2 ** 31), 2 ** 31 - 1) ?? 1
   const lines = generateVectors(system, { seed, steps })
   if (values.json === true) io.out(JSON.stringify([...lines], null, 2))
   else for (const line of lines) io.out(JSON.stringify(line))

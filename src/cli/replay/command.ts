@@ -6,22 +6,34 @@ import { buildTrace, readTrace, type Trace } from "../../formats/trace/read.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { wrapText } from "../../support/text.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
-import type { Context } from "../context.ts"
-import { type Exit, worst } from "../exit.ts"
-import { duration, parse } from "../input/arguments.ts"
-import { moduleFile, moduleOption, withModule } from "../input/module.ts"
-import { setOptions } from "../input/set-options.ts"
+import type { CommandContext } from "../context.ts"
+import { type ExitCode, pickWorstExitCode } from "../exit.ts"
+import { parse, parseDuration } from "../input/arguments.ts"
+import { moduleOption, parseModuleOption, withModule } from "../input/module.ts"
+import { parseSetOptions } from "../input/set-options.ts"
 import { refuseChaosFile, refuseScenario } from "../input/wrong-file.ts"
-import { paintFor } from "../io.ts"
-import { rulesIn } from "../print/backing.ts"
-import { pageFile, writePages } from "../print/page-file.ts"
-import { type DrawnTrace, pictureOptions, printedForm, printTraces, tracePage } from "../print/picture-options.ts"
+import { createStyles } from "../io.ts"
+import { describeProfile } from "../print/backing.ts"
+import { checkPageFile, writePages } from "../print/page-file.ts"
+import {
+  buildTracePage,
+  type DrawnTrace,
+  parseOutputFormat,
+  pictureOptions,
+  printTraces,
+} from "../print/picture-options.ts"
 import { noteRelease } from "../print/release-note.ts"
-import { type PrintedTrace, type Shown, shownBy, traceLines, traceOptions } from "../print/violation-lines.ts"
+import {
+  formatTraceLines,
+  type PrintedTrace,
+  parseTraceDetail,
+  type TraceDetail,
+  traceOptions,
+} from "../print/violation-lines.ts"
 import { addedRules } from "./harmless.ts"
 import { replayHelp } from "./help.ts"
-import { bugTexts, knownBugsOf } from "./known-bugs.ts"
-import { markOf, outcomeOf, type Replayed, replayJson } from "./outcome.ts"
+import { describeKnownBug, findKnownBugs } from "./known-bugs.ts"
+import { describeOutcome, markOf, type ReplayedTrace, replayToJson } from "./outcome.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
 
 const replayOptions = {
@@ -37,23 +49,23 @@ const replayOptions = {
 type ReplayArguments = ReturnType<typeof parse<typeof replayOptions>>
 
 /** `quorate replay TRACE…`: runs the steps of traces again, and says whether their properties are still violated. */
-export function replay(args: readonly string[], context: Context): Exit {
+export function replay(args: readonly string[], context: CommandContext): ExitCode {
   const { io, systems, root, help } = context
   const parsed = parse("replay", args, replayOptions)
   const { values, positionals } = parsed
   if (values.help === true) return help(replayHelp)
   noteRelease(values.release, io)
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
-  const overrides = setOptions(values.set, args)
+  const overrides = parseSetOptions(values.set, args)
   if (values.real === true) {
     if (values.module !== undefined)
       throw new QuorateError("USAGE", "--module: expected it without --real, because real servers cannot run your code")
-    const trace = buildTrace(traceDocument(onlyTrace(positionals, values), context), systems, overrides, root)
+    const trace = buildTrace(readTraceDocument(requireOneTrace(positionals, values), context), systems, overrides, root)
     const options = { release: values.release, isJson: values.json === true }
     return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
   }
   if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
-  return withModule(moduleFile(values.module), context, (extension) =>
+  return withModule(parseModuleOption(values.module), context, (extension) =>
     replayOnModel(parsed, overrides, extension, context),
   )
 }
@@ -62,41 +74,42 @@ function replayOnModel(
   { values, positionals }: ReplayArguments,
   overrides: readonly Override[],
   extension: SystemExtension,
-  context: Context,
+  context: CommandContext,
 ): number {
   const { io, root } = context
   const systems = extendSystems(context.systems, extension)
-  const form = printedForm(values)
-  const html = pageFile(values.html)
+  const form = parseOutputFormat(values)
+  const html = checkPageFile(values.html)
   if ((form === "itf" || form === "svg") && positionals.length > 1)
     throw new QuorateError("USAGE", `--${form}: expected one trace, found ${positionals.length}; print each separately`)
   const say = values.json === true || form !== undefined ? io.err : io.out
   const stray = (["budget", "trace-dir"] as const).find((flag) => values[flag] !== undefined && !values.shrink)
   if (stray !== undefined) throw new QuorateError("USAGE", `--${stray}: expected --shrink with it, found none`)
-  const results = positionals.map((given): Replayed => {
-    const document = traceDocument(given, context)
+  const results = positionals.map((given): ReplayedTrace => {
+    const document = readTraceDocument(given, context)
     const original = buildTrace(document, systems, overrides, root)
-    const shrunk = values.shrink && saveShrunk(original, io, duration("budget", values.budget), values["trace-dir"])
+    const shrunk =
+      values.shrink && saveShrunk(original, io, parseDuration("budget", values.budget), values["trace-dir"])
     const trace = shrunk ? readTrace(shrunk, systems, [], root) : original
     const judgement = judgeTrace(trace)
     const asRecorded = systems.map((system) => withoutRules(system, addedRules(original)))
-    const outcome = outcomeOf(trace, judgement, () => buildTrace(document, asRecorded, [], root))
-    return { trace, judgement, outcome, knownBugs: knownBugsOf({ trace, judgement }, root) }
+    const outcome = describeOutcome(trace, judgement, () => buildTrace(document, asRecorded, [], root))
+    return { trace, judgement, outcome, knownBugs: findKnownBugs({ trace, judgement }, root) }
   })
   for (const [index, result] of results.entries()) {
     if (index > 0) say("")
-    for (const line of lines(result, shownBy(values), context)) say(line)
+    for (const line of formatReplay(result, parseTraceDetail(values), context)) say(line)
   }
-  const drawn = results.map(drawnTrace)
+  const drawn = results.map(drawTrace)
   printTraces(form, drawn, io)
-  if (html !== undefined) writePages(html, drawn.map(tracePage), io)
-  const documents = results.map(replayJson)
+  if (html !== undefined) writePages(html, drawn.map(buildTracePage), io)
+  const documents = results.map(replayToJson)
   if (values.json === true)
     io.out(JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2))
-  return worst(results.map(({ outcome }) => outcome.exitCode))
+  return pickWorstExitCode(results.map(({ outcome }) => outcome.exitCode))
 }
 
-function traceDocument(given: string, { io, root }: Context): SpecDocument {
+function readTraceDocument(given: string, { io, root }: CommandContext): SpecDocument {
   const { path, shownAs } = findTrace(given, root)
   refuseScenario(path, root, io.program)
   refuseChaosFile(path, io.program)
@@ -104,7 +117,7 @@ function traceDocument(given: string, { io, root }: Context): SpecDocument {
 }
 
 /** `--real` reproduces one trace, and shows the real cluster in place of the model's steps. */
-function onlyTrace([given = "", ...more]: readonly string[], values: Readonly<Record<string, unknown>>): string {
+function requireOneTrace([given = "", ...more]: readonly string[], values: Readonly<Record<string, unknown>>): string {
   if (more.length > 0) throw new QuorateError("USAGE", `--real: expected one trace, found ${more.length + 1}`)
   const stray = Object.keys({ ...shrinkOptions, ...traceOptions, ...pictureOptions }).find(
     (flag) => values[flag] !== undefined,
@@ -113,19 +126,25 @@ function onlyTrace([given = "", ...more]: readonly string[], values: Readonly<Re
   throw new QuorateError("USAGE", `--${stray}: expected it without --real, because it shows the steps of the model`)
 }
 
-function lines({ trace, judgement, outcome, knownBugs }: Replayed, shown: Shown, { io }: Context): readonly string[] {
-  const { strong, good, bad } = paintFor(io)
+function formatReplay(
+  { trace, judgement, outcome, knownBugs }: ReplayedTrace,
+  shown: TraceDetail,
+  { io }: CommandContext,
+): readonly string[] {
+  const { strong, good, bad } = createStyles(io)
   const { data, property, model, file, notes } = trace
   const { verdict, sentences } = outcome
   const mark = { "✓": good, "✗": bad, "-": strong }[markOf(outcome)](markOf(outcome))
-  const parts = partsOf(trace, judgement)
+  const parts = selectShownParts(trace, judgement)
   return [
     ...wrapText(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
-    ...[...rulesIn(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) => wrapText(note, io.width, "  ")),
-    ...traceLines({ ...parts, model, property: property.name }, shown, io),
+    ...[...describeProfile(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) =>
+      wrapText(note, io.width, "  "),
+    ),
+    ...formatTraceLines({ ...parts, model, property: property.name }, shown, io),
     "",
     ...wrapText(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
-    ...[...sentences.slice(1), ...knownBugs.flatMap(bugTexts)].flatMap((sentence) =>
+    ...[...sentences.slice(1), ...knownBugs.flatMap(describeKnownBug)].flatMap((sentence) =>
       wrapText(sentence, io.width, "  "),
     ),
   ]
@@ -138,16 +157,16 @@ function uncheckedNotes({ system, property }: Trace): readonly string[] {
 }
 
 /** What a replay shows of a trace: the steps that ran, and where they violate the property. */
-function partsOf(trace: Trace, judgement: Judgement): Omit<PrintedTrace, "model"> {
+function selectShownParts(trace: Trace, judgement: Judgement): Omit<PrintedTrace, "model"> {
   const isBroken = judgement.kind === "violated"
   const { healing, unsettledAfter, loop, where = trace.data.where ?? {} } = isBroken ? judgement : {}
-  return { steps: stepsOf(trace, judgement), healing, unsettledAfter, loop, where, isBroken }
+  return { steps: selectReplayedSteps(trace, judgement), healing, unsettledAfter, loop, where, isBroken }
 }
 
-function drawnTrace({ trace, judgement, outcome, knownBugs }: Replayed): DrawnTrace {
+function drawTrace({ trace, judgement, outcome, knownBugs }: ReplayedTrace): DrawnTrace {
   const { data, property, model, system, config, file } = trace
   const { verdict, sentences } = outcome
-  const parts = partsOf(trace, judgement)
+  const parts = selectShownParts(trace, judgement)
   return {
     ...parts,
     model,
@@ -157,12 +176,12 @@ function drawnTrace({ trace, judgement, outcome, knownBugs }: Replayed): DrawnTr
     says: data.says ?? property.says,
     source: file,
     verdict: `${markOf(outcome)} ${verdict}`,
-    notes: [...sentences, ...rulesIn(trace), ...knownBugs.flatMap(bugTexts)],
+    notes: [...sentences, ...describeProfile(trace), ...knownBugs.flatMap(describeKnownBug)],
   }
 }
 
 /** The steps that still run, up to the one that violates the property or reaches the goal. */
-function stepsOf({ data: { steps } }: Trace, judgement: Judgement): Trace["data"]["steps"] {
+function selectReplayedSteps({ data: { steps } }: Trace, judgement: Judgement): Trace["data"]["steps"] {
   const leftOut = "leftOut" in judgement ? judgement.leftOut.map(({ index }) => index) : []
   const end = "step" in judgement ? judgement.step : steps.length
   return steps.filter((_, index) => !leftOut.includes(index)).slice(0, end)

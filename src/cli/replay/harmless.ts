@@ -14,40 +14,41 @@ import { partAt } from "../../support/validate.ts"
  * - `avoided`: `--set` has only made some of them impossible, for example with a smaller budget;
  * - `not-reproduced`: they do not violate it as they were recorded either.
  */
-export type Harmless = "fixed" | "avoided" | "not-reproduced"
+export type NoViolationVerdict = "fixed" | "avoided" | "not-reproduced"
 
 /** The rules that `--module` replaces, and that were the original ones when the trace was recorded. */
 export const addedRules = ({ system, data }: Trace): readonly string[] =>
   replacedRules(system).filter((name) => !data.module?.rules?.includes(name))
 
 /** `recorded` reads the same trace without `--set`, and without those rules. */
-export function whyHarmless(trace: Trace, leftOut: readonly Refusal[], recorded: () => Trace): Harmless {
+export function explainNoViolation(
+  trace: Trace,
+  leftOut: readonly Refusal[],
+  recorded: () => Trace,
+): NoViolationVerdict {
   const hasAddedRules = addedRules(trace).length > 0
   if (trace.overrides.length === 0 && !hasAddedRules) return "not-reproduced"
   const before = recorded()
   if (judgeTrace(before).kind !== "violated") return "not-reproduced"
-  return leftOut.length === 0 || (!hasAddedRules && isCorrected(before, trace)) ? "fixed" : "avoided"
+  return leftOut.length === 0 || (!hasAddedRules && hasOnlyFixes(before, trace)) ? "fixed" : "avoided"
 }
 
 /** How good a rule is, by its label. The rules of a user's model have no labels. */
 const ranks: Readonly<Record<string, number>> = { wrong: 0, older: 1, setting: 2, current: 2, unreleased: 3 }
 
 /** Whether `--set` has only corrected rules, one by one or with a later release. A setting only changes how a system is used. */
-function isCorrected(before: Trace, { system, config, overrides }: Trace): boolean {
+function hasOnlyFixes(before: Trace, { system, config, overrides }: Trace): boolean {
   const isChanged = ({ path }: { readonly path: DataPath }): boolean =>
     !sameData(partAt(before.config, path), partAt(config, path))
   const changes = ruleChoicesIn(system, before.config)
     .filter(isChanged)
     .map(({ id, path, labels }) => {
       const [was = 0, is = 1] = [before.config, config].map((one) => ranks[labels?.[String(partAt(one, path))] ?? ""])
-      return { id, isWorse: is < was, isCorrection: is > was || is === ranks.older }
+      return { id, isWorse: is < was, isFix: is > was || is === ranks.older }
     })
-  const corrections = [
-    formatPath(profilePath(system) ?? []),
-    ...changes.filter((one) => one.isCorrection).map(({ id }) => id),
-  ]
+  const fixes = [formatPath(profilePath(system) ?? []), ...changes.filter((one) => one.isFix).map(({ id }) => id)]
   return (
     !changes.some((one) => one.isWorse) &&
-    overrides.filter(isChanged).every(({ path }) => corrections.includes(formatPath(path)))
+    overrides.filter(isChanged).every(({ path }) => fixes.includes(formatPath(path)))
   )
 }

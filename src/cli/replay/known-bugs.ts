@@ -4,12 +4,12 @@ import { explainViolation } from "../../commands/bugs/explain-violation.ts"
 import { readBugEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/defects.ts"
-import { remedyTexts } from "../print/defect-text.ts"
-import type { Replayed } from "./outcome.ts"
+import { describeRemedies } from "../print/defect-text.ts"
+import type { ReplayedTrace } from "./outcome.ts"
 
 /** The bug that a trace of the package names. For another trace about a release, the bugs that explain its violation. */
-export function knownBugsOf(
-  { trace, judgement }: Pick<Replayed, "trace" | "judgement">,
+export function findKnownBugs(
+  { trace, judgement }: Pick<ReplayedTrace, "trace" | "judgement">,
   root: string,
 ): readonly CatalogueBug[] {
   const folder = join(root, "spec/bugs")
@@ -20,5 +20,5 @@ export function knownBugsOf(
   return explainViolation(trace.data, trace, readBugs(folder)).map(({ bug }) => toCatalogueBug(bug))
 }
 
-export const bugTexts = (defect: CatalogueBug): readonly string[] =>
-  remedyTexts(defect).map((text, at) => (at === 0 ? `Known bug ${defect.id}. ${text}` : text))
+export const describeKnownBug = (bug: CatalogueBug): readonly string[] =>
+  describeRemedies(bug).map((text, at) => (at === 0 ? `Known bug ${bug.id}. ${text}` : text))

@@ -7,27 +7,27 @@ import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { unreachable } from "../../support/errors.ts"
 import { formatCount, formatData, truncateLine } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
-import { rulesIn } from "../print/backing.ts"
-import { defectJson } from "../print/defect-text.ts"
-import { type Harmless, whyHarmless } from "./harmless.ts"
+import { describeProfile } from "../print/backing.ts"
+import { knownBugToJson } from "../print/defect-text.ts"
+import { explainNoViolation, type NoViolationVerdict } from "./harmless.ts"
 
 /** What a replay comes to: a word, the exit code, and what to say. */
-export interface Outcome {
-  readonly verdict: Extract<Verdict, "violated" | "undecided" | "unreached"> | Harmless | "reached"
+export interface ReplayOutcome {
+  readonly verdict: Extract<Verdict, "violated" | "undecided" | "unreached"> | NoViolationVerdict | "reached"
   readonly exitCode: number
   readonly sentences: readonly string[]
 }
 
 /** A trace that was replayed, with its result. */
-export interface Replayed {
+export interface ReplayedTrace {
   readonly trace: Trace
   readonly judgement: Judgement
-  readonly outcome: Outcome
+  readonly outcome: ReplayOutcome
   readonly knownBugs: readonly CatalogueBug[]
 }
 
 /** A tick needs evidence. Steps that merely avoid the violation are neither evidence nor a failure, so they get a dash. */
-export function markOf({ verdict, exitCode }: Outcome): "✓" | "✗" | "-" {
+export function markOf({ verdict, exitCode }: ReplayOutcome): "✓" | "✗" | "-" {
   if (exitCode !== 0) return "✗"
   return verdict === "fixed" || verdict === "reached" ? "✓" : "-"
 }
@@ -40,13 +40,13 @@ const notFixed = {
   "not-reproduced": [
     "This is not evidence of a fix: without --set, these steps do not violate the property. They never did, or the model or the property has changed.",
   ],
-} as const satisfies Record<Harmless, readonly string[]>
+} as const satisfies Record<NoViolationVerdict, readonly string[]>
 
 const moduleChanged =
   "If you have changed your module, it now handles these steps. quorate check says whether other steps violate the property."
 
 /** Puts a judgement into words. `recorded` reads the same trace without `--set`. */
-export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Trace): Outcome {
+export function describeOutcome(trace: Trace, judgement: Judgement, recorded: () => Trace): ReplayOutcome {
   const { property, data } = trace
   switch (judgement.kind) {
     case "violated": {
@@ -57,14 +57,14 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
           : `, and ${formatCount(healing.length, "step")} after faults have stopped ${healing.length === 1 ? "does" : "do"} not repair it`
       const round = loop.length === 0 ? "" : `; ${formatCount(loop.length, "step")} repeat forever`
       const at = `at step ${step} of ${data.steps.length - leftOut.length}${after}${round}`
-      const sentences = [`${property.name} is violated ${at}`, ...leftOutSentences(leftOut, trace)]
+      const sentences = [`${property.name} is violated ${at}`, ...describeSkippedSteps(leftOut, trace)]
       return { verdict: "violated", exitCode: exitCodes.violated, sentences }
     }
     case "fixed": {
-      const [first, ...rest] = leftOutSentences(judgement.leftOut, trace)
+      const [first, ...rest] = describeSkippedSteps(judgement.leftOut, trace)
       const how =
         first ?? `${formatCount(data.steps.length, "step")} ran as recorded, and ${property.name} is not violated`
-      const verdict = whyHarmless(trace, judgement.leftOut, recorded)
+      const verdict = explainNoViolation(trace, judgement.leftOut, recorded)
       const sentences = [
         how,
         ...rest,
@@ -77,7 +77,7 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
       return {
         verdict: "undecided",
         exitCode: exitCodes.undecided,
-        sentences: refusalSentences(judgement.refusal, trace),
+        sentences: describeRefusal(judgement.refusal, trace),
       }
     case "reached":
       return { verdict: "reached", exitCode: 0, sentences: [`${property.name} is reached at step ${judgement.step}`] }
@@ -88,7 +88,7 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
   }
 }
 
-function leftOutSentences(leftOut: readonly Refusal[], { overrides, system }: Trace): readonly string[] {
+function describeSkippedSteps(leftOut: readonly Refusal[], { overrides, system }: Trace): readonly string[] {
   const [first, ...more] = leftOut
   if (first === undefined) return []
   const under = [
@@ -105,16 +105,16 @@ function leftOutSentences(leftOut: readonly Refusal[], { overrides, system }: Tr
   ]
 }
 
-function refusalSentences(refusal: Refusal, trace: Trace): readonly string[] {
+function describeRefusal(refusal: Refusal, trace: Trace): readonly string[] {
   const { index, step, why, instead } = refusal
   return [
     `step ${index + 1}, ${formatTraceStep(step)}, is not possible: ${why}`,
     `${instead.replace(/^no /, "No ")}.`,
-    advice(refusal, trace),
+    advise(refusal, trace),
   ]
 }
 
-function advice({ kind, budget }: Refusal, { system }: Trace): string {
+function advise({ kind, budget }: Refusal, { system }: Trace): string {
   if (budget !== undefined) return `Raise budgets.${budget} in the config of the trace.`
   if (kind !== "not-enabled")
     return `quorate list ${system.name} shows the actions, their fields, and the settings that they need.`
@@ -122,7 +122,7 @@ function advice({ kind, budget }: Refusal, { system }: Trace): string {
 }
 
 /** What `replay --json` prints of one trace. */
-export function replayJson({ trace, judgement, outcome: { verdict, sentences }, knownBugs }: Replayed) {
+export function replayToJson({ trace, judgement, outcome: { verdict, sentences }, knownBugs }: ReplayedTrace) {
   const [first = "", ...more] = sentences
   const where = judgement.kind === "violated" ? [`where: ${truncateLine(formatData(judgement.where), 200)}`] : []
   return {
@@ -131,19 +131,19 @@ export function replayJson({ trace, judgement, outcome: { verdict, sentences }, 
     trace: trace.file,
     model: trace.system.name,
     notes: trace.notes,
-    backing: rulesIn(trace)[0] ?? null,
-    knownBugs: knownBugs.map(defectJson),
+    backing: describeProfile(trace)[0] ?? null,
+    knownBugs: knownBugs.map(knownBugToJson),
     property: trace.property.name,
     steps: trace.data.steps.length,
     step: "step" in judgement ? judgement.step : null,
     where: judgement.kind === "violated" ? judgement.where : null,
-    refused: judgement.kind === "refused" ? refusedJson(judgement.refusal) : null,
-    leftOut: "leftOut" in judgement ? judgement.leftOut.map(refusedJson) : [],
+    refused: judgement.kind === "refused" ? refusedToJson(judgement.refusal) : null,
+    leftOut: "leftOut" in judgement ? judgement.leftOut.map(refusedToJson) : [],
     says: [first, ...where, ...more],
   }
 }
 
-const refusedJson = ({ index, step, kind, why, budget, field, reads, possible }: Refusal) => ({
+const refusedToJson = ({ index, step, kind, why, budget, field, reads, possible }: Refusal) => ({
   step: index + 1,
   action: step.action,
   choice: step.choice,

@@ -1,14 +1,14 @@
-import type { Seen } from "../../commands/lockstep/instance/difference.ts"
-import { seenText } from "../../commands/lockstep/instance/words.ts"
-import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../commands/lockstep/recording/tape.ts"
-import type { Deviation } from "../../commands/lockstep/reproduce/expectation.ts"
-import type { Played, Staged } from "../../commands/lockstep/reproduce/perform.ts"
+import type { TopicObservation } from "../../commands/lockstep/instance/difference.ts"
+import { formatObservation } from "../../commands/lockstep/instance/words.ts"
+import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../commands/lockstep/recording/tape.ts"
+import type { TopicDeviation } from "../../commands/lockstep/reproduce/expectation.ts"
+import type { ExecutedMove, ReproductionResult } from "../../commands/lockstep/reproduce/perform.ts"
 import {
-  type Cue,
   isObstacle,
-  type Obstacle,
-  type Plan,
-  type StagedRound,
+  type PlannedMove,
+  type ReproductionObstacle,
+  type ReproductionPlan,
+  type ReproductionRound,
   stillOpen,
 } from "../../commands/lockstep/reproduce/plan.ts"
 import type { Trace } from "../../formats/trace/read.ts"
@@ -16,23 +16,23 @@ import { partitionName } from "../../model/broker/index.ts"
 import { unreachable } from "../../support/errors.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 
 export const realExitCodes = {
   reproduced: exitCodes.violated,
   "cannot-be-staged": exitCodes.undecided,
   differs: exitCodes.unreached,
-} as const satisfies Record<Staged["answer"], number>
+} as const satisfies Record<ReproductionResult["answer"], number>
 
-export const clusterText = ({ release, mode, brokers, quorum }: ClusterShape): string =>
+export const describeCluster = ({ release, mode, brokers, quorum }: ClusterShape): string =>
   `${release} with ${formatCount(brokers, "broker")} and ${formatCount(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`
 
-function serverText({ is, role, id }: ServerEvent): string {
+function describeServer({ is, role, id }: ServerEvent): string {
   const server = `${role === "broker" ? role : "quorum server"} ${id}`
   return is === "start-empty" ? `start ${server} with an empty disk` : `${is} ${server}`
 }
 
-function requestText(topic: string, request: Request): string {
+function describeRequest(topic: string, request: TopicRequest): string {
   const partition = partitionName(topic, ("partition" in request && request.partition) || 0)
   switch (request.is) {
     case "write":
@@ -56,14 +56,16 @@ function requestText(topic: string, request: Request): string {
   }
 }
 
-export function cueText({ move: { server, requests }, timer, isInPause }: Cue): string {
+export function formatPlannedMove({ move: { server, requests }, timer, isInPause }: PlannedMove): string {
   if (timer !== undefined)
     return `wait until broker ${timer.broker} ${timer.of === "lag" ? "is too slow for the ISR" : "loses its session"}`
-  if (server === undefined) return formatList(Object.entries(requests).map((one) => requestText(...one)))
-  return server.is === "pause" && !isInPause ? `${serverText(server)} until it loses its session` : serverText(server)
+  if (server === undefined) return formatList(Object.entries(requests).map((one) => describeRequest(...one)))
+  return server.is === "pause" && !isInPause
+    ? `${describeServer(server)} until it loses its session`
+    : describeServer(server)
 }
 
-function answerTexts({ answers = {}, late = {} }: StagedRound): readonly string[] {
+function formatResponses({ answers = {}, late = {} }: ReproductionRound): readonly string[] {
   const errors = Object.values(answers).filter((answer) => answer !== "NONE")
   return [
     ...errors.map((answer) => (answer === stillOpen ? "it waits" : answer)),
@@ -74,9 +76,10 @@ function answerTexts({ answers = {}, late = {} }: StagedRound): readonly string[
 }
 
 /** An event with Kafka's responses. */
-export const playedText = ({ cue, round }: Played): string => [cueText(cue), ...answerTexts(round)].join(": ")
+export const formatExecutedMove = ({ plannedMove, round }: ExecutedMove): string =>
+  [formatPlannedMove(plannedMove), ...formatResponses(round)].join(": ")
 
-function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
+function describePartition({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
   const lists = Object.entries({ ISR: isr, ELR: elr, replicas, adding, removing }).filter(([, ids]) => ids.length > 0)
   const records = leader === null ? undefined : logs[leader]
   const holds = records === undefined ? "(no response)" : `with ${formatCount(records.length, "record")}`
@@ -85,70 +88,79 @@ function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: P
 }
 
 /** An event with Kafka's response, and below it the partitions that have changed. */
-export function roundLines({ cue, round }: Played, before: Played | undefined, io: Io): readonly string[] {
-  const texts = (played: Pick<Played, "round"> | undefined): readonly string[] =>
-    Object.entries(played?.round.topics ?? {}).flatMap(([topic, views]) =>
-      views.map((view, index) => `${partitionName(topic, index)}: ${partitionText(view)}`),
+export function formatRoundLines(
+  { plannedMove, round }: ExecutedMove,
+  before: ExecutedMove | undefined,
+  io: Io,
+): readonly string[] {
+  const texts = (executed: Pick<ExecutedMove, "round"> | undefined): readonly string[] =>
+    Object.entries(executed?.round.topics ?? {}).flatMap(([topic, views]) =>
+      views.map((view, index) => `${partitionName(topic, index)}: ${describePartition(view)}`),
     )
   const changed = texts({ round }).filter((text) => !texts(before).includes(text))
   const lockedOut = round.lockedOut?.map((broker) => `broker ${broker} cannot register`) ?? []
   const unseen = round.topics === undefined ? ["no server can describe the partitions"] : []
-  const head = (cue.step === null ? "-" : `${cue.step}.`).padStart(5)
+  const head = (plannedMove.step === null ? "-" : `${plannedMove.step}.`).padStart(5)
   return [
-    `${head} ${playedText({ cue, round })}`,
-    ...[...changed, ...lockedOut, ...unseen].map((text) => paintFor(io).faint(`        ${text}`)),
+    `${head} ${formatExecutedMove({ plannedMove, round })}`,
+    ...[...changed, ...lockedOut, ...unseen].map((text) => createStyles(io).faint(`        ${text}`)),
   ]
 }
 
-const sideText = ({ answer, ...seen }: Seen): string =>
-  `${answer === undefined ? "" : `response ${answer} | `}${seenText(seen)}`
+const describeSide = ({ answer, ...seen }: TopicObservation): string =>
+  `${answer === undefined ? "" : `response ${answer} | `}${formatObservation(seen)}`
 
-export const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
+export const formatDeviationLines = ({ topic, fields, real, model }: TopicDeviation): readonly string[] => [
   `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${formatList(fields)}:`,
-  `    Kafka: ${sideText(real)}`,
-  `    model: ${sideText(model)}`,
+  `    Kafka: ${describeSide(real)}`,
+  `    model: ${describeSide(model)}`,
 ]
 
-function stepOf(staged: Staged): number | null {
-  if (staged.answer === "reproduced") return null
-  return staged.answer === "differs" ? staged.cue.step : staged.step
+function stepOf(result: ReproductionResult): number | null {
+  if (result.answer === "reproduced") return null
+  return result.answer === "differs" ? result.plannedMove.step : result.step
 }
 
-function answerText(staged: Staged): readonly [verdict: string, why: string] {
-  const step = stepOf(staged)
+function describeResult(result: ReproductionResult): readonly [verdict: string, why: string] {
+  const step = stepOf(result)
   const at = step === null ? "" : ` at step ${step}`
-  switch (staged.answer) {
+  switch (result.answer) {
     case "reproduced":
-      return ["reproduced", `${staged.shown}.`]
+      return ["reproduced", `${result.shown}.`]
     case "differs":
-      return [`Kafka differs${at || " outside the steps of the trace"}`, cueText(staged.cue)]
+      return [`Kafka differs${at || " outside the steps of the trace"}`, formatPlannedMove(result.plannedMove)]
     case "cannot-be-staged":
-      return [`cannot run on real servers${at}`, staged.reason]
+      return [`cannot run on real servers${at}`, result.reason]
     default:
-      return unreachable(staged)
+      return unreachable(result)
   }
 }
 
-export function answerLines(staged: Staged, io: Io): readonly string[] {
-  const { strong, bad } = paintFor(io)
-  const [verdict, why] = answerText(staged)
-  const mark = staged.answer === "reproduced" ? bad("✗") : strong("-")
+export function formatRealResult(result: ReproductionResult, io: Io): readonly string[] {
+  const { strong, bad } = createStyles(io)
+  const [verdict, why] = describeResult(result)
+  const mark = result.answer === "reproduced" ? bad("✗") : strong("-")
   return [
     ...wrapText(`${mark} ${strong(verdict)}: ${why}`, io.width, "", "  "),
-    ...(staged.answer === "differs" ? staged.deviations.flatMap(deviationLines) : []),
+    ...(result.answer === "differs" ? result.deviations.flatMap(formatDeviationLines) : []),
   ]
 }
 
 /** What `replay --real --json` prints. */
-export const realJson = (trace: Trace, plan: Plan | Obstacle, played: readonly Played[], staged: Staged) => ({
-  verdict: staged.answer,
+export const realToJson = (
+  trace: Trace,
+  plan: ReproductionPlan | ReproductionObstacle,
+  executed: readonly ExecutedMove[],
+  result: ReproductionResult,
+) => ({
+  verdict: result.answer,
   trace: trace.file,
   model: trace.system.name,
   property: trace.property.name,
   cluster: isObstacle(plan) ? null : plan.cluster,
   notes: [...trace.notes, ...(plan.notes ?? [])],
-  step: stepOf(staged),
-  says: answerText(staged).join(": "),
-  differences: staged.answer === "differs" ? staged.deviations : [],
-  rounds: played.map(({ cue, round }) => ({ step: cue.step, ...round })),
+  step: stepOf(result),
+  says: describeResult(result).join(": "),
+  differences: result.answer === "differs" ? result.deviations : [],
+  rounds: executed.map(({ plannedMove, round }) => ({ step: plannedMove.step, ...round })),
 })

@@ -1,10 +1,10 @@
 import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { traceFile, uncleanElection } from "../../../test/staged-traces.ts"
-import { quorateLive, type Result } from "../../../test/toy-io.ts"
+import { type CommandResult, quorateLive } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
-const replay = (...words: readonly string[]): Promise<Result> =>
+const replay = (...words: readonly string[]): Promise<CommandResult> =>
   quorateLive(packageRoot, ["replay", ...words], { width: 1_000 }, systems)
 
 const file = (): string => traceFile("acknowledged-records-survive", uncleanElection, { uncleanElection: "on" })

@@ -1,66 +1,76 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { undisturbed } from "../../commands/lockstep/real/errors.ts"
-import type { Round } from "../../commands/lockstep/recording/tape.ts"
-import { type Played, perform, type Staged } from "../../commands/lockstep/reproduce/perform.ts"
-import { type Cue, isObstacle, type Plan } from "../../commands/lockstep/reproduce/plan.ts"
-import { planOrStandIn } from "../../commands/lockstep/reproduce/stand-in.ts"
+import { retryIfDisturbed } from "../../commands/lockstep/real/errors.ts"
+import type { RecordedRound } from "../../commands/lockstep/recording/tape.ts"
+import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/lockstep/reproduce/perform.ts"
+import { isObstacle, type PlannedMove, type ReproductionPlan } from "../../commands/lockstep/reproduce/plan.ts"
+import { planOrSubstitute } from "../../commands/lockstep/reproduce/stand-in.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { wrapText } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"
-import { type Io, paintFor } from "../io.ts"
-import { answerLines, clusterText, cueText, realExitCodes, realJson, roundLines } from "./real-report.ts"
+import { createStyles, type Io } from "../io.ts"
+import {
+  describeCluster,
+  formatPlannedMove,
+  formatRealResult,
+  formatRoundLines,
+  realExitCodes,
+  realToJson,
+} from "./real-report.ts"
 
-export interface RealOptions {
+export interface RealReplayOptions {
   readonly release: string | undefined
   readonly isJson: boolean
 }
 
 interface Run {
   /** Undefined if the user has stopped the run. */
-  readonly staged: Staged | undefined
-  readonly played: readonly Played[]
+  readonly result: ReproductionResult | undefined
+  readonly executed: readonly ExecutedMove[]
 }
 
 type Say = (lines: readonly string[]) => void
 
 /** `quorate replay TRACE --real`: reproduces a trace on a local cluster, and compares it with the model after each event. */
-export async function replayReal(given: Trace, { release, isJson }: RealOptions, io: Io): Promise<number> {
+export async function replayReal(given: Trace, { release, isJson }: RealReplayOptions, io: Io): Promise<number> {
   const say: Say = (lines) => {
     io.status("")
     for (const line of lines) (isJson ? io.err : io.out)(line)
   }
-  const { trace, plan } = planOrStandIn(given, release)
-  say(wrapText(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(paintFor(io).strong))
+  const { trace, plan } = planOrSubstitute(given, release)
+  say(wrapText(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(createStyles(io).strong))
   say([...trace.notes, ...(plan.notes ?? [])].flatMap((note) => wrapText(note, io.width, "  ")))
   const complain = (line: string): void => say(wrapText(line, io.width))
-  const { staged, played } = isObstacle(plan)
-    ? { staged: plan, played: [] }
-    : await undisturbed((room) => unlessInterrupted(onNewCluster(plan, room, say, io), io), complain)
-  if (staged === undefined) return exitInterrupted
-  say(["", ...answerLines(staged, io)])
-  if (isJson) io.out(JSON.stringify(realJson(trace, plan, played, staged), null, 2))
-  return realExitCodes[staged.answer]
+  const { result, executed } = isObstacle(plan)
+    ? { result: plan, executed: [] }
+    : await retryIfDisturbed(
+        (sessionFactor) => unlessInterrupted(runOnNewCluster(plan, sessionFactor, say, io), io),
+        complain,
+      )
+  if (result === undefined) return exitInterrupted
+  say(["", ...formatRealResult(result, io)])
+  if (isJson) io.out(JSON.stringify(realToJson(trace, plan, executed, result), null, 2))
+  return realExitCodes[result.answer]
 }
 
 /** No server outlives the run. */
-async function onNewCluster(plan: Plan, room: number, say: Say, io: Io): Promise<Run> {
-  say(["", `Starting ${clusterText(plan.cluster)} on this machine.`])
-  const { Player } = await import("../../commands/lockstep/pauses/player.ts")
-  const player = await Player.start(plan, { room, say: io.err })
-  const played: Played[] = []
-  const play = (cue: Cue): Promise<Round> => {
-    io.status(`${cueText(cue)} …`)
-    return player.play(cue)
+async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
+  say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
+  const { PlanRunner } = await import("../../commands/lockstep/pauses/player.ts")
+  const runner = await PlanRunner.start(plan, { room: sessionFactor, say: io.err })
+  const executed: ExecutedMove[] = []
+  const runMove = (plannedMove: PlannedMove): Promise<RecordedRound> => {
+    io.status(`${formatPlannedMove(plannedMove)} …`)
+    return runner.play(plannedMove)
   }
-  const onRound = (one: Played): void => {
-    say(roundLines(one, played.at(-1), io))
-    played.push(one)
+  const onRound = (one: ExecutedMove): void => {
+    say(formatRoundLines(one, executed.at(-1), io))
+    executed.push(one)
   }
   try {
-    return { staged: await perform(plan, play, onRound), played }
+    return { result: await runPlan(plan, runMove, onRound), executed }
   } finally {
     io.status("")
-    await player.close()
+    await runner.close()
   }
 }
 
@@ -75,5 +85,5 @@ async function unlessInterrupted(run: Promise<Run>, io: Io): Promise<Run> {
   if (!io.isInterrupted()) return run
   const { closeAllServers } = await import("../../real-servers/server-processes.ts")
   await closeAllServers()
-  return { staged: undefined, played: [] }
+  return { result: undefined, executed: [] }
 }

@@ -4,9 +4,9 @@ import type { ClusterOptions } from "../../serve/types.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount } from "../../support/text.ts"
-import type { Context } from "../context.ts"
-import { type Exit, exitUnwritable } from "../exit.ts"
-import { commonOptions, memorySize, parse, wholeNumber } from "../input/arguments.ts"
+import type { CommandContext } from "../context.ts"
+import { type ExitCode, exitUnwritable } from "../exit.ts"
+import { commonOptions, parse, parseMemorySize, parseWholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
 import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { noteRelease } from "../print/release-note.ts"
@@ -21,7 +21,7 @@ const ensembleFlags = [
 ]
 
 /** `quorate serve`: a cluster or an ensemble for real clients, until `quit`, `POST /stop` or a signal. */
-export function serve(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
+export function serve(args: readonly string[], { io, help }: Pick<CommandContext, "io" | "help">): ExitCode {
   const text = { type: "string" } as const
   const { values, positionals } = parse("serve", args, {
     ...clusterFlags,
@@ -34,7 +34,7 @@ export function serve(args: readonly string[], { io, help }: Pick<Context, "io" 
   })
   if (values.help === true) return help(serveHelp)
   if (positionals.length > 0) throw new QuorateError("USAGE", `serve: expected only options, found ${positionals[0]}`)
-  const servers = wholeNumber("zookeeper", values.zookeeper, 1, 7)
+  const servers = parseWholeNumber("zookeeper", values.zookeeper, 1, 7)
   const ofKafka = servers && Object.keys(values).find((flag) => !ensembleFlags.includes(flag))
   if (ofKafka)
     throw new QuorateError(
@@ -44,9 +44,9 @@ export function serve(args: readonly string[], { io, help }: Pick<Context, "io" 
   const options: ClusterOptions = {
     ...parseClusterOptions({ port: servers ? "2181" : "9092", ...values }),
     ...parseListenerOptions(values),
-    controllers: wholeNumber("controllers", values.controllers, 1, 5),
-    http: wholeNumber("http", values.http, 0, 65535),
-    memory: memorySize("memory", values.memory),
+    controllers: parseWholeNumber("controllers", values.controllers, 1, 5),
+    http: parseWholeNumber("http", values.http, 0, 65535),
+    memory: parseMemorySize("memory", values.memory),
     log: (line) => io.err(escapeControlCharacters(line)),
   }
   if (servers) return serveZooKeeper(servers, options, values.json === true, io)

@@ -4,7 +4,7 @@ import { refuse } from "../../serve/usage.ts"
 import { groupBy } from "../../support/collections.ts"
 import { readText } from "../../support/file.ts"
 import { splitAddress } from "../../wire/url.ts"
-import { oneOf, type parse } from "../input/arguments.ts"
+import { type parse, parseOneOf } from "../input/arguments.ts"
 
 /** The options that say how clients reach a cluster. */
 export const listenerFlags = {
@@ -38,7 +38,7 @@ export function parseListenerOptions(values: Values): ClusterOptions {
     host: values.host,
     advertise: advertised.get("main"),
     listeners: Object.fromEntries(listeners),
-    protocol: oneOf("protocol", values.protocol, securityProtocols),
+    protocol: parseOneOf("protocol", values.protocol, securityProtocols),
     tls: readTlsOptions(values),
     users: values.user && parseUsers(values.user),
   }

@@ -3,7 +3,7 @@ import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
-import { type parse, wholeNumber } from "../input/arguments.ts"
+import { type parse, parseWholeNumber } from "../input/arguments.ts"
 
 /** The options that describe a served cluster. */
 export const clusterFlags = {
@@ -29,8 +29,8 @@ function parseTopic(text: string): readonly [string, TopicOptions] {
   return [
     name,
     {
-      partitions: wholeNumber("topic", partitions, 1),
-      replicationFactor: wholeNumber("topic", replicas, 1),
+      partitions: parseWholeNumber("topic", partitions, 1),
+      replicationFactor: parseWholeNumber("topic", replicas, 1),
       ...(rest && {
         settings: Object.fromEntries(
           rest
@@ -55,8 +55,8 @@ export function parseClusterOptions({
   for (const [name, same] of groupBy(topics, ([one]) => one))
     if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
   return {
-    port: wholeNumber("port", port, 0, 65535),
-    brokers: wholeNumber("brokers", brokers, 1, 7),
+    port: parseWholeNumber("port", port, 0, 65535),
+    brokers: parseWholeNumber("brokers", brokers, 1, 7),
     topics: Object.fromEntries(topics),
     kafka,
     set: Object.assign(

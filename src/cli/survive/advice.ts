@@ -1,10 +1,10 @@
-import type { Advice, Difference } from "../../commands/survive/advice.ts"
+import type { CellDifference, SurvivalAdvice } from "../../commands/survive/advice.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import { isUnavoidable } from "./table.ts"
-import { some } from "./text.ts"
+import { formatNames } from "./text.ts"
 
 const ofKafka = {
   keepsRecords: "acknowledged records",
@@ -21,34 +21,34 @@ const namesBySystem = {
 }
 
 /** A change that was tried, and a sentence for what it brings and one for what it costs. */
-export function adviceText(advice: Advice, { system, events, otherTopics }: Survival): readonly string[] {
+export function describeAdvice(advice: SurvivalAdvice, { system, events, otherTopics }: Survival): readonly string[] {
   const { change, topics, gains, costs, keepsRecords } = advice
   const of =
     topics.length === 0 || !otherTopics.some(({ names }) => names.some((name) => !name.startsWith("__")))
       ? ""
-      : ` (checked for ${some(topics)})`
+      : ` (checked for ${formatNames(topics)})`
   const kept = `no acknowledged record is lost in any sequence of up to ${formatCount(events, "event")}, unless a disk is lost`
-  const brings = [...(keepsRecords ? [kept] : []), ...byFailure(system, gains, "keep working", "are kept")]
-  const stops = byFailure(system, costs, "stop", "are lost")
+  const benefits = [...(keepsRecords ? [kept] : []), ...describeByFailure(system, gains, "keep working", "are kept")]
+  const stops = describeByFailure(system, costs, "stop", "are lost")
   return [
     change + of,
-    `Benefit: ${brings.join("; ")}.`,
+    `Benefit: ${benefits.join("; ")}.`,
     ...(stops.length === 0 ? [] : [`Trade-off: ${stops.join("; ")}.`]),
   ]
 }
 
-export function adviceLines(advice: Advice, survival: Survival, io: Io): readonly string[] {
-  const [change, ...sentences] = adviceText(advice, survival)
+export function formatAdviceLines(advice: SurvivalAdvice, survival: Survival, io: Io): readonly string[] {
+  const [change, ...sentences] = describeAdvice(advice, survival)
   return [
-    ...wrapText(`${paintFor(io).strong("Smallest change that survives more:")} ${change}`, io.width, "", "  "),
+    ...wrapText(`${createStyles(io).strong("Smallest change that survives more:")} ${change}`, io.width, "", "  "),
     ...sentences.flatMap((sentence) => wrapText(sentence, io.width, "  ", "    ")),
   ]
 }
 
 /** `after "1 broker" or "rolling restart", reads and new topics keep working`. Failures with the same differences share a sentence. */
-function byFailure(
+function describeByFailure(
   system: Survival["system"],
-  differences: readonly Difference[],
+  differences: readonly CellDifference[],
   ofClients: string,
   ofRecords: string,
 ): readonly string[] {

@@ -1,8 +1,8 @@
-import { type LiveOptions, most } from "../../commands/survive/options.ts"
+import { type LiveOptions, optionLimits } from "../../commands/survive/options.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { duration, parse, wholeNumber } from "../input/arguments.ts"
+import { parse, parseDuration, parseWholeNumber } from "../input/arguments.ts"
 
-export const surviveArguments = (args: readonly string[]) =>
+export const parseSurviveArguments = (args: readonly string[]) =>
   parse("survive", args, {
     brokers: { type: "string" },
     replication: { type: "string" },
@@ -24,13 +24,13 @@ export const surviveArguments = (args: readonly string[]) =>
     timeout: { type: "string" },
   })
 
-export type Values = ReturnType<typeof surviveArguments>["values"]
+export type SurviveFlags = ReturnType<typeof parseSurviveArguments>["values"]
 
 const isUrl = (word: string): boolean => /^\w+:\/\//.test(word)
 
 /** The URL of a running cluster, if the command names one, and the options of the library. */
-export function inputOf(
-  values: Values,
+export function toSurviveInput(
+  values: SurviveFlags,
   positionals: readonly string[],
 ): { readonly url: string | undefined; readonly options: LiveOptions } {
   const [url, second] = positionals.filter(isUrl)
@@ -44,19 +44,19 @@ export function inputOf(
     files: files.length > 0 ? files : undefined,
     composeProfiles: values["compose-profile"],
     require: values.require,
-    events: wholeNumber("events", values.events, 1, most.events),
-    brokers: wholeNumber("brokers", values.brokers, 0, most.brokers),
-    replicationFactor: wholeNumber("replication", values.replication, 1, most.replicationFactor),
-    minInsyncReplicas: wholeNumber("min-isr", values["min-isr"], 1, most.minInsyncReplicas),
-    zookeeper: wholeNumber("zookeeper", values.zookeeper, 1, most.zookeeper),
-    controllers: wholeNumber("controllers", values.controllers, 1, most.controllers),
+    events: parseWholeNumber("events", values.events, 1, optionLimits.events),
+    brokers: parseWholeNumber("brokers", values.brokers, 0, optionLimits.brokers),
+    replicationFactor: parseWholeNumber("replication", values.replication, 1, optionLimits.replicationFactor),
+    minInsyncReplicas: parseWholeNumber("min-isr", values["min-isr"], 1, optionLimits.minInsyncReplicas),
+    zookeeper: parseWholeNumber("zookeeper", values.zookeeper, 1, optionLimits.zookeeper),
+    controllers: parseWholeNumber("controllers", values.controllers, 1, optionLimits.controllers),
     uncleanElection: values.unclean,
-    racks: wholeNumber("racks", values.racks, 1, most.racks),
+    racks: parseWholeNumber("racks", values.racks, 1, optionLimits.racks),
     kafka: values.kafka,
     cluster: values.cluster,
     clientProperties: values["command-config"],
     allowAdvertised: values["allow-advertised"],
-    timeout: duration("timeout", values.timeout),
+    timeout: parseDuration("timeout", values.timeout),
   }
   return { url, options }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { combined, compose, described, kraftNodes, threeCopies, withZooKeeper } from "../../../test/operator-files.ts"
+import { combined, compose, described, kraftNodes, threeReplicas, withZooKeeper } from "../../../test/operator-files.ts"
 import { anyBroker, minimum, survive, three } from "../../../test/survive-command.ts"
 
 const strimzi = (config: object, ...pools: readonly object[]): string =>
@@ -22,7 +22,7 @@ const pool = (roles: readonly string[], type = "persistent-claim", replicas = 3)
 const safe = { "default.replication.factor": 3, "min.insync.replicas": 2 }
 
 test("the standard cluster of Kafka 3.9 survives a broker and a rolling restart", () => {
-  const { code, row } = survive(compose(kraftNodes(three, () => threeCopies, "3.9.1")), ...anyBroker)
+  const { code, row } = survive(compose(kraftNodes(three, () => threeReplicas, "3.9.1")), ...anyBroker)
   for (const fails of ["1 broker", "rolling restart"])
     expect(row(fails)).toEqual(["ok", "ok", "ok", "kept", "ok", "ok"])
   expect(code).toBe(0)
@@ -30,7 +30,7 @@ test("the standard cluster of Kafka 3.9 survives a broker and a rolling restart"
 
 describe("consumer groups and transactions", () => {
   test("offsets on one copy stop groups, whatever other topics there are", () => {
-    const nodes = kraftNodes(three, () => ({ ...threeCopies, KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1 }))
+    const nodes = kraftNodes(three, () => ({ ...threeReplicas, KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1 }))
     const { code, out, row } = survive({ a: compose(nodes), b: described("orders", "", "1,2,3") }, ...anyBroker)
     expect(row("1 broker")).toEqual(["ok", "ok", "ok", "kept", "STOP", "ok"])
     expect(out).toContain("✗ Does not survive any broker: consumer groups stop because of __consumer_offsets")
@@ -77,7 +77,7 @@ describe("ephemeral storage", () => {
 
 describe("combined nodes", () => {
   test.each(["2 controllers", "a broker and a controller"])("fail as a whole: %s", (requires) => {
-    expect(survive(compose(kraftNodes(three, () => threeCopies)), "--require", requires).code).toBe(1)
+    expect(survive(compose(kraftNodes(three, () => threeReplicas)), "--require", requires).code).toBe(1)
   })
 
   test("any broker may lead, not only the one with the controller", () => {

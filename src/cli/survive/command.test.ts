@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { described } from "../../../test/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
-import type { Loss } from "../../commands/survive/losses.ts"
+import type { LossResult } from "../../commands/survive/losses.ts"
 
 const root = toyRoot()
 const survive = (...words: string[]) => quorate(root, ["survive", ...words])
@@ -48,7 +48,7 @@ test("--json prints the same as data", () => {
   const { cluster, rows, losses, requirements, downtimeLimits } = JSON.parse(out)
   expect(cluster.metadata).toEqual({ kind: "kraft", controllers: 1, onBrokers: false })
   expect(rows[1]).toMatchObject({ fails: "1 controller", outcome: { writes: true, newTopics: false } })
-  expect(losses.map(({ kind }: Loss) => kind)).toEqual(["failures", "lostDisk", "power", "acks1"])
+  expect(losses.map(({ kind }: LossResult) => kind)).toEqual(["failures", "lostDisk", "power", "acks1"])
   expect(requirements).toEqual([])
   expect(downtimeLimits).toEqual([])
 })

@@ -1,19 +1,21 @@
 import type { Survival } from "../../commands/survive/survival.ts"
 import { formatCount } from "../../support/text.ts"
-import { some } from "./text.ts"
+import { formatNames } from "./text.ts"
 
 const units = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1000 })
 
 /** In the largest unit that is exact, or that loses little by rounding down. */
-function timeText(ms: number): string {
+function describeTime(ms: number): string {
   const [unit, size] = units.find(([, one]) => ms >= one && (ms % one === 0 || ms > 10 * one)) ?? ["millisecond", 1]
   return formatCount(Math.floor(ms / size), unit)
 }
 
 /** How long a broker may stay down, and what to do after that. A short report leaves out the limit that every cluster has. */
-export function downtimeTexts({ downtimeLimits }: Survival, showsAll: boolean, program: string): readonly string[] {
+export function describeDowntime({ downtimeLimits }: Survival, showsAll: boolean, program: string): readonly string[] {
   if (downtimeLimits.every(({ isDefault }) => isDefault && !showsAll)) return []
-  const limits = downtimeLimits.map(({ ms, topics }) => `${timeText(ms)} (${some(topics, showsAll ? 500 : 3)})`)
+  const limits = downtimeLimits.map(
+    ({ ms, topics }) => `${describeTime(ms)} (${formatNames(topics, showsAll ? 500 : 3)})`,
+  )
   const shown = showsAll || limits.length <= 3 ? limits : [...limits.slice(0, 2), "--all lists the longer limits"]
   return [
     `Compacted topics: a broker that is down must be back in sync within delete.retention.ms: ${shown.join("; ")}. Later, it can bring back deleted keys or aborted records, or block read_committed consumers. See ${program} bugs returning-key`,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { compose, kraftNodes, threeCopies, threeServers, zooServers } from "../../../test/operator-files.ts"
+import { compose, kraftNodes, threeReplicas, threeServers, zooServers } from "../../../test/operator-files.ts"
 import { anyBroker, survive, three } from "../../../test/survive-command.ts"
-import { answersTo } from "../../commands/survive/survive.ts"
-import { survivePage } from "./page.ts"
+import { analyzeInputs } from "../../commands/survive/survive.ts"
+import { buildSurvivePage } from "./page.ts"
 
 const listOf = (...ids: readonly number[]): string => ids.map((id) => `server.${id}=z${id}:2888:3888\n`).join("")
 const values = (count: number): string => `image: { repository: bitnami/zookeeper }\nreplicaCount: ${count}\n`
@@ -53,7 +53,7 @@ test("two sites are not enough", () => {
 })
 
 test("the page draws the servers with their own ids", () => {
-  const [page] = answersTo({ texts: { "zoo.cfg": listOf(11, 12) } }).map(survivePage)
+  const [page] = analyzeInputs({ texts: { "zoo.cfg": listOf(11, 12) } }).map(buildSurvivePage)
   expect(page?.heads).toContain("acknowledged writes")
   expect(page?.stories[0]?.picture.lanes.filter((lane) => lane.startsWith("server"))).toEqual([
     "server 11",
@@ -66,7 +66,7 @@ test.each([
   ["4@n1:9093,5@n2:9093,6@n3:9093", 1],
 ])("Kafka with the voters %s gets no ✓", (voters, exit) => {
   const { out, code } = survive(
-    compose(kraftNodes(three, () => ({ ...threeCopies, KAFKA_CONTROLLER_QUORUM_VOTERS: voters }))),
+    compose(kraftNodes(three, () => ({ ...threeReplicas, KAFKA_CONTROLLER_QUORUM_VOTERS: voters }))),
     ...anyBroker,
     "--events",
     "3",

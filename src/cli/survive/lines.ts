@@ -1,27 +1,33 @@
-import { type Cluster, modelledMost } from "../../commands/survive/cluster.ts"
-import { someFail } from "../../commands/survive/failures.ts"
+import { type ClusterSummary, modelSizeMax } from "../../commands/survive/cluster.ts"
+import { failAny } from "../../commands/survive/failures.ts"
 import { kindNames, mainKindOf } from "../../commands/survive/layout.ts"
-import type { Loss } from "../../commands/survive/losses.ts"
-import type { Row } from "../../commands/survive/rows.ts"
-import type { Answer } from "../../commands/survive/survive.ts"
-import { verdictOn } from "../../commands/survive/verdict.ts"
+import type { LossResult } from "../../commands/survive/losses.ts"
+import type { FailureRow } from "../../commands/survive/rows.ts"
+import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
+import { decideRequirement } from "../../commands/survive/verdict.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
-import { type Io, paintFor } from "../io.ts"
-import { adviceLines } from "./advice.ts"
-import { atRiskLines } from "./at-risk.ts"
-import { downtimeTexts } from "./downtime.ts"
-import { assumedLines, noteLines, readingLines } from "./reading.ts"
-import { releaseTexts } from "./release.ts"
-import { hasOrders, lossLines, requirementLines, requirementStory, wasSearched } from "./stories.ts"
-import { failureTable, isUnavoidable } from "./table.ts"
-import { describe, explanations, otherTables, otherTitle } from "./text.ts"
+import { createStyles, type Io } from "../io.ts"
+import { formatAdviceLines } from "./advice.ts"
+import { formatAtRiskLines } from "./at-risk.ts"
+import { describeDowntime } from "./downtime.ts"
+import { formatAssumedLines, formatInputSummary, formatNoteLines } from "./reading.ts"
+import { describeRelease } from "./release.ts"
+import {
+  formatCounterexample,
+  formatLossLines,
+  formatRequirementLines,
+  searchesAllOrders,
+  wasSearched,
+} from "./stories.ts"
+import { formatFailureTable, isUnavoidable } from "./table.ts"
+import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
 
 /** The first line breaks between its parts only. */
-const titleLines = (title: string, width: number): readonly string[] =>
+const formatTitleLines = (title: string, width: number): readonly string[] =>
   wrapText(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
 
-const staging = "--trace-dir DIR saves each timeline as a trace, to reproduce on real servers with replay --real."
+const reproduceHint = "--trace-dir DIR saves each timeline as a trace, to reproduce on real servers with replay --real."
 
 const tablesShown = 3
 
@@ -29,44 +35,44 @@ const paragraph = (lines: readonly string[]): readonly string[] => (lines.length
 const sentence = (text: string, io: Io): readonly string[] => wrapText(text, io.width, "", "  ")
 
 /** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any one server. */
-export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
-  const { survival, reading } = answer
+export function formatSurviveReport(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
+  const { survival, reading } = analysis
   const { atRisk, requirements, advice } = survival
-  const kind = mainKindOf(answer.layout)
+  const kind = mainKindOf(analysis.layout)
   const verdicts =
-    requirements.length > 0 ? requirements : [verdictOn(answer, `any ${kindNames[kind]}`, someFail(kind, 1))]
+    requirements.length > 0 ? requirements : [decideRequirement(analysis, `any ${kindNames[kind]}`, failAny(kind, 1))]
   return [
-    ...titleLines(describe(answer), io.width).map(paintFor(io).strong),
-    ...paragraph(verdicts.flatMap((one) => requirementLines(one, answer, showsAll, io))),
-    ...paragraph(advice === null ? [] : adviceLines(advice, survival, io)),
-    ...paragraph(requirements.flatMap((one) => requirementStory(one, survival, io))),
-    ...tableLines(answer, showsAll, io),
-    ...atRiskLines(atRisk, showsAll, io),
-    ...paragraph(lossesLines(answer, showsAll, io)),
-    ...paragraph(downtimeTexts(survival, showsAll, io.program).flatMap((text) => sentence(text, io))),
-    ...paragraph(releaseTexts(survival, io.program).flatMap((text) => sentence(text, io))),
-    ...paragraph(readingLines(reading, showsAll, io)),
+    ...formatTitleLines(describeCluster(analysis), io.width).map(createStyles(io).strong),
+    ...paragraph(verdicts.flatMap((one) => formatRequirementLines(one, analysis, showsAll, io))),
+    ...paragraph(advice === null ? [] : formatAdviceLines(advice, survival, io)),
+    ...paragraph(requirements.flatMap((one) => formatCounterexample(one, survival, io))),
+    ...formatTableLines(analysis, showsAll, io),
+    ...formatAtRiskLines(atRisk, showsAll, io),
+    ...paragraph(formatLossesLines(analysis, showsAll, io)),
+    ...paragraph(describeDowntime(survival, showsAll, io.program).flatMap((text) => sentence(text, io))),
+    ...paragraph(describeRelease(survival, io.program).flatMap((text) => sentence(text, io))),
+    ...paragraph(formatInputSummary(reading, showsAll, io)),
   ]
 }
 
-function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
+function formatTableLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
   const {
     survival: { system, cluster, rows },
     reading,
-  } = answer
-  const table = (all: readonly Row[], copies: number): readonly string[] => {
+  } = analysis
+  const table = (all: readonly FailureRow[], replicas: number): readonly string[] => {
     const shown = all.filter(({ fails }) => showsAll || !isUnavoidable(fails))
-    return shown.length === 0 ? [] : failureTable(shown, copies, io, system)
+    return shown.length === 0 ? [] : formatFailureTable(shown, replicas, io, system)
   }
-  const others = otherTables(answer)
+  const others = otherTables(analysis)
   const isShort = !showsAll && others.length > tablesShown
   return [
     ...paragraph(table(rows, cluster.replicationFactor)),
     ...paragraph([
-      ...explanations(answer).flatMap((text) => sentence(text, io)),
+      ...explainTable(analysis).flatMap((text) => sentence(text, io)),
       // Without files, the first line says it all.
-      ...(reading.taken.length === 0 ? [] : assumedLines(reading, io)),
-      ...noteLines(reading, showsAll, io),
+      ...(reading.taken.length === 0 ? [] : formatAssumedLines(reading, io)),
+      ...formatNoteLines(reading, showsAll, io),
     ]),
     ...(isShort
       ? paragraph(
@@ -77,7 +83,7 @@ function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[
         )
       : others.flatMap((other) =>
           paragraph([
-            ...sentence(otherTitle(other, cluster), io),
+            ...sentence(formatOtherTitle(other, cluster), io),
             ...table(other.rows, other.cluster.replicationFactor),
           ]),
         )),
@@ -85,31 +91,31 @@ function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[
 }
 
 /** Every cluster loses a record if enough brokers fail before a disk does. Here the disk alone is enough, or no disk is needed. */
-const isTelling = ({ kind, story }: Loss): boolean => kind === "failures" || (story?.length ?? 0) <= 3
+const isNoteworthy = ({ kind, story }: LossResult): boolean => kind === "failures" || (story?.length ?? 0) <= 3
 
-function lossesLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
-  const { system, losses } = answer.survival
-  if (system === "zookeeper") return showsAll ? overlapLines(answer, io) : []
-  const shown = losses.filter((loss) => wasSearched(loss) && (showsAll || hasOrders(loss)))
-  const lines = shown.flatMap((loss) => lossLines(loss, answer, showsAll || isTelling(loss), io))
+function formatLossesLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
+  const { system, losses } = analysis.survival
+  if (system === "zookeeper") return showsAll ? formatOverlapLines(analysis, io) : []
+  const shown = losses.filter((loss) => wasSearched(loss) && (showsAll || searchesAllOrders(loss)))
+  const lines = shown.flatMap((loss) => formatLossLines(loss, analysis, showsAll || isNoteworthy(loss), io))
   const more =
     "--all adds the steps of each data loss, the risks that every cluster has (a power failure, acks=1, a broker cut off from clients), and a command that checks overlapping failures."
   if (!showsAll) return [...lines, ...sentence(more, io)]
   return [
     ...lines,
-    ...(losses.some(({ story }) => story !== null) ? sentence(staging, io) : []),
+    ...(losses.some(({ story }) => story !== null) ? sentence(reproduceHint, io) : []),
     "",
-    ...overlapLines(answer, io),
+    ...formatOverlapLines(analysis, io),
   ]
 }
 
-const overlapLines = ({ survival }: Answer, io: Io): readonly string[] => [
+const formatOverlapLines = ({ survival }: ClusterAnalysis, io: Io): readonly string[] => [
   "These results assume that the cluster settles after each event. To check overlapping failures:",
-  `  ${fullSearch(io.program, survival.cluster)}`,
+  `  ${formatSearchCommand(io.program, survival.cluster)}`,
 ]
 
 /** The command that searches for events that overlap, in the same cluster. */
-function fullSearch(program: string, cluster: Cluster): string {
+function formatSearchCommand(program: string, cluster: ClusterSummary): string {
   const { brokers, replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = cluster
   if (brokers === 0 && metadata.kind === "zookeeper") {
     const { servers, groups, weights } = metadata
@@ -118,9 +124,9 @@ function fullSearch(program: string, cluster: Cluster): string {
     )
     return formatCommandLine(program, "check", "ensemble", "--set", `servers=${servers}`, ...own)
   }
-  const topic = `{partitions: 1, replicationFactor: ${Math.min(replicationFactor, brokers, modelledMost)}, minInsyncReplicas: ${Math.min(minInsyncReplicas, modelledMost)}}`
+  const topic = `{partitions: 1, replicationFactor: ${Math.min(replicationFactor, brokers, modelSizeMax)}, minInsyncReplicas: ${Math.min(minInsyncReplicas, modelSizeMax)}}`
   const settings = [
-    `kafka.brokers=${Math.min(brokers, modelledMost)}`,
+    `kafka.brokers=${Math.min(brokers, modelSizeMax)}`,
     `kafka.topics={orders: ${topic}}`,
     `kafka.uncleanElection=${uncleanElection ? "on" : "off"}`,
     ...(profiles?.kafka === undefined ? [] : [`kafka.profile=${profiles.kafka}`]),

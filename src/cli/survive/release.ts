@@ -1,16 +1,16 @@
-import type { ReleaseDefects } from "../../commands/survive/defects.ts"
+import type { ReleaseBugs } from "../../commands/survive/defects.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { joinTruncated } from "../../support/nearest.ts"
-import { rulesText } from "../print/backing.ts"
+import { describeRules } from "../print/backing.ts"
 
 /** What backs the rules of the cluster's release, and which of its bugs can lose records. */
-export function releaseTexts(
+export function describeRelease(
   { system, cluster: { profiles, metadata }, releaseDefects }: Survival,
   program: string,
 ): readonly string[] {
-  if (system === "zookeeper") return [ensembleText(releaseDefects, program)]
+  if (system === "zookeeper") return [describeEnsemble(releaseDefects, program)]
   if (profiles?.kafka === undefined) return []
-  const rules = rulesText(profiles.kafka, metadata.kind === "kraft" ? "kraft" : "cluster")
+  const rules = describeRules(profiles.kafka, metadata.kind === "kraft" ? "kraft" : "cluster")
   if (!releaseDefects?.defects.length) return [rules]
   const { release } = releaseDefects
   return [
@@ -19,10 +19,10 @@ export function releaseTexts(
   ]
 }
 
-const namesOf = ({ defects }: ReleaseDefects): readonly string[] =>
+const namesOf = ({ defects }: ReleaseBugs): readonly string[] =>
   defects.map(({ id, isPredicted }) => (isPredicted ? `${id} (predicted)` : id))
 
-function ensembleText(known: ReleaseDefects | null, program: string): string {
+function describeEnsemble(known: ReleaseBugs | null, program: string): string {
   const command = `${program} bugs --zookeeper ${known?.release ?? "VERSION"}`
   if (known === null) return `The ZooKeeper version is unknown. For its known bugs, see ${command}`
   return `Known bugs in ZooKeeper ${known.release}, worst first: ${namesOf(known).join(", ") || "none"}. The table does not include them. See ${command}`

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
-import { compose, described, kraftNodes, threeCopies } from "../../../test/operator-files.ts"
+import { compose, described, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
 import { anyBroker, minimum, survive, three } from "../../../test/survive-command.ts"
 import { isThorough } from "../../../test/thorough.ts"
 
 describe("the real cluster", () => {
   const inRacks = (roles: readonly string[]) =>
-    compose(kraftNodes(roles, (id) => ({ ...threeCopies, KAFKA_BROKER_RACK: "aaabc"[id - 1] ?? "bc"[id % 2] ?? "" })))
+    compose(kraftNodes(roles, (id) => ({ ...threeReplicas, KAFKA_BROKER_RACK: "aaabc"[id - 1] ?? "bc"[id % 2] ?? "" })))
   const brokers = ["broker", "broker", "broker", "broker", "broker"]
 
   test.runIf(isThorough)("a partition with all copies in one rack is named", () => {

@@ -1,28 +1,34 @@
-import type { Chapter } from "../../commands/survive/runs/chapter.ts"
-import { type Ending, storyTrace } from "../../commands/survive/story-trace.ts"
-import type { Answer } from "../../commands/survive/survive.ts"
+import type { SurvivalEvent } from "../../commands/survive/runs/chapter.ts"
+import { type TimelineEnding, timelineToTrace } from "../../commands/survive/story-trace.ts"
+import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { lossText } from "./stories.ts"
+import { describeLoss } from "./stories.ts"
 
-interface Told {
+interface TitledTimeline {
   readonly title: string
-  readonly story: readonly Chapter[] | null
-  readonly ending: Ending
+  readonly story: readonly SurvivalEvent[] | null
+  readonly ending: TimelineEnding
 }
 
-function storiesOf(answer: Answer): readonly Told[] {
+function collectTimelines(analysis: ClusterAnalysis): readonly TitledTimeline[] {
   const {
     title,
     survival: { losses, requirements },
-  } = answer
+  } = analysis
   const of = title === "" ? "" : `${title}: `
   return [
-    ...losses.map((loss): Told => ({ title: `${of}${lossText(loss, answer)}`, story: loss.story, ending: "records" })),
+    ...losses.map(
+      (loss): TitledTimeline => ({
+        title: `${of}${describeLoss(loss, analysis)}`,
+        story: loss.story,
+        ending: "records",
+      }),
+    ),
     ...requirements.map(
-      ({ requires, story, broken }): Told => ({
+      ({ requires, story, broken }): TitledTimeline => ({
         title: `${of}Does not survive ${requires}`,
         story,
         ending: broken === "records" ? "records" : "writes",
@@ -32,15 +38,19 @@ function storiesOf(answer: Answer): readonly Told[] {
 }
 
 /** Writes each timeline as a trace into a folder. Returns lines with the commands that reproduce them. */
-export function saveStories(answers: readonly Answer[], folder: string, { program, width }: Io): readonly string[] {
-  const staging = (path: string): string => formatCommandLine(program, "replay", path, "--real")
-  const lines = answers.flatMap(storiesOf).flatMap(({ title, story, ending }) => {
+export function saveTimelines(
+  analyses: readonly ClusterAnalysis[],
+  folder: string,
+  { program, width }: Io,
+): readonly string[] {
+  const formatReplayCommand = (path: string): string => formatCommandLine(program, "replay", path, "--real")
+  const lines = analyses.flatMap(collectTimelines).flatMap(({ title, story, ending }) => {
     if (story === null) return []
-    const trace = storyTrace(story, ending)
+    const trace = timelineToTrace(story, ending)
     const command =
       trace === undefined
         ? "No trace was saved, because these steps alone violate no property of the model."
-        : staging(saveTrace(trace, folder, staging))
+        : formatReplayCommand(saveTrace(trace, folder, formatReplayCommand))
     return [...wrapText(`${title}:`, width, "  "), `    ${command}`]
   })
   return [

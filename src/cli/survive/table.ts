@@ -1,7 +1,7 @@
-import type { Row } from "../../commands/survive/rows.ts"
+import type { FailureRow } from "../../commands/survive/rows.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { alignColumns, widest } from "../../support/columns.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 
 const heads = [
   "What fails",
@@ -16,7 +16,7 @@ const heads = [
 const cell = (goesOn: boolean): string => (goesOn ? "ok" : "STOP")
 
 /** What happens to clients in a failure. A single replica is worth a word where there should be more. */
-const cellsOf = ({ fails, outcome }: Row, replicationFactor: number): readonly [string, ...string[]] => [
+const cellsOf = ({ fails, outcome }: FailureRow, replicationFactor: number): readonly [string, ...string[]] => [
   fails,
   outcome.writes && outcome.copies === 1 && replicationFactor > 1 ? "ok, on 1 replica" : cell(outcome.writes),
   cell(outcome.reads),
@@ -58,14 +58,14 @@ export const columnsBySystem: Readonly<Record<Survival["system"], Columns>> = {
 }
 
 /** The failures as a table for a terminal. */
-export function failureTable(
-  rows: readonly Row[],
+export function formatFailureTable(
+  rows: readonly FailureRow[],
   replicationFactor: number,
   io: Io,
   system: Survival["system"] = "kafka",
 ): readonly string[] {
   const { heads, narrowHeads = [heads], cellsOf } = columnsBySystem[system]
-  const { strong, bad } = paintFor(io)
+  const { strong, bad } = createStyles(io)
   const alarming = (cell: string): string => (isAlarming(cell) ? bad(cell) : cell)
   const cells = rows.map((row) => cellsOf(row, replicationFactor).map(alarming))
   const table = (top: readonly (readonly string[])[]): readonly string[] =>

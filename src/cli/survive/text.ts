@@ -1,46 +1,51 @@
-import type { Cluster, TopicSettings } from "../../commands/survive/cluster.ts"
+import type { ClusterSummary, ReplicationSettings } from "../../commands/survive/cluster.ts"
 import {
   brokersOf,
+  type ClusterLayout,
+  type ClusterTopic,
   canExist,
   isEnsemble,
-  type Layout,
   nameOf,
   racksOf,
-  type Topic,
 } from "../../commands/survive/layout.ts"
 import type { OtherTopics } from "../../commands/survive/survival.ts"
-import type { Answer } from "../../commands/survive/survive.ts"
+import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatNumber, truncateLine } from "../../support/text.ts"
 
 /** A few names out of many. No topic has a longer name than 249 characters. */
-export const some = (names: readonly string[], limit = 3): string =>
+export const formatNames = (names: readonly string[], limit = 3): string =>
   joinTruncated(
     names.map((name) => truncateLine(name, 249)),
     limit,
   ).replace(/\d+(?= more$)/, (more) => formatNumber(Number(more)))
 
 /** A cluster in a line. */
-export function describe({ title, layout, survival: { cluster, topics } }: Answer): string {
+export function describeCluster({ title, layout, survival: { cluster, topics } }: ClusterAnalysis): string {
   const { brokers, uncleanElection, profiles = {} } = cluster
   const racks = racksOf(layout).size
   const versions = isEnsemble(layout) ? [] : [profiles.kafka, profiles.zookeeper].filter((name) => name !== undefined)
   const observers = layout.servers.filter(({ kind, seat }) => kind === "zookeeper" && seat === undefined).length
-  const quorum = quorumText(cluster, layout)
+  const quorum = describeQuorum(cluster, layout)
   const [first, ...others] = isEnsemble(layout)
     ? [quorum, ...(observers === 0 ? [] : [formatCount(observers, "observer")])]
-    : [formatCount(brokers, "broker"), quorum, copies(cluster), `unclean election ${uncleanElection ? "on" : "off"}`]
+    : [
+        formatCount(brokers, "broker"),
+        quorum,
+        formatReplication(cluster),
+        `unclean election ${uncleanElection ? "on" : "off"}`,
+      ]
   return [
     title === "" ? first : `${title}: ${first}`,
     ...others,
     ...(racks === 0 ? [] : [formatCount(racks, "rack")]),
     ...(layout.servers.some(({ isEphemeral }) => isEphemeral) ? ["ephemeral storage"] : []),
     ...(versions.length === 0 ? [] : [`modelled as ${versions.join(" and ")}`]),
-    ...(topics.length === 0 ? [] : [`topics ${some(topics)}`]),
+    ...(topics.length === 0 ? [] : [`topics ${formatNames(topics)}`]),
   ].join(" · ")
 }
 
-function quorumText({ metadata }: Cluster, layout: Layout): string {
+function describeQuorum({ metadata }: ClusterSummary, layout: ClusterLayout): string {
   if (metadata.kind === "zookeeper") {
     const groups = metadata.groups === undefined ? "" : ` in ${formatCount(metadata.groups.length, "group")}`
     return formatCount(metadata.servers, "ZooKeeper server") + groups
@@ -52,36 +57,38 @@ function quorumText({ metadata }: Cluster, layout: Layout): string {
   return `${controllers}, ${combined} of them on brokers`
 }
 
-const copies = ({ replicationFactor, minInsyncReplicas }: TopicSettings): string =>
+const formatReplication = ({ replicationFactor, minInsyncReplicas }: ReplicationSettings): string =>
   `replication factor ${replicationFactor} · min.insync.replicas=${minInsyncReplicas}`
 
 /** Topics with other settings, and whether failures mean something else for them. */
-export function otherTitle({ names, cluster, rows }: OtherTopics, main: Cluster): string {
+export function formatOtherTitle({ names, cluster, rows }: OtherTopics, main: ClusterSummary): string {
   const { uncleanElection } = cluster
   const unclean = uncleanElection || main.uncleanElection ? ` · unclean election ${uncleanElection ? "on" : "off"}` : ""
-  return `${some(names)} (${copies(cluster)}${unclean})${rows.length === 0 ? ": same results" : " differs:"}`
+  return `${formatNames(names)} (${formatReplication(cluster)}${unclean})${rows.length === 0 ? ": same results" : " differs:"}`
 }
 
 /** The tables for other topics. The internal topics have their columns instead. */
-export const otherTables = ({ layout, survival }: Answer): readonly OtherTopics[] =>
+export const otherTables = ({ layout, survival }: ClusterAnalysis): readonly OtherTopics[] =>
   survival.otherTopics.filter(({ names }) => layout.topics.some(({ name }) => name === names[0]))
 
 /** The facts that explain a table: what is down now, what cannot be created, and the settings of the internal topics. */
-export function explanations({ layout, survival: { cluster } }: Answer): readonly string[] {
+export function explainTable({ layout, survival: { cluster } }: ClusterAnalysis): readonly string[] {
   const { servers, topics, offsets, transactions } = layout
   const has = `but the cluster has ${formatCount(brokersOf(layout).length, "broker")}`
-  const internal = (what: string, topic: Topic | null): readonly string[] => {
+  const internal = (what: string, topic: ClusterTopic | null): readonly string[] => {
     if (topic === null) return []
     if (!canExist(layout, topic))
       return [
         `${what} never work: ${topic.name} cannot be created. Its replication factor is ${topic.replicationFactor}, ${has}.`,
       ]
-    return copies(topic) === copies(cluster) ? [] : [`${what} depend on ${topic.name} (${copies(topic)}).`]
+    return formatReplication(topic) === formatReplication(cluster)
+      ? []
+      : [`${what} depend on ${topic.name} (${formatReplication(topic)}).`]
   }
   const missing = topics.filter((topic) => !canExist(layout, topic))
-  const names = some(missing.map(({ name }) => name ?? "A topic with the default settings"))
+  const names = formatNames(missing.map(({ name }) => name ?? "A topic with the default settings"))
   return [
-    ...presentState(servers, [...new Set([...topics, offsets, transactions ?? offsets])]),
+    ...describeCurrentState(servers, [...new Set([...topics, offsets, transactions ?? offsets])]),
     ...(missing.length === 0
       ? []
       : [`${names} cannot be created: the replication factor is ${missing[0]?.replicationFactor}, ${has}.`]),
@@ -90,13 +97,13 @@ export function explanations({ layout, survival: { cluster } }: Answer): readonl
   ]
 }
 
-function presentState(servers: Layout["servers"], topics: readonly Topic[]): readonly string[] {
+function describeCurrentState(servers: ClusterLayout["servers"], topics: readonly ClusterTopic[]): readonly string[] {
   const down = servers.filter(({ isDown }) => isDown).map(nameOf)
   const partitions = topics.flatMap((topic) => topic.partitions ?? [])
   const behind = partitions.filter(({ replicas, isr }) => replicas.some((id) => !isr.includes(id))).length
   const leaderless = partitions.filter(({ leader }) => leader === null).length
   const facts = [
-    ...(down.length === 0 ? [] : [`${some(down)} ${down.length === 1 ? "is" : "are"} down`]),
+    ...(down.length === 0 ? [] : [`${formatNames(down)} ${down.length === 1 ? "is" : "are"} down`]),
     ...(behind === 0
       ? []
       : [`${formatNumber(behind)} of ${formatCount(partitions.length, "partition")} under-replicated`]),

@@ -1,4 +1,4 @@
-import { namesIn, parse } from "../input/arguments.ts"
+import { parse, parseNames } from "../input/arguments.ts"
 
 export const parseTestArguments = (args: readonly string[]) =>
   parse("test", args, {
@@ -24,4 +24,4 @@ export const parseTestArguments = (args: readonly string[]) =>
 
 export type TestArguments = ReturnType<typeof parseTestArguments>["values"]
 
-export const parseFeatures = ({ feature }: TestArguments): readonly string[] | undefined => namesIn(feature)
+export const parseFeatures = ({ feature }: TestArguments): readonly string[] | undefined => parseNames(feature)

@@ -1,13 +1,13 @@
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
-import type { Context } from "../context.ts"
-import type { Exit } from "../exit.ts"
+import type { CommandContext } from "../context.ts"
+import type { ExitCode } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { parseTestArguments, type TestArguments } from "./arguments.ts"
 import { testHelp } from "./help.ts"
 
 /** `quorate test URL`: whether a live server responds as Kafka or ZooKeeper does. */
-export function test(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
+export function test(args: readonly string[], { io, help }: Pick<CommandContext, "io" | "help">): ExitCode {
   const { values, positionals } = parseTestArguments(args)
   if (values.help === true) return help(testHelp)
   if (positionals.length > 1)

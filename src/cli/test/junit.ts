@@ -8,7 +8,7 @@ import {
   type TestReportView,
 } from "../../commands/test/messages/sentences.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../commands/test/report.ts"
-import { type Case, junitXml } from "../print/junit.ts"
+import { formatJunitXml, type JunitCase } from "../print/junit.ts"
 
 /** A suite for each feature, and a case for each rule. Only what fails the test fails here. */
 export function formatJunit(tested: TestReportView): string {
@@ -20,16 +20,20 @@ export function formatJunit(tested: TestReportView): string {
     })),
     ...createUnfinishedSuites(tested),
   ]
-  return junitXml(`quorate test ${report.url}`, report.seconds, suites)
+  return formatJunitXml(`quorate test ${report.url}`, report.seconds, suites)
 }
 
-function createCase(rule: RuleResult, feature: FeatureResult, { divergences, system }: TestReport): Case {
+function createCase(rule: RuleResult, feature: FeatureResult, { divergences, system }: TestReport): JunitCase {
   const found = divergences.filter((one) => one.rule.name === rule.name)
   const details = found.flatMap((one) => formatDivergence(one, system, { ...plainStyle, isVerbose: true }))
   return { name: rule.name, checks: rule.checks, outcome: outcomeOf(rule, feature, found), details }
 }
 
-function outcomeOf(rule: RuleResult, { status, reason }: FeatureResult, found: readonly Divergence[]): Case["outcome"] {
+function outcomeOf(
+  rule: RuleResult,
+  { status, reason }: FeatureResult,
+  found: readonly Divergence[],
+): JunitCase["outcome"] {
   if (found.some(failsTest)) return { tag: "failure", message: rule.says }
   if (found.some(({ isKnown }) => isKnown)) return { tag: "skipped", message: "known divergence" }
   if (rule.checks > 0 || found.length > 0) return undefined
@@ -39,7 +43,7 @@ function outcomeOf(rule: RuleResult, { status, reason }: FeatureResult, found: r
 /** A reader of this file alone must not take a test that proves little for one that passed. */
 function createUnfinishedSuites(
   tested: TestReportView,
-): readonly { readonly name: string; readonly cases: readonly Case[] }[] {
+): readonly { readonly name: string; readonly cases: readonly JunitCase[] }[] {
   const { report } = tested
   if (report.verdict === "passed" || report.verdict === "violated") return []
   const outcome = { tag: "error", message: describeVerdict(report) } as const

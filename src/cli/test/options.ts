@@ -4,27 +4,27 @@ import { readCases } from "../../commands/test/files/cases.ts"
 import { readKnown } from "../../commands/test/files/known.ts"
 import { maxima, type SavedCase, type TestOptions } from "../../commands/test/options.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { duration, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { parseDuration, parseSeed, parseWholeNumber } from "../input/arguments.ts"
 import { parseFeatures, type TestArguments } from "./arguments.ts"
 
 /** Reads the options, and the files that they name. */
 export function readOptions(values: TestArguments, system: LiveSystem): TestOptions {
-  const timeout = duration("timeout", values.timeout)
+  const timeout = parseDuration("timeout", values.timeout)
   if (timeout !== undefined && timeout > maxima.timeout)
     throw new QuorateError("USAGE", `--timeout: expected at most ${maxima.timeout}s, found ${values.timeout}`)
   if (values.fault?.trim() === "") throw new QuorateError("USAGE", "--fault: expected a command, found nothing")
   return {
     features: parseFeatures(values),
-    runs: wholeNumber("runs", values.runs, 1),
-    budget: duration("budget", values.budget),
-    seed: seedNumber(values.seed),
-    parallel: wholeNumber("parallel", values.parallel, 1, maxima.parallel),
+    runs: parseWholeNumber("runs", values.runs, 1),
+    budget: parseDuration("budget", values.budget),
+    seed: parseSeed(values.seed),
+    parallel: parseWholeNumber("parallel", values.parallel, 1, maxima.parallel),
     timeout,
     clientProperties: values["command-config"],
     allowAdvertised: values["allow-advertised"],
     allowShared: values["allow-shared"],
     fault: values.fault === undefined ? undefined : shellFault(values.fault),
-    faults: wholeNumber("faults", values.faults, 1),
+    faults: parseWholeNumber("faults", values.faults, 1),
     record: values.record,
     known: values.known?.flatMap((file) => readKnown(file, system)),
     replay: values.replay === undefined ? undefined : readReplayCases(values.replay, values, system),

@@ -2,7 +2,7 @@ import { type ListedRule, liveSystems, selectRules } from "../../commands/test/c
 import { formatRuleKind, titles } from "../../commands/test/messages/sentences.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import { parseFeatures, type TestArguments } from "./arguments.ts"
 
 /** `quorate test --rules`: the rules of both systems, or of the one that a word or a URL names. It connects to nothing. */
@@ -17,13 +17,13 @@ export function listRules(given: string | undefined, values: TestArguments, io: 
 
 function formatHeading({ system, feature }: ListedRule, before: ListedRule | undefined, io: Io): readonly string[] {
   if (before?.system === system && before.feature === feature) return []
-  return [...(before === undefined ? [] : [""]), paintFor(io).strong(`${titles[system]}: ${feature}`)]
+  return [...(before === undefined ? [] : [""]), createStyles(io).strong(`${titles[system]}: ${feature}`)]
 }
 
 const formatRule = (rule: ListedRule, io: Io): readonly string[] => [
   `  ${rule.name} (${formatRuleKind(rule, rule.system)})`,
   ...wrapText(`${rule.says}.`, io.width, "      "),
-  ...wrapText(`Source: ${rule.source}`, io.width, "      ", "        ").map(paintFor(io).faint),
+  ...wrapText(`Source: ${rule.source}`, io.width, "      ", "        ").map(createStyles(io).faint),
 ]
 
 function formatSummary(rules: readonly ListedRule[]): string {

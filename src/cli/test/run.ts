@@ -7,10 +7,10 @@ import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
-import { type Io, paintFor } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { writePages } from "../print/page-file.ts"
-import { progressLine } from "../print/progress.ts"
+import { newProgressLine } from "../print/progress.ts"
 import type { TestArguments } from "./arguments.ts"
 import { formatJunit } from "./junit.ts"
 import { formatNextSteps } from "./next-steps.ts"
@@ -21,7 +21,7 @@ import { createTestPage } from "./page.ts"
 export async function runTest(url: string, values: TestArguments, io: Io): Promise<number> {
   const options = readOptions(values, parseUrl(url).system)
   checkOutputFiles(values)
-  const progress = progressLine(io, io.now(), formatProgress)
+  const progress = newProgressLine(io, io.now(), formatProgress)
   const report = await testServer(url, { ...options, shouldStop: io.isInterrupted, onProgress: progress.show })
   progress.end()
   return writeReport({ ...options, report }, values, io)
@@ -33,7 +33,7 @@ export function writeReport(tested: TestReportView, values: TestArguments, io: I
   const { save, junit, html } = values
   const isSaved = save === undefined || writeOutput(save, formatCases(report), io)
   const hasJunit = junit === undefined || writeOutput(junit, formatJunit(tested), io)
-  const style = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
+  const style = { width: io.width, isVerbose: values.verbose === true, paint: createStyles(io) }
   const lines =
     values.json === true
       ? JSON.stringify(report, null, 2).split("\n").map(escapeControlCharacters)

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { combined, compose, described, kraftNodes, meaning, threeCopies } from "../../../test/operator-files.ts"
-import { adviceFor } from "./advice.ts"
-import type { Given } from "./interpret/given.ts"
+import { combined, compose, described, interpretOne, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
+import { findAdvice } from "./advice.ts"
+import type { ClusterOverrides } from "./interpret/given.ts"
 
-function advice(given: Given, ...files: readonly string[]) {
-  const { layout, kind } = meaning(files, { ...(files.length === 0 && { controllers: 3 }), ...given })
-  return adviceFor(layout, kind, given.uncleanElection ? 5 : 1)
+function advice(given: ClusterOverrides, ...files: readonly string[]) {
+  const { layout, kind } = interpretOne(files, { ...(files.length === 0 && { controllers: 3 }), ...given })
+  return findAdvice(layout, kind, given.uncleanElection ? 5 : 1)
 }
 
 test("two copies that are both needed: a third one lets writes go on without a broker", () => {
@@ -40,7 +40,7 @@ test("a single combined node needs brokers, copies and controllers at once", () 
 
 test("consumer groups with one copy of their offsets get three", () => {
   const nodes = kraftNodes([combined, combined, combined], () => ({
-    ...threeCopies,
+    ...threeReplicas,
     KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1,
   }))
   const found = advice({}, compose(nodes))

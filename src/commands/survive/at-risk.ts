@@ -1,25 +1,25 @@
 import { cached } from "../../support/collections.ts"
-import { type Failure, nothing, theseFail, thisRack } from "./failures.ts"
-import { type Layout, nameOf, racksOf, type Topic } from "./layout.ts"
-import { firstLike, type Placement, placementOf } from "./placements.ts"
+import { type ClusterFailure, failRack, failServers, noFailure } from "./failures.ts"
+import { type ClusterLayout, type ClusterTopic, nameOf, racksOf } from "./layout.ts"
+import { findEquivalentFollower, type PartitionPlacement, placementOf } from "./placements.ts"
 import { sharedGroupsOf } from "./rows.ts"
-import type { Fate } from "./runs/outcome.ts"
-import { tried } from "./tried.ts"
+import type { PartitionOutcome } from "./runs/outcome.ts"
+import { runFailureCases } from "./tried.ts"
 
 /** From the worst to the mildest. If reads stop, writes do too. */
 const harms = ["records", "reads", "writes"] as const
 
-export type Harm = (typeof harms)[number]
+export type TopicImpact = (typeof harms)[number]
 
 /** From the most urgent to the least: the harm is there now, or it needs the failure of one broker, or of one rack. */
 const causes = ["nothing", "broker", "rack"] as const
 
 /** One failure that harms a topic. */
-export interface Risk {
+export interface TopicRisk {
   readonly cause: (typeof causes)[number]
   /** `broker 3`, `rack a` or `nothing`. It is `a broker` or `a rack` if the input does not show the replica assignment. */
   readonly fails: string
-  readonly harm: Harm
+  readonly harm: TopicImpact
   /** The affected partitions. Empty if the input does not list partitions. */
   readonly partitions: readonly number[]
 }
@@ -29,49 +29,49 @@ export interface TopicAtRisk {
   /** The partition count, or null if the input does not list partitions. */
   readonly partitions: number | null
   /** Sorted worst first. */
-  readonly risks: readonly [Risk, ...Risk[]]
+  readonly risks: readonly [TopicRisk, ...TopicRisk[]]
 }
 
-function harmOf({ keepsRecords, reads, writes }: Fate): Harm | undefined {
+function harmOf({ keepsRecords, reads, writes }: PartitionOutcome): TopicImpact | undefined {
   if (!keepsRecords) return "records"
   if (!reads) return "reads"
   return writes ? undefined : "writes"
 }
 
 /** A harm to a group of partitions, by the failure of the broker or the rack of the replica at some position. */
-interface Weakness extends Pick<Risk, "cause" | "harm"> {
+interface Weakness extends Pick<TopicRisk, "cause" | "harm"> {
   readonly position: number
 }
 
 /** A broker without a replica cannot stop a partition, and neither can its rack. */
-function weaknessesOf(layout: Layout, placement: Placement): readonly Weakness[] {
+function findWeaknesses(layout: ClusterLayout, placement: PartitionPlacement): readonly Weakness[] {
   const racks = racksOf(layout)
-  const harmBy = (failure: Failure): Harm | undefined => {
-    const [way] = tried(layout, placement, failure)
-    return way && harmOf(way.fate)
+  const harmBy = (failure: ClusterFailure): TopicImpact | undefined => {
+    const [way] = runFailureCases(layout, placement, failure)
+    return way && harmOf(way.outcome)
   }
-  const now = harmBy(nothing)
-  const worse = (cause: Risk["cause"], position: number, failure: Failure): readonly Weakness[] => {
+  const now = harmBy(noFailure)
+  const worse = (cause: TopicRisk["cause"], position: number, failure: ClusterFailure): readonly Weakness[] => {
     const harm = harmBy(failure)
     return harm === undefined || harm === now ? [] : [{ cause, harm, position }]
   }
-  const ofCopies = placement.copies.flatMap(({ broker }, position) => {
+  const ofReplicas = placement.copies.flatMap(({ broker }, position) => {
     const { rack = "" } = broker
-    const isFirstInRack = placement.copies.findIndex((copy) => copy.broker.rack === rack) === position
+    const isFirstInRack = placement.copies.findIndex((replica) => replica.broker.rack === rack) === position
     const servers = isFirstInRack ? racks.get(rack) : undefined
     return [
-      ...worse("broker", position, theseFail([firstLike(placement, broker)])),
-      ...(servers === undefined ? [] : worse("rack", position, thisRack("fail", rack, servers))),
+      ...worse("broker", position, failServers([findEquivalentFollower(placement, broker)])),
+      ...(servers === undefined ? [] : worse("rack", position, failRack("fail", rack, servers))),
     ]
   })
-  return [...(now === undefined ? [] : [{ cause: "nothing", harm: now, position: 0 } as const]), ...ofCopies]
+  return [...(now === undefined ? [] : [{ cause: "nothing", harm: now, position: 0 } as const]), ...ofReplicas]
 }
 
 /** The topics that stop or lose records now, or after the failure of one broker or one rack. The worst comes first. */
-export function topicsAtRisk(layout: Layout, topics: readonly Topic[]): readonly TopicAtRisk[] {
-  const found = new Map<Topic, Map<string, Risk & { readonly partitions: number[] }>>()
+export function findTopicsAtRisk(layout: ClusterLayout, topics: readonly ClusterTopic[]): readonly TopicAtRisk[] {
+  const found = new Map<ClusterTopic, Map<string, TopicRisk & { readonly partitions: number[] }>>()
   for (const { example, members } of sharedGroupsOf(layout, topics)) {
-    const weaknesses = weaknessesOf(layout, example)
+    const weaknesses = findWeaknesses(layout, example)
     for (const { topic, partition } of weaknesses.length === 0 ? [] : members) {
       const copies = partition && placementOf(layout, topic, partition).copies
       const risks = cached(found, topic, () => new Map())
@@ -88,7 +88,7 @@ export function topicsAtRisk(layout: Layout, topics: readonly Topic[]): readonly
     for (const risk of risks.values()) risk.partitions.sort((a, b) => a - b)
     const sorted = [...risks.values()].sort((a, b) => byDanger(a, b) || byName(a.fails, b.fails))
     // Of the ways in which a topic may be placed, the worst one counts.
-    const isFirst = (risk: Risk): boolean => sorted.find(({ fails }) => fails === risk.fails) === risk
+    const isFirst = (risk: TopicRisk): boolean => sorted.find(({ fails }) => fails === risk.fails) === risk
     const [worst, ...others] = partitions === undefined ? sorted.filter(isFirst) : sorted
     return name === null || worst === undefined
       ? []
@@ -99,7 +99,7 @@ export function topicsAtRisk(layout: Layout, topics: readonly Topic[]): readonly
 
 const byName = new Intl.Collator("en", { numeric: true }).compare
 
-const byDanger = (a: Risk, b: Risk): number =>
+const byDanger = (a: TopicRisk, b: TopicRisk): number =>
   causes.indexOf(a.cause) - causes.indexOf(b.cause) ||
   harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
   b.partitions.length - a.partitions.length

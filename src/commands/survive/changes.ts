@@ -1,28 +1,36 @@
 import { upTo } from "../../model/up-to.ts"
-import { modelledMost, type TopicSettings } from "./cluster.ts"
-import { brokersOf, kindNames, type Layout, racksOf, type Server, type Topic, votersOf } from "./layout.ts"
+import { modelSizeMax, type ReplicationSettings } from "./cluster.ts"
+import {
+  brokersOf,
+  type ClusterLayout,
+  type ClusterTopic,
+  kindNames,
+  type LayoutServer,
+  racksOf,
+  votersOf,
+} from "./layout.ts"
 
 /** A change that an operator can make. */
-export interface Change {
+export interface LayoutChange {
   readonly says: string
-  readonly changed: Layout
+  readonly changed: ClusterLayout
 }
 
 /**
  * The changes of a cluster whose topics all have the same settings. Settings come first, then more replicas, then more processes. A
  * single replica is never enough, so `min.insync.replicas` stays above 1.
  */
-export function changesOf(layout: Layout, settings: TopicSettings): readonly Change[] {
+export function proposeChanges(layout: ClusterLayout, settings: ReplicationSettings): readonly LayoutChange[] {
   const { uncleanElection, minInsyncReplicas, replicationFactor } = settings
   const brokers = brokersOf(layout).length
-  const when = (isPossible: boolean, says: string, changed: () => Layout): readonly Change[] =>
+  const when = (isPossible: boolean, says: string, changed: () => ClusterLayout): readonly LayoutChange[] =>
     isPossible ? [{ says, changed: changed() }] : []
   const fewer = minInsyncReplicas - 1
-  const more = [replicationFactor + 1, replicationFactor + 2].filter((copies) => copies <= modelledMost)
+  const more = [replicationFactor + 1, replicationFactor + 2].filter((replicas) => replicas <= modelSizeMax)
   const isShown = [...layout.topics, layout.offsets].some(({ partitions }) => partitions !== undefined)
   const hasRacks = racksOf(layout).size > 0
   return [
-    ...storageChanges(layout),
+    ...proposeStorageChanges(layout),
     ...when(
       layout.servers.some(({ unknownSeats }) => unknownSeats),
       "all ZooKeeper servers in zookeeper.connect",
@@ -39,44 +47,44 @@ export function changesOf(layout: Layout, settings: TopicSettings): readonly Cha
       withEachTopic({ ...inSync(layout), isRackAware: true }, ({ partitions: _, ...topic }) => topic),
     ),
     ...when(fewer > 1, `min.insync.replicas=${fewer}`, () => withSettings(layout, { minInsyncReplicas: fewer })),
-    ...more.flatMap((copies) =>
-      when(copies <= brokers, `replication factor ${copies}`, () => withCopies(layout, copies)),
+    ...more.flatMap((replicas) =>
+      when(replicas <= brokers, `replication factor ${replicas}`, () => withReplicationFactor(layout, replicas)),
     ),
-    ...internalChanges(layout),
+    ...proposeInternalChanges(layout),
     ...[brokers + 1, brokers + 2].flatMap((count) => [
       { says: `${count} brokers`, changed: withBrokers(layout, count) },
       ...when(
-        count > replicationFactor && count <= Math.min(replicationFactor + 2, modelledMost),
+        count > replicationFactor && count <= Math.min(replicationFactor + 2, modelSizeMax),
         `${count} brokers and replication factor ${count}`,
-        () => withCopies(withBrokers(layout, count), count),
+        () => withReplicationFactor(withBrokers(layout, count), count),
       ),
     ]),
-    ...quorumChanges(layout, settings),
+    ...proposeQuorumChanges(layout, settings),
   ]
 }
 
 /** Persistent storage, if some server lacks it. */
-export function storageChanges(layout: Layout): readonly Change[] {
+export function proposeStorageChanges(layout: ClusterLayout): readonly LayoutChange[] {
   const changed = { ...layout, servers: layout.servers.map(({ isEphemeral: _, ...server }) => server) }
   return layout.servers.some(({ isEphemeral }) => isEphemeral) ? [{ says: "persistent storage", changed }] : []
 }
 
-const withEachTopic = (layout: Layout, change: (topic: Topic) => Topic): Layout => ({
+const withEachTopic = (layout: ClusterLayout, change: (topic: ClusterTopic) => ClusterTopic): ClusterLayout => ({
   ...layout,
   topics: layout.topics.map(change),
   offsets: change(layout.offsets),
   transactions: layout.transactions && change(layout.transactions),
 })
 
-const withSettings = (layout: Layout, settings: Partial<Topic>): Layout => ({
+const withSettings = (layout: ClusterLayout, settings: Partial<ClusterTopic>): ClusterLayout => ({
   ...layout,
   topics: layout.topics.map((topic) => ({ ...topic, ...settings })),
 })
 
-const withCopies = (layout: Layout, replicationFactor: number): Layout =>
+const withReplicationFactor = (layout: ClusterLayout, replicationFactor: number): ClusterLayout =>
   withSettings(layout, { replicationFactor, partitions: undefined })
 
-const inSync = (layout: Layout): Layout =>
+const inSync = (layout: ClusterLayout): ClusterLayout =>
   withEachTopic({ ...layout, servers: layout.servers.map(({ isDown: _, ...server }) => server) }, (topic) => ({
     ...topic,
     partitions: topic.partitions?.map((one) => ({
@@ -87,7 +95,7 @@ const inSync = (layout: Layout): Layout =>
   }))
 
 /** The internal topics get three replicas, or as many as there are brokers. */
-function internalChanges(layout: Layout): readonly Change[] {
+function proposeInternalChanges(layout: ClusterLayout): readonly LayoutChange[] {
   const replicationFactor = Math.min(3, brokersOf(layout).length)
   return (["offsets", "transactions"] as const).flatMap((key) => {
     const topic = layout[key]
@@ -98,7 +106,7 @@ function internalChanges(layout: Layout): readonly Change[] {
 }
 
 /** New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has fewest of them. */
-function added(layout: Layout, kind: Server["kind"], count: number): readonly Server[] {
+function createServers(layout: ClusterLayout, kind: LayoutServer["kind"], count: number): readonly LayoutServer[] {
   const last = layout.servers.reduce((most, { id }) => Math.max(most, id), 0)
   const all = layout.servers.filter((one) => one.kind === kind)
   const inRack = (rack: string): number => all.filter((one) => one.rack === rack).length
@@ -109,13 +117,16 @@ function added(layout: Layout, kind: Server["kind"], count: number): readonly Se
   return all.slice(all.length - count)
 }
 
-const withBrokers = (layout: Layout, count: number): Layout => ({
+const withBrokers = (layout: ClusterLayout, count: number): ClusterLayout => ({
   ...layout,
-  servers: [...layout.servers, ...added(layout, "broker", count - brokersOf(layout).length)],
+  servers: [...layout.servers, ...createServers(layout, "broker", count - brokersOf(layout).length)],
 })
 
 /** The next odd number of voters: an even one survives no more than one less. Groups are left as they are. */
-export function quorumChanges(layout: Layout, { replicationFactor }: TopicSettings): readonly Change[] {
+export function proposeQuorumChanges(
+  layout: ClusterLayout,
+  { replicationFactor }: ReplicationSettings,
+): readonly LayoutChange[] {
   const { metadata } = layout
   const voters = votersOf(layout).length
   const count = voters + 1 + (voters % 2)
@@ -132,13 +143,13 @@ export function quorumChanges(layout: Layout, { replicationFactor }: TopicSettin
     const says = `${count} controllers on ${brokersOf(larger).length} brokers`
     const withMore =
       replicationFactor < count
-        ? [{ says: `${says}, and replication factor ${count}`, changed: withCopies(changed, count) }]
+        ? [{ says: `${says}, and replication factor ${count}`, changed: withReplicationFactor(changed, count) }]
         : []
     return [{ says, changed }, ...withMore]
   }
-  if (metadata.kind === "zookeeper" && (metadata.groups !== undefined || count > modelledMost)) return []
+  if (metadata.kind === "zookeeper" && (metadata.groups !== undefined || count > modelSizeMax)) return []
   const kind = metadata.kind === "kraft" ? "controller" : "zookeeper"
-  const more = added(layout, kind, count - voters).map((one, index) => ({ ...one, seat: voters + index + 1 }))
+  const more = createServers(layout, kind, count - voters).map((one, index) => ({ ...one, seat: voters + index + 1 }))
   const changed = {
     ...layout,
     servers: [...layout.servers, ...more],

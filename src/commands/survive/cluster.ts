@@ -1,6 +1,6 @@
 import type { ReleaseProfiles } from "../../driver/release.ts"
 /** The metadata quorum: a ZooKeeper ensemble or KRaft controllers. */
-export type Metadata =
+export type MetadataQuorum =
   | {
       readonly kind: "zookeeper"
       readonly servers: number
@@ -16,23 +16,23 @@ export type Metadata =
     }
 
 /** The settings of a topic that decide what it survives. */
-export interface TopicSettings {
+export interface ReplicationSettings {
   readonly replicationFactor: number
   readonly minInsyncReplicas: number
   readonly uncleanElection: boolean
 }
 
 /** What stands for the topic settings of an ensemble without Kafka. */
-export const noReplicas: TopicSettings = { replicationFactor: 0, minInsyncReplicas: 0, uncleanElection: false }
+export const noReplicas: ReplicationSettings = { replicationFactor: 0, minInsyncReplicas: 0, uncleanElection: false }
 
 /** A summary of a cluster, for one topic configuration. */
-export interface Cluster extends TopicSettings {
+export interface ClusterSummary extends ReplicationSettings {
   readonly brokers: number
   /** The racks of the brokers, if they are known. */
   readonly racks?: readonly string[]
-  readonly metadata: Metadata
+  readonly metadata: MetadataQuorum
   readonly profiles?: ReleaseProfiles
 }
 
 /** The most replicas of a partition, and the most ZooKeeper servers, that the model has. */
-export const modelledMost = 7
+export const modelSizeMax = 7

@@ -4,23 +4,23 @@ import { readEntriesWith } from "../../formats/spec/bugs.ts"
 import { type CatalogueBug, listBugsInRelease, toCatalogueBug } from "../../formats/spec/defects.ts"
 import type { BugPrecondition } from "../../formats/spec/impact.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import type { Understood } from "./interpret/understand.ts"
+import type { InterpretedCluster } from "./interpret/understand.ts"
 
 /** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an ensemble's ZooKeeper version. */
-export interface ReleaseDefects {
+export interface ReleaseBugs {
   readonly release: string
   readonly defects: readonly Pick<CatalogueBug, "id" | "says" | "isPredicted">[]
 }
 
-let losing: readonly CatalogueBug[] | undefined
+let dataLossBugs: readonly CatalogueBug[] | undefined
 
 /** Null if the release is not known. */
-export function releaseDefectsOf({
+export function findReleaseBugs({
   release,
   layout: { metadata, profiles, topics },
-}: Understood): ReleaseDefects | null {
+}: InterpretedCluster): ReleaseBugs | null {
   if (release === undefined || profiles?.kafka === undefined) return null
-  losing ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
+  dataLossBugs ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
   const named = metadata.kind === "kraft" ? findReleaseProfile("kraft", profiles.kafka) : undefined
   const has: Readonly<Record<BugPrecondition, boolean>> = {
     zookeeper: metadata.kind === "zookeeper",
@@ -28,25 +28,25 @@ export function releaseDefectsOf({
     followers: topics.some(({ replicationFactor }) => replicationFactor > 1),
     "min-isr": topics.some(({ minInsyncReplicas }) => minInsyncReplicas > 1),
   }
-  const defects = listBugsInRelease(losing, { product: "kafka", version: release, mode: metadata.kind })
+  const defects = listBugsInRelease(dataLossBugs, { product: "kafka", version: release, mode: metadata.kind })
     .filter(({ needs = [] }) => needs.every((need) => has[need]))
-    .map(briefly)
+    .map(summarizeBug)
   return { release, defects }
 }
 
 let ofZooKeeper: readonly CatalogueBug[] | undefined
 
 /** The known bugs of a ZooKeeper release, worst first. An image tag such as `3.8` has the last patch of its series. */
-export function zooKeeperDefects(release: string): readonly CatalogueBug[] {
+export function findZooKeeperBugs(release: string): readonly CatalogueBug[] {
   ofZooKeeper ??= readEntriesWith(/^system: zookeeper$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
   return listBugsInRelease(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
 }
 
 /** Null if the release is not known. */
-export const ensembleDefectsOf = ({ release }: Understood): ReleaseDefects | null =>
-  release === undefined ? null : { release, defects: zooKeeperDefects(release).map(briefly) }
+export const findEnsembleBugs = ({ release }: InterpretedCluster): ReleaseBugs | null =>
+  release === undefined ? null : { release, defects: findZooKeeperBugs(release).map(summarizeBug) }
 
-const briefly = ({ id, says, isPredicted }: CatalogueBug): ReleaseDefects["defects"][number] => ({
+const summarizeBug = ({ id, says, isPredicted }: CatalogueBug): ReleaseBugs["defects"][number] => ({
   id,
   says,
   isPredicted,

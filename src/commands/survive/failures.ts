@@ -2,68 +2,69 @@ import { groupBy } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import {
   brokersOf,
-  hasDistinctSeats,
+  type ClusterLayout,
+  hasDistinctVoters,
   isEnsemble,
   isQuorumIn,
   kindNames,
-  type Layout,
+  type LayoutServer,
   mainKindOf,
   nameOf,
   racksOf,
-  type Server,
   votersOf,
 } from "./layout.ts"
-import { firstLike, type Placement, rackTraitsOf, traitsOf } from "./placements.ts"
+import { findEquivalentFollower, type PartitionPlacement, rackTraitsOf, traitsOf } from "./placements.ts"
 import type { Incident } from "./runs/run.ts"
 
 /** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
-export interface Scope {
-  readonly layout: Layout
-  readonly replicas: readonly Server[]
-  readonly down: readonly Server[]
+export interface FailureScope {
+  readonly layout: ClusterLayout
+  readonly replicas: readonly LayoutServer[]
+  readonly down: readonly LayoutServer[]
   /** With it, followers in the same state stand for each other. */
-  readonly placement?: Placement | undefined
+  readonly placement?: PartitionPlacement | undefined
 }
 
 /** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
-export interface Failure {
+export interface ClusterFailure {
   readonly says: string
   /** The incidents of each way that can differ for the partition. */
-  readonly cases: (scope: Scope) => readonly (readonly Incident[])[]
+  readonly cases: (scope: FailureScope) => readonly (readonly Incident[])[]
   /** The servers that it names. */
-  readonly named?: readonly Server[]
+  readonly named?: readonly LayoutServer[]
 }
 
-export const nothing: Failure = { says: "nothing", cases: () => [[]] }
+export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]] }
 
 const incident =
   (does: Incident["does"], says: string) =>
-  (server: Server): Incident => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
+  (server: LayoutServer): Incident => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
 
 export const failureOf = incident("fail", "fails")
 const shutdownOf = incident("shutDown", "shuts down")
 
-const emptyDisk = (server: Server): string => (server.isEphemeral ? " with an empty disk" : "")
+const emptyDisk = (server: LayoutServer): string => (server.isEphemeral ? " with an empty disk" : "")
 
-export const returnOf = (server: Server): Incident => incident("comeBack", `comes back${emptyDisk(server)}`)(server)
+export const returnOf = (server: LayoutServer): Incident =>
+  incident("comeBack", `comes back${emptyDisk(server)}`)(server)
 
-const lateReturnOf = (server: Server): Incident =>
+const lateReturnOf = (server: LayoutServer): Incident =>
   incident("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
 
-export const returnWithoutDisk = (server: Server): Incident => ({
+export const returnWithoutDisk = (server: LayoutServer): Incident => ({
   ...returnOf({ ...server, isEphemeral: true }),
   servers: [server],
   losesDisk: true,
 })
 
 /** So many processes of one kind fail one after another. */
-export const someFail = (kind: Server["kind"], count: number): Failure => ({
+export const failAny = (kind: LayoutServer["kind"], count: number): ClusterFailure => ({
   says: formatCount(count, kindNames[kind]),
-  cases: (scope) => choicesOf(scope, kind, count).map((servers) => servers.map(failureOf)),
+  cases: (scope) => chooseServers(scope, kind, count).map((servers) => servers.map(failureOf)),
 })
 
 /** These processes fail one after another. */
-export const theseFail = (servers: readonly Server[]): Failure => ({
+export const failServers = (servers: readonly LayoutServer[]): ClusterFailure => ({
   says: servers.map(nameOf).join(" and "),
   cases: () => [servers.map(failureOf)],
   named: servers,
@@ -72,14 +73,14 @@ export const theseFail = (servers: readonly Server[]): Failure => ({
 /** What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them. */
 export type RackFault = "fail" | "cutOff"
 
-const rackIncident = (does: RackFault, rack: string, servers: readonly Server[]): Incident => ({
+const rackIncident = (does: RackFault, rack: string, servers: readonly LayoutServer[]): Incident => ({
   does,
   servers,
   says: `rack ${rack} ${does === "fail" ? "fails" : "is cut off"}`,
 })
 
 /** So many racks, one after another. */
-export const someRacks = (does: RackFault, count: number): Failure => ({
+export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => ({
   says: `${formatCount(count, "rack")}${does === "fail" ? "" : " cut off"}`,
   cases({ layout, replicas, down }) {
     const racks = [...racksOf(layout)].filter(([, servers]) => servers.some((one) => !down.includes(one)))
@@ -88,23 +89,23 @@ export const someRacks = (does: RackFault, count: number): Failure => ({
         ? `of ${rack}`
         : `${brokersOf({ servers }).length} ${rackTraitsOf(layout, servers)}`,
     )
-    return selections([...pools.values()], count)
+    return selectFromPools([...pools.values()], count)
       .flatMap((chosen) => (count === 1 ? [chosen] : [chosen, chosen.toReversed()]))
       .map((chosen) => chosen.map(([rack, servers]) => rackIncident(does, rack, servers)))
   },
 })
 
-export const thisRack = (does: RackFault, rack: string, servers: readonly Server[]): Failure => ({
+export const failRack = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ClusterFailure => ({
   says: `rack ${rack}`,
   cases: () => [[rackIncident(does, rack, servers)]],
   named: servers,
 })
 
 /** Brokers run, but no client reaches them. */
-export const brokersWithoutClients = (count: number): Failure => ({
+export const brokersWithoutClients = (count: number): ClusterFailure => ({
   says: `${formatCount(count, "broker")} cut off from clients`,
   cases: (scope) =>
-    choicesOf(scope, "broker", count).map((servers) =>
+    chooseServers(scope, "broker", count).map((servers) =>
       servers.map((server) => ({
         does: "loseClients",
         servers: [server],
@@ -114,10 +115,10 @@ export const brokersWithoutClients = (count: number): Failure => ({
 })
 
 /** Servers fail, and then come back together with empty disks. Both moments count. */
-export const disksFail = (count: number): Failure => ({
+export const failDisks = (count: number): ClusterFailure => ({
   says: formatCount(count, "disk"),
   cases: (scope) =>
-    choicesOf(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
+    chooseServers(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
       const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
       const failures = servers.map(failureOf)
       return [failures, [...failures, { does: "comeBack", servers, says, losesDisk: true }]]
@@ -125,17 +126,23 @@ export const disksFail = (count: number): Failure => ({
 })
 
 /** Each running broker in turn shuts down, while those before it are back. */
-export const rollingRestart: Failure = { says: "rolling restart", cases: (scope) => restartsOf(scope, returnOf) }
+export const rollingRestart: ClusterFailure = {
+  says: "rolling restart",
+  cases: (scope) => listRestarts(scope, returnOf),
+}
 
 /** The same, but the next broker stops as soon as the last one runs. */
-export const hastyRestart: Failure = {
+export const restartWithoutWaiting: ClusterFailure = {
   says: "  without waiting for the ISR",
-  cases: (scope) => restartsOf(scope, lateReturnOf),
+  cases: (scope) => listRestarts(scope, lateReturnOf),
 }
 
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
-function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): readonly (readonly Incident[])[] {
-  const pools = poolsOf({ ...scope, placement: undefined }, mainKindOf(scope.layout))
+function listRestarts(
+  scope: FailureScope,
+  comesBack: (server: LayoutServer) => Incident,
+): readonly (readonly Incident[])[] {
+  const pools = groupIntoPools({ ...scope, placement: undefined }, mainKindOf(scope.layout))
   const servers = isEnsemble(scope.layout) ? pools.flat() : pools.flatMap((pool) => pool.slice(0, 1))
   const restarts = servers.map((last, index) => [
     ...servers.slice(0, index).flatMap((before) => [shutdownOf(before), comesBack(before)]),
@@ -150,7 +157,7 @@ function restartsOf(scope: Scope, comesBack: (server: Server) => Incident): read
 }
 
 /** One failure after another, in every way. */
-export const both = (says: string, first: Failure, second: Failure): Failure => ({
+export const combineFailures = (says: string, first: ClusterFailure, second: ClusterFailure): ClusterFailure => ({
   says,
   cases: (scope) =>
     first.cases(second.named?.length ? { ...scope, placement: undefined } : scope).flatMap((before) => {
@@ -160,43 +167,50 @@ export const both = (says: string, first: Failure, second: Failure): Failure => 
   named: [...(first.named ?? []), ...(second.named ?? [])],
 })
 
-const downAfter = (down: readonly Server[], { does, servers }: Incident): readonly Server[] =>
+const downAfter = (down: readonly LayoutServer[], { does, servers }: Incident): readonly LayoutServer[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
 /** A voter's rack matters if a rack fails too. A larger quorum would have too many cases, so its racks are ignored. */
 const votersByRackMax = 9
 
 /** The running processes of a kind, in pools of interchangeable ones. Replicas have pools of their own. */
-function poolsOf({ layout, replicas, down, placement }: Scope, kind: Server["kind"]): readonly (readonly Server[])[] {
+function groupIntoPools(
+  { layout, replicas, down, placement }: FailureScope,
+  kind: LayoutServer["kind"],
+): readonly (readonly LayoutServer[])[] {
   const { metadata } = layout
   const running = (kind === "broker" ? brokersOf(layout) : votersOf(layout)).filter((one) => !down.includes(one))
   // ZooKeeper's servers differ in whether they lead, and in their groups. The last one leads at first.
-  const isUnique = ({ seat }: Server): boolean =>
-    metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctSeats(layout) || seat === metadata.servers)
+  const isUnique = ({ seat }: LayoutServer): boolean =>
+    metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctVoters(layout) || seat === metadata.servers)
   const isSmall = votersOf(layout).length <= votersByRackMax
-  const rackOf = ({ seat, rack }: Server): string | undefined => (isSmall && seat !== undefined ? rack : "")
+  const rackOf = ({ seat, rack }: LayoutServer): string | undefined => (isSmall && seat !== undefined ? rack : "")
   const others = groupBy(
     running.filter((one) => !replicas.includes(one)),
     (one) => (isUnique(one) ? one : `${one.kind} ${traitsOf(one)} ${rackOf(one)}`),
   )
-  const copies = groupBy(
+  const replicaPools = groupBy(
     replicas.filter((one) => running.includes(one)),
-    (one) => (placement ? firstLike(placement, one) : one),
+    (one) => (placement ? findEquivalentFollower(placement, one) : one),
   )
-  return [...copies.values(), ...others.values()]
+  return [...replicaPools.values(), ...others.values()]
 }
 
 /**
  * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead. It does most
  * harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried too.
  */
-function choicesOf(scope: Scope, kind: Server["kind"], count: number): readonly (readonly Server[])[] {
-  const ranks: readonly ((server: Server) => number)[] = [
+function chooseServers(
+  scope: FailureScope,
+  kind: LayoutServer["kind"],
+  count: number,
+): readonly (readonly LayoutServer[])[] {
+  const ranks: readonly ((server: LayoutServer) => number)[] = [
     () => 0,
     (server) => (server.seat === undefined ? 2 : Number(scope.replicas.includes(server))),
     (server) => Number(server.isEphemeral === true),
   ]
-  const orders = selections(poolsOf(scope, kind), count).flatMap((servers) =>
+  const orders = selectFromPools(groupIntoPools(scope, kind), count).flatMap((servers) =>
     ranks.map((rank) => servers.toSorted((a, b) => rank(a) - rank(b))),
   )
   return [...groupBy(orders, (servers) => servers.map(nameOf).join()).values()].map(([first]) => first)
@@ -206,13 +220,13 @@ function choicesOf(scope: Scope, kind: Server["kind"], count: number): readonly 
  * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives its first
  * ones. If there are too few items, it takes all.
  */
-function selections<T>(pools: readonly (readonly T[])[], count: number): readonly (readonly T[])[] {
+function selectFromPools<T>(pools: readonly (readonly T[])[], count: number): readonly (readonly T[])[] {
   const [pool, ...others] = pools
   if (pool === undefined || count === 0) return [[]]
   const elsewhere = others.reduce((sum, { length }) => sum + length, 0)
   const most = Math.min(pool.length, count)
   const least = Math.min(most, Math.max(0, count - elsewhere))
   return Array.from({ length: most - least + 1 }, (_, fewer) => most - fewer).flatMap((taken) =>
-    selections(others, count - taken).map((rest) => [...pool.slice(0, taken), ...rest]),
+    selectFromPools(others, count - taken).map((rest) => [...pool.slice(0, taken), ...rest]),
   )
 }

@@ -2,11 +2,11 @@ import type { ReleaseProfiles } from "../../driver/release.ts"
 import { isHierarchicalQuorum, majority } from "../../model/quorum/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { readVoterWeights } from "../../model/zookeeper/groups.ts"
-import type { Cluster, Metadata, TopicSettings } from "./cluster.ts"
+import type { ClusterSummary, MetadataQuorum, ReplicationSettings } from "./cluster.ts"
 import type { ObservedPartition } from "./files/setting.ts"
 
 /** A process that can fail. A combined node is one broker that is also a voter, so it fails as a whole. */
-export interface Server {
+export interface LayoutServer {
   readonly kind: "broker" | "controller" | "zookeeper"
   readonly id: number
   /** Its number among the voters of the quorum, from 1 on. */
@@ -17,14 +17,14 @@ export interface Server {
   /** Whether it is down before anything fails. */
   readonly isDown?: boolean | undefined
   /** The mistake in the configuration because of which it is down. */
-  readonly mistake?: string | undefined
+  readonly configError?: string | undefined
   /** Whether it stays out of its ensemble after a restart. */
   readonly cannotRejoin?: boolean | undefined
   /** The seats of the ZooKeeper servers that a broker has no address of. */
   readonly unknownSeats?: readonly number[] | undefined
 }
 
-export interface Topic extends TopicSettings {
+export interface ClusterTopic extends ReplicationSettings {
   /** Null stands for the topics that will be created with the brokers' defaults. */
   readonly name: string | null
   /** Without them, the topic may be on any brokers that Kafka would choose. */
@@ -41,18 +41,18 @@ export interface DowntimeLimit {
 }
 
 /** A real cluster: its processes with their ids, and its topics. */
-export interface Layout {
-  readonly servers: readonly Server[]
-  readonly metadata: Metadata
+export interface ClusterLayout {
+  readonly servers: readonly LayoutServer[]
+  readonly metadata: MetadataQuorum
   readonly profiles?: ReleaseProfiles | undefined
   /** Whether Kafka knows the racks, and spreads the replicas of a new partition over them. */
   readonly isRackAware: boolean
   /** The topics of applications. There is at least one, if there are brokers. */
-  readonly topics: readonly Topic[]
+  readonly topics: readonly ClusterTopic[]
   /** `__consumer_offsets`. */
-  readonly offsets: Topic
+  readonly offsets: ClusterTopic
   /** `__transaction_state`. Null before Kafka 0.11. */
-  readonly transactions: Topic | null
+  readonly transactions: ClusterTopic | null
   /** Whether the input configures or lists transactions. Only then does a requirement count them. */
   readonly usesTransactions: boolean
   readonly downtimeLimits?: readonly DowntimeLimit[]
@@ -61,42 +61,42 @@ export interface Layout {
 /** What operators call each kind of process. */
 export const kindNames = { broker: "broker", zookeeper: "ZooKeeper server", controller: "controller" } as const
 
-export const nameOf = ({ kind, id }: Server): string => `${kindNames[kind]} ${id}`
+export const nameOf = ({ kind, id }: LayoutServer): string => `${kindNames[kind]} ${id}`
 
-export const brokersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
+export const brokersOf = ({ servers }: Pick<ClusterLayout, "servers">): readonly LayoutServer[] =>
   servers.filter(({ kind }) => kind === "broker")
 
-export const votersOf = ({ servers }: Pick<Layout, "servers">): readonly Server[] =>
+export const votersOf = ({ servers }: Pick<ClusterLayout, "servers">): readonly LayoutServer[] =>
   servers.filter(({ seat }) => seat !== undefined)
 
 /** Whether it is a ZooKeeper ensemble without Kafka. */
-export const isEnsemble = ({ servers }: Pick<Layout, "servers">): boolean =>
+export const isEnsemble = ({ servers }: Pick<ClusterLayout, "servers">): boolean =>
   servers.every(({ kind }) => kind === "zookeeper")
 
 /** The kind of process that clients use. Disks, racks and rolling restarts are about these. */
-export const mainKindOf = (layout: Pick<Layout, "servers">): Server["kind"] =>
+export const mainKindOf = (layout: Pick<ClusterLayout, "servers">): LayoutServer["kind"] =>
   isEnsemble(layout) ? "zookeeper" : "broker"
 
 /** Why servers are down, as far as their configuration is the cause. */
-export const mistakesOf = ({ servers }: Pick<Layout, "servers">): readonly string[] => [
-  ...new Set(servers.flatMap(({ mistake }) => mistake ?? [])),
+export const configErrorsOf = ({ servers }: Pick<ClusterLayout, "servers">): readonly string[] => [
+  ...new Set(servers.flatMap(({ configError }) => configError ?? [])),
 ]
 
 /** Whether it matters which of ZooKeeper's servers fail, and not only how many. */
-export const hasDistinctSeats = ({ metadata, servers }: Layout): boolean =>
+export const hasDistinctVoters = ({ metadata, servers }: ClusterLayout): boolean =>
   metadata.kind === "zookeeper" &&
   (metadata.groups !== undefined || servers.some((one) => one.unknownSeats !== undefined))
 
 /** The processes of each rack. It is empty if the racks are not known. */
-export function racksOf(layout: Pick<Layout, "servers">): ReadonlyMap<string, readonly Server[]> {
-  const racks = new Map<string, Server[]>()
+export function racksOf(layout: Pick<ClusterLayout, "servers">): ReadonlyMap<string, readonly LayoutServer[]> {
+  const racks = new Map<string, LayoutServer[]>()
   for (const server of layout.servers)
     if (server.rack !== undefined) racks.set(server.rack, [...(racks.get(server.rack) ?? []), server])
   return racks
 }
 
 /** Whether the voters among some servers are enough to commit metadata. */
-export function isQuorumIn({ metadata }: Pick<Layout, "metadata">, servers: Iterable<Server>): boolean {
+export function isQuorumIn({ metadata }: Pick<ClusterLayout, "metadata">, servers: Iterable<LayoutServer>): boolean {
   const present = [...servers].flatMap(({ seat }) => seat ?? [])
   if (metadata.kind === "kraft") return present.length >= majority(metadata.controllers)
   const seats = readVoterWeights(metadata)
@@ -105,26 +105,28 @@ export function isQuorumIn({ metadata }: Pick<Layout, "metadata">, servers: Iter
 }
 
 /** Whether there is a quorum before anything fails. */
-export const hasQuorum = (layout: Pick<Layout, "metadata" | "servers">): boolean =>
+export const hasQuorum = (layout: Pick<ClusterLayout, "metadata" | "servers">): boolean =>
   isQuorumIn(
     layout,
     layout.servers.filter(({ isDown }) => !isDown),
   )
 
 /** A topic that no tool has shown, and that has more replicas than there are brokers, cannot be created. */
-export const canExist = (layout: Pick<Layout, "servers">, { partitions, replicationFactor }: Topic): boolean =>
-  partitions !== undefined || replicationFactor <= brokersOf(layout).length
+export const canExist = (
+  layout: Pick<ClusterLayout, "servers">,
+  { partitions, replicationFactor }: ClusterTopic,
+): boolean => partitions !== undefined || replicationFactor <= brokersOf(layout).length
 
 /** The internal topics that count for a verdict. That for transactions does only if the cluster uses them. */
-export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: Layout): Needed => ({
+export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: ClusterLayout): Needed => ({
   groups: [offsets],
   transactions: usesTransactions && transactions !== null ? [transactions] : [],
 })
 
-type Needed = Readonly<Record<"groups" | "transactions", readonly Topic[]>>
+type Needed = Readonly<Record<"groups" | "transactions", readonly ClusterTopic[]>>
 
 /** The numbers of a cluster, for the topics with some settings. */
-export function summaryOf(layout: Layout, settings: TopicSettings): Cluster {
+export function summarizeCluster(layout: ClusterLayout, settings: ReplicationSettings): ClusterSummary {
   const { replicationFactor, minInsyncReplicas, uncleanElection } = settings
   const { metadata, profiles } = layout
   const brokers = brokersOf(layout)

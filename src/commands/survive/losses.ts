@@ -1,11 +1,11 @@
-import { modelledMost } from "./cluster.ts"
+import { modelSizeMax } from "./cluster.ts"
 import { failureOf, returnOf, returnWithoutDisk } from "./failures.ts"
-import { type Kind, labelsOf } from "./kinds.ts"
-import { canExist, type Layout } from "./layout.ts"
-import { groupsOf, type Placement } from "./placements.ts"
-import type { Chapter } from "./runs/chapter.ts"
-import { after, emptyRun, type Incident, presentRun, type Run } from "./runs/run.ts"
-import { hasLost, shortestLosses } from "./stories.ts"
+import { labelsOf, type TopicClass } from "./kinds.ts"
+import { type ClusterLayout, canExist } from "./layout.ts"
+import { groupPartitions, type PartitionPlacement } from "./placements.ts"
+import type { SurvivalEvent } from "./runs/chapter.ts"
+import { applyIncident, type Incident, type PartitionRun, startCurrentRun, startEmptyRun } from "./runs/run.ts"
+import { findShortestLosses, hasLost } from "./stories.ts"
 
 /**
  * How a record can be lost:
@@ -19,24 +19,28 @@ const lossKinds = ["failures", "lostDisk", "power", "acks1"] as const
 export type LossKind = (typeof lossKinds)[number]
 
 /** The search result for one cause of data loss. */
-export interface Loss {
+export interface LossResult {
   readonly kind: LossKind
   /** A shortest counterexample. Null if no sequence of events loses a record of any topic. */
-  readonly story: readonly Chapter[] | null
+  readonly story: readonly SurvivalEvent[] | null
   /** Topics that can lose a record in this way. The counterexample uses the first of them. */
   readonly topics: readonly string[]
   /** The topics that were searched. */
   readonly covers: readonly string[]
 }
 
-type Found = { readonly [K in LossKind]?: readonly Chapter[] | undefined }
+type Found = { readonly [K in LossKind]?: readonly SurvivalEvent[] | undefined }
 
 /** Looks for a shortest timeline of each kind of loss, for each kind of topic, with up to so many events. */
-export function lossesOf(layout: Layout, kinds: readonly Kind[], events: number): readonly Loss[] {
-  const starts = kinds.flatMap((kind) => startsOf(layout, kind))
+export function searchLosses(
+  layout: ClusterLayout,
+  kinds: readonly TopicClass[],
+  events: number,
+): readonly LossResult[] {
+  const starts = kinds.flatMap((kind) => listStarts(layout, kind))
   const own = new Set(layout.topics)
   // Kafka writes to its own topics with acks=all.
-  const topicsOf = ({ topics }: Start, kind: LossKind): Kind["topics"] =>
+  const topicsOf = ({ topics }: Start, kind: LossKind): TopicClass["topics"] =>
     topics.filter((topic) => kind !== "acks1" || own.has(topic))
   const searched: (Start & Found)[] = []
   // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter timeline.
@@ -63,17 +67,17 @@ export function lossesOf(layout: Layout, kinds: readonly Kind[], events: number)
 }
 
 /** Whether brokers that fail and come back can lose a record, without any failed disk. */
-export const losesRecords = (layout: Layout, kind: Kind, events: number): boolean =>
-  startsOf(layout, kind).some(
+export const losesRecords = (layout: ClusterLayout, kind: TopicClass, events: number): boolean =>
+  listStarts(layout, kind).some(
     ({ run }) => search(run, (kind) => (kind === "failures" ? events : 0)).failures !== undefined,
   )
 
-const isHealthy = ({ copies, hasLeader }: Placement): boolean =>
+const isHealthy = ({ copies, hasLeader }: PartitionPlacement): boolean =>
   hasLeader && copies.every(({ state }) => state === "inSync")
 
 interface Start {
-  readonly run: Run
-  readonly topics: Kind["topics"]
+  readonly run: PartitionRun
+  readonly topics: TopicClass["topics"]
   readonly isPresent: boolean
 }
 
@@ -81,44 +85,49 @@ interface Start {
  * Where the search begins: at the partitions as they are now, so that a timeline has their brokers. Leaders move and replicas catch up,
  * so it also begins at every placement that the topics may get. No timeline has a rack, so racks make no difference.
  */
-function startsOf(given: Layout, kind: Kind): readonly Start[] {
+function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   const now = { ...given, servers: given.servers.map(({ rack: _, ...server }) => server) }
   const healthy = { ...given, servers: now.servers.map(({ isDown: _, ...server }) => server) }
   const topics = kind.topics.filter((topic) => canExist(given, topic))
   // During a reassignment, a topic shows more replicas than it will have.
-  const replicationFactor = Math.min(kind.settings.replicationFactor, modelledMost)
-  const possible = groupsOf(healthy, topics.length === 0 ? [] : [{ ...kind.settings, replicationFactor, name: null }])
-  const present = groupsOf(now, topics).map(({ example, members }) => ({
-    run: (isHealthy(example) && !now.servers.some(({ isDown, seat }) => isDown && seat) ? emptyRun : presentRun)(
-      now,
-      example,
-    ),
+  const replicationFactor = Math.min(kind.settings.replicationFactor, modelSizeMax)
+  const possible = groupPartitions(
+    healthy,
+    topics.length === 0 ? [] : [{ ...kind.settings, replicationFactor, name: null }],
+  )
+  const present = groupPartitions(now, topics).map(({ example, members }) => ({
+    run: (isHealthy(example) && !now.servers.some(({ isDown, seat }) => isDown && seat)
+      ? startEmptyRun
+      : startCurrentRun)(now, example),
     topics: [...new Set(members.map(({ topic }) => topic))],
     isPresent: true,
   }))
-  return [...present, ...possible.map(({ example }) => ({ run: emptyRun(healthy, example), topics, isPresent: false }))]
+  return [
+    ...present,
+    ...possible.map(({ example }) => ({ run: startEmptyRun(healthy, example), topics, isPresent: false })),
+  ]
 }
 
 const write: Incident = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
 
 /** All that can happen in a timeline. */
-export const incidentsOf = ({ replicas }: Run): readonly Incident[] => [
+export const listIncidents = ({ replicas }: PartitionRun): readonly Incident[] => [
   write,
   ...[failureOf, returnOf, returnWithoutDisk].flatMap((incident) => replicas.map(incident)),
 ]
 
 /** `longest` says how many events a timeline of each kind may have. With 0 it is not wanted. */
-function search(start: Run, longest: (kind: LossKind) => number): Found {
+function search(start: PartitionRun, longest: (kind: LossKind) => number): Found {
   const { replicas } = start
-  const { withDisks, withoutDisk } = shortestLosses(start, incidentsOf(start), {
+  const { withDisks, withoutDisk } = findShortestLosses(start, listIncidents(start), {
     withDisks: longest("failures"),
     withoutDisk: longest("lostDisk"),
   })
-  const lossBy = (kind: LossKind, ...some: readonly Incident[]): readonly Chapter[] | undefined => {
+  const lossBy = (kind: LossKind, ...some: readonly Incident[]): readonly SurvivalEvent[] | undefined => {
     if (longest(kind) === 0) return undefined
-    let run: Run | undefined = start
+    let run: PartitionRun | undefined = start
     for (const incident of some) {
-      run = run && after(run, incident)
+      run = run && applyIncident(run, incident)
       if (run !== undefined && hasLost(run)) return run.story
     }
     return undefined

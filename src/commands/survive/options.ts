@@ -2,10 +2,10 @@ import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { formatPath } from "../../support/problem.ts"
 import { validateData } from "../../support/validate.ts"
-import type { Given } from "./interpret/given.ts"
+import type { ClusterOverrides } from "./interpret/given.ts"
 
 /** The cluster to check, and the failures it must survive. Without `files` and `texts`, the default cluster is used. */
-export interface SurviveOptions extends Given {
+export interface SurviveOptions extends ClusterOverrides {
   /** Paths of files and folders, and `-` for standard input. */
   readonly files?: readonly string[] | undefined
   /** In-memory inputs, by file name: `{ "topics.txt": output }`. */
@@ -29,7 +29,7 @@ export interface LiveOptions extends SurviveOptions {
 }
 
 /** The largest value of each number. The smallest is 1, or 0 for `brokers`. */
-export const most = {
+export const optionLimits = {
   brokers: 1_000,
   replicationFactor: 7,
   minInsyncReplicas: 7,
@@ -51,8 +51,8 @@ export const checkLiveOptions = (options: LiveOptions): void =>
 export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}): void {
   const names = z.array(z.string())
   const schema = z.strictObject({
-    ...Object.fromEntries(Object.entries(most).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
-    brokers: z.int().min(0).max(most.brokers),
+    ...Object.fromEntries(Object.entries(optionLimits).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
+    brokers: z.int().min(0).max(optionLimits.brokers),
     uncleanElection: z.boolean(),
     kafka: z.string(),
     cluster: z.string(),

@@ -2,12 +2,12 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { isThorough, runs } from "../../../test/thorough.ts"
 import { upTo } from "../../model/up-to.ts"
-import { someFail, someRacks, theseFail } from "./failures.ts"
-import { brokersOf, isQuorumIn, type Layout, racksOf, type Server, type Topic } from "./layout.ts"
-import { groupsOf } from "./placements.ts"
-import { judged } from "./requirement.ts"
+import { failAny, failAnyRacks, failServers } from "./failures.ts"
+import { brokersOf, type ClusterLayout, type ClusterTopic, isQuorumIn, type LayoutServer, racksOf } from "./layout.ts"
+import { groupPartitions } from "./placements.ts"
+import { checkRequirement } from "./requirement.ts"
 
-const internal: Topic = {
+const internal: ClusterTopic = {
   name: "__consumer_offsets",
   replicationFactor: 1,
   minInsyncReplicas: 1,
@@ -26,10 +26,10 @@ const layouts = fc
     })
     return fc
       .record({ partitions: fc.array(partition, { minLength: 1, maxLength: 12 }), minimum: fc.constantFrom(1, 2) })
-      .map(({ partitions, minimum }): Layout => {
+      .map(({ partitions, minimum }): ClusterLayout => {
         const voters = brokers.filter(({ votes }) => votes)
         const servers = brokers.map(
-          (one, at): Server => ({
+          (one, at): LayoutServer => ({
             kind: "broker",
             id: ids[at] ?? 0,
             rack: one.rack,
@@ -50,7 +50,7 @@ const layouts = fc
   })
 
 /** The partitions whose writes stop when some servers fail at once, by counting. The product never does that. */
-function counted(layout: Layout, gone: readonly Server[]): readonly string[] {
+function counted(layout: ClusterLayout, gone: readonly LayoutServer[]): readonly string[] {
   const ids = brokersOf({ servers: gone }).map(({ id }) => id)
   const hasQuorum = isQuorumIn(
     layout,
@@ -72,13 +72,14 @@ test.runIf(isThorough)(
       const brokers = brokersOf(layout)
       const pairs = brokers.flatMap((one, at) => brokers.slice(at + 1).map((other) => [one, other]))
       const questions = [
-        ...brokers.map((one) => [theseFail([one]), [[one]]] as const),
-        [someFail("broker", 1), brokers.map((one) => [one])],
-        [someFail("broker", 2), pairs],
-        [someRacks("fail", 1), [...racksOf(layout).values()]],
+        ...brokers.map((one) => [failServers([one]), [[one]]] as const),
+        [failAny("broker", 1), brokers.map((one) => [one])],
+        [failAny("broker", 2), pairs],
+        [failAnyRacks("fail", 1), [...racksOf(layout).values()]],
       ] as const
       for (const [failure, ways] of questions) {
-        const found = judged(layout, "", failure).breaches.find(({ what }) => what === "writes")?.partitions ?? []
+        const found =
+          checkRequirement(layout, "", failure).breaches.find(({ what }) => what === "writes")?.partitions ?? []
         expect(new Set(found), failure.says).toEqual(new Set(ways.flatMap((gone) => counted(layout, gone))))
         seen.stopped += found.length
         seen.going += (layout.topics[0]?.partitions?.length ?? 0) - found.length
@@ -89,7 +90,7 @@ test.runIf(isThorough)(
   },
 )
 
-const inRacks = (racks: readonly string[], topic: Topic, isRackAware = true): Layout => ({
+const inRacks = (racks: readonly string[], topic: ClusterTopic, isRackAware = true): ClusterLayout => ({
   servers: racks.map((rack, at) => ({ kind: "broker", id: at + 1, rack })),
   metadata: { kind: "kraft", controllers: 1, onBrokers: false },
   ...{ topics: [topic], offsets: internal, transactions: null, usesTransactions: false, isRackAware },
@@ -104,14 +105,14 @@ test("thousands of healthy partitions on 60 brokers are one group", () => {
     upTo(60).map((id) => `${id % 3}`),
     { ...internal, replicationFactor: 3, partitions },
   )
-  expect(groupsOf(layout, layout.topics).map(({ members }) => members.length)).toEqual([6_000])
+  expect(groupPartitions(layout, layout.topics).map(({ members }) => members.length)).toEqual([6_000])
 })
 
 test("Kafka spreads new copies over the racks only if it knows them", () => {
   const spreads = (isRackAware: boolean) => {
     const layout = inRacks(["a", "a", "a", "b", "c"], { ...internal, replicationFactor: 3 }, isRackAware)
     return new Set(
-      groupsOf(layout, layout.topics).map(
+      groupPartitions(layout, layout.topics).map(
         ({ example }) => new Set(example.copies.map(({ broker }) => broker.rack)).size,
       ),
     )

@@ -1,19 +1,28 @@
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
 import {
-  both,
   brokersWithoutClients,
-  disksFail,
-  type Failure,
-  hastyRestart,
+  type ClusterFailure,
+  combineFailures,
+  failAny,
+  failAnyRacks,
+  failDisks,
+  failRack,
+  failServers,
   type RackFault,
+  restartWithoutWaiting,
   rollingRestart,
-  someFail,
-  someRacks,
-  theseFail,
-  thisRack,
 } from "./failures.ts"
-import { brokersOf, isEnsemble, kindNames, type Layout, mainKindOf, racksOf, type Server, votersOf } from "./layout.ts"
+import {
+  brokersOf,
+  type ClusterLayout,
+  isEnsemble,
+  kindNames,
+  type LayoutServer,
+  mainKindOf,
+  racksOf,
+  votersOf,
+} from "./layout.ts"
 
 const things = [
   "broker",
@@ -28,36 +37,39 @@ const things = [
 ]
 
 /** A requirement that is written correctly, and names something that this cluster does not have. */
-export class NotInCluster extends QuorateError {}
+export class NotInClusterError extends QuorateError {}
 
 /** What fails in a requirement such as `any broker`, `2 brokers`, `broker 3`, `rack a` or `a broker and a ZooKeeper server`. */
-export function failureIn(layout: Layout, requires: string): Failure {
-  const lacking = (says: string): Error => new NotInCluster("USAGE", `--require ${requires}: ${says}`)
+export function parseFailure(layout: ClusterLayout, requires: string): ClusterFailure {
+  const lacking = (message: string): Error => new NotInClusterError("USAGE", `--require ${requires}: ${message}`)
   // In "brokers 1 and 2", the number belongs to the list.
   const parts = requires.trim().split(/\s+and\s+(?!\d+(?:\s*,|\s+and\s|$))/i)
   const failures = parts.map((part) => {
     const text = part.replaceAll(/\s+/g, " ")
-    const failure = byName({ layout, lacking }, text) ?? byNumber({ layout, lacking }, text)
+    const failure = parseNamedFailure({ layout, lacking }, text) ?? parseCountedFailure({ layout, lacking }, text)
     if (failure !== undefined) return failure
-    const says = `expected a failure, such as "any broker" or "broker 3"`
-    throw new QuorateError("USAGE", `--require ${requires}: ${says}${formatSuggestion(amountIn(text).thing, things)}`)
+    const message = `expected a failure, such as "any broker" or "broker 3"`
+    throw new QuorateError(
+      "USAGE",
+      `--require ${requires}: ${message}${formatSuggestion(parseAmount(text).thing, things)}`,
+    )
   })
-  return failures.reduce((before, after) => both(requires, before, after))
+  return failures.reduce((before, after) => combineFailures(requires, before, after))
 }
 
-interface Asking {
-  readonly layout: Layout
-  readonly lacking: (says: string) => Error
+interface ParseContext {
+  readonly layout: ClusterLayout
+  readonly lacking: (message: string) => Error
 }
 
-const kinds: Readonly<Record<string, Server["kind"]>> = {
+const kinds: Readonly<Record<string, LayoutServer["kind"]>> = {
   broker: "broker",
   controller: "controller",
   zookeeper: "zookeeper",
   "zookeeper server": "zookeeper",
 }
 
-function serversOf({ layout, lacking }: Asking, kind: Server["kind"]): readonly Server[] {
+function serversOf({ layout, lacking }: ParseContext, kind: LayoutServer["kind"]): readonly LayoutServer[] {
   if (isEnsemble(layout)) {
     if (kind === "zookeeper") return layout.servers
     throw lacking(
@@ -73,7 +85,7 @@ function serversOf({ layout, lacking }: Asking, kind: Server["kind"]): readonly 
   )
 }
 
-function knownRacks({ layout, lacking }: Asking): ReadonlyMap<string, readonly Server[]> {
+function knownRacks({ layout, lacking }: ParseContext): ReadonlyMap<string, readonly LayoutServer[]> {
   const racks = racksOf(layout)
   if (racks.size > 0) return racks
   if (isEnsemble(layout))
@@ -84,55 +96,57 @@ function knownRacks({ layout, lacking }: Asking): ReadonlyMap<string, readonly S
 }
 
 /** `broker 3`, `brokers 1, 2 and 4`, `rack eu-1a cut off`. */
-function byName(asking: Asking, text: string): Failure | undefined {
+function parseNamedFailure(context: ParseContext, text: string): ClusterFailure | undefined {
   const [, written, ids] =
     /^(broker|controller|zookeeper(?: server)?)s?[ -]?(\d+(?:(?:, ?| and )\d+)*)$/i.exec(text) ?? []
   const kind = kinds[written?.toLowerCase() ?? ""]
   if (kind !== undefined && ids !== undefined) {
-    const servers = serversOf(asking, kind)
-    const serverOf = (id: string): Server => {
+    const servers = serversOf(context, kind)
+    const serverOf = (id: string): LayoutServer => {
       const server = servers.find((one) => one.id === Number(id))
       if (server !== undefined) return server
       const valid = joinTruncated(servers.map((one) => String(one.id)))
-      throw asking.lacking(`expected the id of a ${kindNames[kind]}, found ${id}; valid: ${valid}`)
+      throw context.lacking(`expected the id of a ${kindNames[kind]}, found ${id}; valid: ${valid}`)
     }
-    return theseFail(ids.split(/\D+/).map(serverOf))
+    return failServers(ids.split(/\D+/).map(serverOf))
   }
   const [, rack, cutOff] = /^(?:rack|site|zone) (?!cut off$)(.+?)( cut off)?$/i.exec(text) ?? []
   if (rack === undefined) return undefined
-  const racks = knownRacks(asking)
+  const racks = knownRacks(context)
   const servers = racks.get(rack)
-  if (servers !== undefined) return thisRack(cutOff === undefined ? "fail" : "cutOff", rack, servers)
-  throw asking.lacking(`expected the name of a rack, found ${rack}${formatSuggestion(rack, racks.keys())}`)
+  if (servers !== undefined) return failRack(cutOff === undefined ? "fail" : "cutOff", rack, servers)
+  throw context.lacking(`expected the name of a rack, found ${rack}${formatSuggestion(rack, racks.keys())}`)
 }
 
 const numbers = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]
 
-function amountIn(text: string): { readonly count: number; readonly thing: string } {
+function parseAmount(text: string): { readonly count: number; readonly thing: string } {
   const [first = "", ...rest] = text.replace(/^(?:any|an?|each|every) /i, "").split(" ")
   const count = /^\d+$/.test(first) ? Number(first) : numbers.indexOf(first.toLowerCase())
   return count < 0 ? { count: 1, thing: [first, ...rest].join(" ") } : { count, thing: rest.join(" ") }
 }
 
 /** `any broker`, `2 disks`, `a site cut off`. */
-function byNumber(asking: Asking, text: string): Failure | undefined {
-  const { count, thing: written } = amountIn(text)
+function parseCountedFailure(context: ParseContext, text: string): ClusterFailure | undefined {
+  const { count, thing: written } = parseAmount(text)
   const thing = written.toLowerCase().replace(/s(?= cut off|$)/, "")
   const upTo = (most: number): number => {
     if (count >= 1 && count <= most) return count
-    throw asking.lacking(`expected a number from 1 to ${most}, found ${count}`)
+    throw context.lacking(`expected a number from 1 to ${most}, found ${count}`)
   }
-  const some = (kind: Server["kind"]): number => upTo(serversOf(asking, kind).length)
-  const racks = (does: RackFault): Failure => someRacks(does, upTo(knownRacks(asking).size))
+  const some = (kind: LayoutServer["kind"]): number => upTo(serversOf(context, kind).length)
+  const racks = (does: RackFault): ClusterFailure => failAnyRacks(does, upTo(knownRacks(context).size))
   const kind = Object.hasOwn(kinds, thing) ? kinds[thing] : undefined
-  if (kind !== undefined) return someFail(kind, some(kind))
+  if (kind !== undefined) return failAny(kind, some(kind))
   if (/^(rack|site|zone)$/.test(thing)) return racks("fail")
   if (/^(rack|site|zone) cut off$/.test(thing)) return racks("cutOff")
   if (/^broker cut off from clients?$/.test(thing)) return brokersWithoutClients(some("broker"))
-  if (thing === "disk") return disksFail(some(mainKindOf(asking.layout)))
+  if (thing === "disk") return failDisks(some(mainKindOf(context.layout)))
   if (thing === "rolling restart") return rollingRestart
   if (thing !== "rolling restart without waiting") return undefined
-  if (isEnsemble(asking.layout))
-    throw asking.lacking('an ensemble has no ISR to wait for. For restarts that overlap, require "2 ZooKeeper servers"')
-  return hastyRestart
+  if (isEnsemble(context.layout))
+    throw context.lacking(
+      'an ensemble has no ISR to wait for. For restarts that overlap, require "2 ZooKeeper servers"',
+    )
+  return restartWithoutWaiting
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest"
-import { meaning } from "../../../test/operator-files.ts"
-import type { Given } from "./interpret/given.ts"
-import { failureIn } from "./required-failure.ts"
-import { judged } from "./requirement.ts"
+import { interpretOne } from "../../../test/operator-files.ts"
+import type { ClusterOverrides } from "./interpret/given.ts"
+import { parseFailure } from "./required-failure.ts"
+import { checkRequirement } from "./requirement.ts"
 
-function judge(requires: string, given: Given = {}) {
-  const { layout } = meaning([], given)
-  return judged(layout, requires, failureIn(layout, requires))
+function judge(requires: string, given: ClusterOverrides = {}) {
+  const { layout } = interpretOne([], given)
+  return checkRequirement(layout, requires, parseFailure(layout, requires))
 }
 
 describe("the default cluster survives", () => {

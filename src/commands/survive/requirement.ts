@@ -1,38 +1,38 @@
-import { type Failure, nothing } from "./failures.ts"
+import { type ClusterFailure, noFailure } from "./failures.ts"
 import { defaultTopics, labelsOf } from "./kinds.ts"
-import { canExist, internalTopicsOf, type Layout, type Topic } from "./layout.ts"
-import { type Group, groupsOf, type Member } from "./placements.ts"
-import type { Chapter } from "./runs/chapter.ts"
-import { type Tried, tried, worstWay } from "./tried.ts"
+import { type ClusterLayout, type ClusterTopic, canExist, internalTopicsOf } from "./layout.ts"
+import { type GroupedPartition, groupPartitions, type PartitionGroup } from "./placements.ts"
+import type { SurvivalEvent } from "./runs/chapter.ts"
+import { type FailureCase, findWorstCase, runFailureCases } from "./tried.ts"
 
 /** From the worst to the mildest. */
-const breaches = ["records", "writes", "groups", "transactions"] as const
+const violationKinds = ["records", "writes", "groups", "transactions"] as const
 
-export type Breach = (typeof breaches)[number]
+export type RequirementViolationKind = (typeof violationKinds)[number]
 
 /**
  * The verdict on one requirement. It is met if acks=all writes and consumer groups keep working, and no acknowledged record is
  * lost. Transactions count if the cluster uses them.
  */
-export interface Judged {
+export interface RequirementVerdict {
   readonly requires: string
   readonly isMet: boolean
   /** Why the input is not enough to decide. If this is not empty, `isMet` is false and `broken` is null. */
   readonly doubts: readonly string[]
   /** The worst violation, or null if there is none. */
-  readonly broken: Breach | null
+  readonly broken: RequirementViolationKind | null
   /** The topics affected by the worst violation. Empty if it only affects new topics with the broker defaults. */
   readonly topics: readonly string[]
   /** A counterexample for the worst violation. */
-  readonly story: readonly Chapter[] | null
+  readonly story: readonly SurvivalEvent[] | null
   /** All violations, worst first. */
-  readonly breaches: readonly Broken[]
+  readonly breaches: readonly RequirementViolation[]
   /** The topics that were checked. */
   readonly covers: readonly string[]
 }
 
-export interface Broken {
-  readonly what: Breach
+export interface RequirementViolation {
+  readonly what: RequirementViolationKind
   readonly topics: readonly string[]
   /** Such as `orders-0`, if the input lists them. */
   readonly partitions: readonly string[]
@@ -43,28 +43,32 @@ export interface Broken {
 }
 
 /** Lets everything fail that a requirement names, in each way, for all partitions. */
-export function judged(layout: Layout, requires: string, failure: Failure): Judged {
+export function checkRequirement(layout: ClusterLayout, requires: string, failure: ClusterFailure): RequirementVerdict {
   const needs = { writes: layout.topics, ...internalTopicsOf(layout) }
   const all = [...new Set(Object.values(needs).flat())]
-  const groups = groupsOf(layout, all, failure.named).map((one) => ({
+  const groups = groupPartitions(layout, all, failure.named).map((one) => ({
     ...one,
-    ways: tried(layout, one.example, failure),
+    ways: runFailureCases(layout, one.example, failure),
   }))
-  const found = breaches.flatMap((what) => {
+  const found = violationKinds.flatMap((what) => {
     const topics = new Set(what === "records" ? all : needs[what])
-    const isBroken = ({ fate }: Tried): boolean => !(what === "records" ? fate.keepsRecords : fate.writes)
+    const isBroken = ({ outcome }: FailureCase): boolean =>
+      !(what === "records" ? outcome.keepsRecords : outcome.writes)
     const harmed = groups
       .filter(({ ways }) => ways.some(isBroken))
       .map((group) => ({ ...group, members: group.members.filter(({ topic }) => topics.has(topic)) }))
       .filter(({ members }) => members.length > 0)
     const missing = what === "records" ? [] : [...topics].filter((topic) => !canExist(layout, topic))
     if (harmed.length + missing.length === 0) return []
-    const isOld = ({ example }: Group): boolean => tried(layout, example, nothing).some(isBroken)
-    const news = harmed.filter((one) => !isOld(one))
-    const story = worstWay(news.flatMap(({ ways }) => ways.filter(isBroken)))?.run.story ?? []
+    const isOld = ({ example }: PartitionGroup): boolean => runFailureCases(layout, example, noFailure).some(isBroken)
+    const newlyHarmed = harmed.filter((one) => !isOld(one))
+    const story = findWorstCase(newlyHarmed.flatMap(({ ways }) => ways.filter(isBroken)))?.run.story ?? []
     const old = harmed.filter(isOld)
-    const before = { brokenAlready: namesIn(layout, [old], []).partitions.length, isBrokenAlready: news.length === 0 }
-    return [{ broken: { what, ...namesIn(layout, [news, old], missing), ...before }, story }]
+    const before = {
+      brokenAlready: listAffected(layout, [old], []).partitions.length,
+      isBrokenAlready: newlyHarmed.length === 0,
+    }
+    return [{ broken: { what, ...listAffected(layout, [newlyHarmed, old], missing), ...before }, story }]
   })
   const [worst] = found
   return {
@@ -80,13 +84,13 @@ export function judged(layout: Layout, requires: string, failure: Failure): Judg
 }
 
 /** The partitions of each list of groups come in the order of the input. */
-function namesIn(
-  { topics }: Layout,
-  harmed: readonly (readonly Group[])[],
-  missing: readonly Topic[],
-): Pick<Broken, "topics" | "partitions"> {
+function listAffected(
+  { topics }: ClusterLayout,
+  harmed: readonly (readonly PartitionGroup[])[],
+  missing: readonly ClusterTopic[],
+): Pick<RequirementViolation, "topics" | "partitions"> {
   const places = new Map(topics.map((topic, place) => [topic, place]))
-  const placeOf = ({ topic }: Member): number => places.get(topic) ?? topics.length
+  const placeOf = ({ topic }: GroupedPartition): number => places.get(topic) ?? topics.length
   const members = harmed.flatMap((groups) =>
     groups
       .flatMap((group) => group.members)

@@ -4,7 +4,7 @@ import { propertiesByName } from "../../formats/spec/system.ts"
 import { chooseBaseline } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
-import type { Chapter, Retraced } from "./runs/chapter.ts"
+import type { RetracedRun, SurvivalEvent } from "./runs/chapter.ts"
 
 /** What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the trace. */
 const endings = {
@@ -17,11 +17,11 @@ const endings = {
   writes: ["writes-go-on"],
 } as const
 
-export type Ending = keyof typeof endings
+export type TimelineEnding = keyof typeof endings
 
 /** A timeline as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does. */
-export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData | undefined {
-  const run = story.at(-1)?.retrace()
+export function timelineToTrace(timeline: readonly SurvivalEvent[], ending: TimelineEnding): TraceData | undefined {
+  const run = timeline.at(-1)?.retrace()
   if (run === undefined) return undefined
   const system = findBuiltInSystem(run.system)
   const config = run.config as TraceData["config"]
@@ -32,15 +32,15 @@ export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData
   const steps = takeEnabledSteps(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
   const shared = { model: system.name, baseline: chooseBaseline(system.name, config), config, steps }
   for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
-    const data = { ...shared, property: property.name, says: summary(story, run) }
+    const data = { ...shared, property: property.name, says: summarize(timeline, run) }
     const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
     if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
   }
   return undefined
 }
 
-function summary(story: readonly Chapter[], { ids, system }: Retraced): string {
-  const events = story.map(({ event }) => event).join("; ")
+function summarize(timeline: readonly SurvivalEvent[], { ids, system }: RetracedRun): string {
+  const events = timeline.map(({ event }) => event).join("; ")
   const isRenamed = ids.some((id, index) => id !== index + 1)
   return `A timeline from quorate survive: ${events}${isRenamed ? `. In this trace, ${system === "zookeeper" ? "servers" : "brokers"} ${ids.join(", ")} are renumbered from 1` : ""}`
 }

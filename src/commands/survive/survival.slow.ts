@@ -1,21 +1,22 @@
 import { describe, expect, test } from "vitest"
-import { combined, compose, kraftNodes, meaning } from "../../../test/operator-files.ts"
+import { combined, compose, interpretOne, kraftNodes } from "../../../test/operator-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
-import type { Given } from "./interpret/given.ts"
-import { type LossKind, lossesOf } from "./losses.ts"
-import { type Row, rowsOf } from "./rows.ts"
+import type { ClusterOverrides } from "./interpret/given.ts"
+import { type LossKind, searchLosses } from "./losses.ts"
+import { computeRows, type FailureRow } from "./rows.ts"
 
-const usualCluster: Given = {}
-const kraft: Given = { controllers: 3 }
+const usualCluster: ClusterOverrides = {}
+const kraft: ClusterOverrides = { controllers: 3 }
 
-function rowsFor(given: Given, ...files: readonly string[]) {
-  const { layout, kind } = meaning(files, given)
-  return rowsOf(layout, kind)
+function rowsFor(given: ClusterOverrides, ...files: readonly string[]) {
+  const { layout, kind } = interpretOne(files, given)
+  return computeRows(layout, kind)
 }
-const outcomeIn = (rows: readonly Row[], fails: string) => rows.find((row) => row.fails.trim() === fails)?.outcome
-function eventsFor(given: Given, wanted: LossKind, events: number) {
-  const { layout, kind } = meaning([], given)
-  const loss = lossesOf(layout, [kind], events).find((one) => one.kind === wanted)
+const outcomeIn = (rows: readonly FailureRow[], fails: string) =>
+  rows.find((row) => row.fails.trim() === fails)?.outcome
+function eventsFor(given: ClusterOverrides, wanted: LossKind, events: number) {
+  const { layout, kind } = interpretOne([], given)
+  const loss = searchLosses(layout, [kind], events).find((one) => one.kind === wanted)
   return loss?.story?.map(({ event }) => event)
 }
 

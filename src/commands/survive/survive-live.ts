@@ -1,5 +1,5 @@
 import { checkLiveOptions, type LiveOptions } from "./options.ts"
-import { type Answer, answersTo, reportOf, type SurviveReport, throwPrintable } from "./survive.ts"
+import { analyzeInputs, buildReport, type ClusterAnalysis, type SurviveReport, throwPrintable } from "./survive.ts"
 
 /**
  * Like `survive`, for a running cluster at `kafka://HOST:PORT`. It sends only read-only requests.
@@ -9,15 +9,15 @@ import { type Answer, answersTo, reportOf, type SurviveReport, throwPrintable } 
  * const isSafeToStop = report.requirements.every(({ isMet }) => isMet)
  */
 export async function surviveLive(url: string, options: LiveOptions = {}): Promise<SurviveReport> {
-  return reportOf(await liveAnswersTo(url, options))
+  return buildReport(await analyzeLive(url, options))
 }
 
-export async function liveAnswersTo(url: string, options: LiveOptions): Promise<readonly Answer[]> {
+export async function analyzeLive(url: string, options: LiveOptions): Promise<readonly ClusterAnalysis[]> {
   try {
     checkLiveOptions(options)
     // With files alone, the wire layer is not loaded.
     const { survey } = await import("./survey/survey.ts")
-    return answersTo(options, [await survey(url, options)])
+    return analyzeInputs(options, [await survey(url, options)])
   } catch (error) {
     return throwPrintable(error)
   }

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { combined, compose, described, kraftNodes, threeCopies } from "../../../test/operator-files.ts"
+import { combined, compose, described, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { SurviveOptions } from "./options.ts"
 import { survive } from "./survive.ts"
 
 const root = toyRoot()
-const text = compose(kraftNodes([combined, combined, combined], () => threeCopies))
+const text = compose(kraftNodes([combined, combined, combined], () => threeReplicas))
 const file = fileIn(root, "cluster/compose.yaml", text)
 
 test("the function returns what the command prints with --json", () => {

@@ -1,13 +1,13 @@
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
-import { ensembleSurvivalOf } from "./ensemble/survival.ts"
+import { analyzeEnsemble } from "./ensemble/survival.ts"
 import { readInputs } from "./files/read-inputs.ts"
-import type { Described } from "./files/setting.ts"
-import { type Reading, type Understood, understand } from "./interpret/understand.ts"
+import type { ClusterInput } from "./files/setting.ts"
+import { type InputSummary, type InterpretedCluster, interpretInputs } from "./interpret/understand.ts"
 import { isEnsemble } from "./layout.ts"
 import { checkOptions, type SurviveOptions } from "./options.ts"
-import { failureIn, NotInCluster } from "./required-failure.ts"
-import { type Question, type Survival, survivalOf } from "./survival.ts"
+import { NotInClusterError, parseFailure } from "./required-failure.ts"
+import { analyzeCluster, type Survival, type SurvivalQuery } from "./survival.ts"
 
 /** A value without its functions, as JSON has it. */
 type Plain<T> = T extends readonly (infer Item)[]
@@ -21,7 +21,7 @@ export interface ClusterReport extends Plain<Survival> {
   /** The cluster's name in the input. It may be empty. */
   readonly name: string
   /** Which settings were read, assumed or ignored. */
-  readonly settings: Reading
+  readonly settings: InputSummary
 }
 
 /** The report for the first cluster in the input, with the rest in `otherClusters`. `quorate survive --json` prints this. */
@@ -39,12 +39,12 @@ export interface SurviveReport extends ClusterReport {
 export function survive(options: SurviveOptions = {}): SurviveReport {
   return withPrintableErrors(() => {
     checkOptions(options)
-    return reportOf(answersTo(options))
+    return buildReport(analyzeInputs(options))
   })
 }
 
 /** A cluster, and what it survives. */
-export interface Answer extends Understood {
+export interface ClusterAnalysis extends InterpretedCluster {
   readonly survival: Survival
   /** `Cluster east (1 of 2)`. It is empty if the input has only one. */
   readonly title: string
@@ -67,38 +67,42 @@ export function throwPrintable(error: unknown): never {
 }
 
 /** A result for each cluster of the input. There is at least one. */
-export function answersTo(
+export function analyzeInputs(
   { files = [], texts = {}, composeProfiles = [], require: required = [], events = 5, ...given }: SurviveOptions,
-  live: readonly Described[] = [],
-): readonly Answer[] {
+  live: readonly ClusterInput[] = [],
+): readonly ClusterAnalysis[] {
   if (given.zookeeper !== undefined && given.controllers !== undefined)
     throw new QuorateError(
       "USAGE",
       "survive: expected --zookeeper or --controllers, found both: a cluster has one of them",
     )
-  const clusters = understand([...readInputs(files, { texts, composeProfiles }), ...live], given)
+  const clusters = interpretInputs([...readInputs(files, { texts, composeProfiles }), ...live], given)
   return clusters
-    .map((cluster) => ({ cluster, requires: requiredOf(cluster, clusters.length, required) }))
-    .map(({ cluster, requires }, index): Answer => {
+    .map((cluster) => ({ cluster, requires: parseRequirements(cluster, clusters.length, required) }))
+    .map(({ cluster, requires }, index): ClusterAnalysis => {
       const title = clusters.length === 1 ? "" : `Cluster ${cluster.name} (${index + 1} of ${clusters.length})`
-      const survival = (isEnsemble(cluster.layout) ? ensembleSurvivalOf : survivalOf)(cluster, { events, requires })
+      const survival = (isEnsemble(cluster.layout) ? analyzeEnsemble : analyzeCluster)(cluster, { events, requires })
       return { ...cluster, title, survival }
     })
 }
 
 /** A requirement is for every cluster of the input, so it must fit each of them. */
-const requiredOf = ({ name, layout }: Understood, clusters: number, texts: readonly string[]): Question["requires"] =>
+const parseRequirements = (
+  { name, layout }: InterpretedCluster,
+  clusters: number,
+  texts: readonly string[],
+): SurvivalQuery["requires"] =>
   texts.map((text) => {
     try {
-      return [escapeControlCharacters(text), failureIn(layout, text)]
+      return [escapeControlCharacters(text), parseFailure(layout, text)]
     } catch (error) {
-      if (!(error instanceof NotInCluster) || clusters === 1) throw error
+      if (!(error instanceof NotInClusterError) || clusters === 1) throw error
       throw new QuorateError("USAGE", `cluster ${name}: ${error.message}. To check one cluster, add --cluster NAME`)
     }
   })
 
 /** The results as plain data, without the functions that draw a timeline and keep its states in memory. */
-export function reportOf(all: readonly Answer[]): SurviveReport {
+export function buildReport(all: readonly ClusterAnalysis[]): SurviveReport {
   const [first, ...otherClusters] = all.map(({ name, survival, reading }) => ({ name, ...survival, settings: reading }))
   return JSON.parse(JSON.stringify({ ...first, otherClusters }))
 }

@@ -1,11 +1,11 @@
 import { readdirSync } from "node:fs"
 import { basename, join } from "node:path"
 import { expect, test } from "vitest"
-import { combined, compose, kraftNodes, meaning, threeCopies } from "../../../test/operator-files.ts"
+import { combined, compose, interpretOne, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { rowsOf } from "./rows.ts"
+import { computeRows } from "./rows.ts"
 
 /** A row as letters, in the order of the columns: writes, reads, new topics, records kept, groups, transactions. `-` stops. */
 type Table = Readonly<Record<string, string>>
@@ -40,7 +40,7 @@ const shapes = {
   },
   "separate controllers": { files: [], given: { controllers: 3 }, table: { ...ofBrokers, ...ofQuorum("controller") } },
   "combined nodes": {
-    files: [compose(kraftNodes([combined, combined, combined], () => threeCopies, "latest"))],
+    files: [compose(kraftNodes([combined, combined, combined], () => threeReplicas, "latest"))],
     given: {},
     // Two nodes end the quorum. If the second one leads, nobody elects another leader.
     table: { ...ofBrokers, "2 brokers": "---k--", "with 1 broker down": "-r-k--" },
@@ -69,8 +69,8 @@ const cases = Object.entries(shapes).flatMap(([shape, { files, given, table }]) 
 )
 
 test.each(cases)("the table of Kafka $release with $shape", ({ release, files, given, table }) => {
-  const { layout, kind } = meaning(files, { ...given, kafka: release })
-  const rows = rowsOf(layout, kind).map(({ fails, outcome }) => {
+  const { layout, kind } = interpretOne(files, { ...given, kafka: release })
+  const rows = computeRows(layout, kind).map(({ fails, outcome }) => {
     const { writes, reads, newTopics, keepsRecords, groups, transactions } = outcome
     const cells = [writes, reads, newTopics, keepsRecords, groups, transactions]
     return [fails.trim(), cells.map((cell, at) => (cell === null ? "?" : cell ? "wrnkgt"[at] : "-")).join("")]
@@ -81,8 +81,8 @@ test.each(cases)("the table of Kafka $release with $shape", ({ release, files, g
 test.each(profiles.filter((name) => name.startsWith("zookeeper-")).slice(isThorough ? 0 : -1))(
   "the rules of %s change no row",
   (zookeeper) => {
-    const { layout, kind } = meaning([])
-    const outcomes = (given = {}) => rowsOf({ ...layout, profiles: given }, kind).map(({ outcome }) => outcome)
+    const { layout, kind } = interpretOne([])
+    const outcomes = (given = {}) => computeRows({ ...layout, profiles: given }, kind).map(({ outcome }) => outcome)
     expect(outcomes({ zookeeper })).toEqual(outcomes())
   },
 )

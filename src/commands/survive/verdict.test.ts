@@ -1,17 +1,17 @@
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
-import { compose, described, service, threeCopies, withZooKeeper } from "../../../test/operator-files.ts"
+import { compose, described, service, threeReplicas, withZooKeeper } from "../../../test/operator-files.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readInputs } from "./files/read-inputs.ts"
-import type { Given } from "./interpret/given.ts"
-import { understand } from "./interpret/understand.ts"
-import { failureIn } from "./required-failure.ts"
-import { verdictOn } from "./verdict.ts"
+import type { ClusterOverrides } from "./interpret/given.ts"
+import { interpretInputs } from "./interpret/understand.ts"
+import { parseFailure } from "./required-failure.ts"
+import { decideRequirement } from "./verdict.ts"
 
-function gate(text: string, requires = "any broker", given: Given = {}): string {
+function gate(text: string, requires = "any broker", given: ClusterOverrides = {}): string {
   try {
-    const verdicts = understand(readInputs([], { texts: { input: text } }), given).map((one) =>
-      verdictOn(one, requires, failureIn(one.layout, requires)),
+    const verdicts = interpretInputs(readInputs([], { texts: { input: text } }), given).map((one) =>
+      decideRequirement(one, requires, parseFailure(one.layout, requires)),
     )
     return verdicts
       .map(({ isMet, doubts }) => (isMet ? "passes" : doubts.length > 0 ? `undecided: ${doubts}` : "fails"))
@@ -34,7 +34,7 @@ ${[1, 2, 3].map((id) => `  broker ${id} at b${id}:9092`).join("\n")}
 `
 const orders = described("orders", "min.insync.replicas=2", "1,2,3", "2,3,1")
 const brokers = (variables: Record<string, string | number>) =>
-  compose(withZooKeeper(3, { ...threeCopies, ...variables }))
+  compose(withZooKeeper(3, { ...threeReplicas, ...variables }))
 const hidden = "$HIDDEN"
 
 test("a listing that is cut or damaged never turns a failing gate into a passing one", () => {
@@ -110,7 +110,7 @@ test.each([
       { networks: { default: { aliases: ["zookeeper"] } } },
     ),
   ])
-  const { zk: _, ...kafka } = withZooKeeper(3, { ...threeCopies, KAFKA_ZOOKEEPER_CONNECT: connect })
+  const { zk: _, ...kafka } = withZooKeeper(3, { ...threeReplicas, KAFKA_ZOOKEEPER_CONNECT: connect })
   expect(gate(compose({ ...kafka, ...Object.fromEntries(servers) }), "a ZooKeeper server and a broker")).toBe(verdict)
 })
 

@@ -1,27 +1,31 @@
 import { cached } from "../../support/collections.ts"
-import { judgedEnsemble } from "./ensemble/rows.ts"
-import type { Failure } from "./failures.ts"
-import type { Gap } from "./files/setting.ts"
-import type { Understood } from "./interpret/understand.ts"
-import { isEnsemble, type Layout } from "./layout.ts"
-import { failureIn, NotInCluster } from "./required-failure.ts"
-import { type Judged, judged } from "./requirement.ts"
+import { checkEnsembleRequirement } from "./ensemble/rows.ts"
+import type { ClusterFailure } from "./failures.ts"
+import type { InputGap } from "./files/setting.ts"
+import type { InterpretedCluster } from "./interpret/understand.ts"
+import { type ClusterLayout, isEnsemble } from "./layout.ts"
+import { NotInClusterError, parseFailure } from "./required-failure.ts"
+import { checkRequirement, type RequirementVerdict } from "./requirement.ts"
 
 /**
  * Checks a requirement, despite gaps in the input. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.
  * Otherwise it is undecided, and names the gaps that change the result.
  */
-export function verdictOn({ layout, doubts, leaning }: Understood, requires: string, failure: Failure): Judged {
-  const judge = isEnsemble(layout) ? judgedEnsemble : judged
+export function decideRequirement(
+  { layout, doubts, extremeCase }: InterpretedCluster,
+  requires: string,
+  failure: ClusterFailure,
+): RequirementVerdict {
+  const judge = isEnsemble(layout) ? checkEnsembleRequirement : checkRequirement
   const usual = judge(layout, requires, failure)
   const towards = usual.isMet ? "worst" : "best"
   const known = new Map<string, boolean>()
-  const changes = (gaps: readonly Gap[]): boolean =>
+  const changes = (gaps: readonly InputGap[]): boolean =>
     cached(known, gaps.join(), () => {
       if (gaps.includes("anything") || (usual.isMet && gaps.includes("unseen"))) return true
       const relevant = gaps.filter((gap) => gap !== "unseen")
       if (relevant.length === 0) return false
-      const other = leaning({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
+      const other = extremeCase({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
       const same = sameFailureIn(other, requires, failure)
       return same === undefined || judge(other, requires, same).isMet !== usual.isMet
     })
@@ -34,11 +38,11 @@ export function verdictOn({ layout, doubts, leaning }: Understood, requires: str
 }
 
 /** Undefined if the other cluster lacks a process that the requirement names. */
-function sameFailureIn(other: Layout, requires: string, failure: Failure): Failure | undefined {
+function sameFailureIn(other: ClusterLayout, requires: string, failure: ClusterFailure): ClusterFailure | undefined {
   try {
-    return failure.named?.length || isEnsemble(other) ? failureIn(other, requires) : failure
+    return failure.named?.length || isEnsemble(other) ? parseFailure(other, requires) : failure
   } catch (error) {
-    if (error instanceof NotInCluster) return undefined
+    if (error instanceof NotInClusterError) return undefined
     throw error
   }
 }

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest"
-import type { Flaw } from "../../../test/fake-zookeeper/flaws.ts"
+import type { FakeServerBug } from "../../../test/fake-zookeeper/flaws.ts"
 import { startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
 import { assertServer, type TestOptions, testServer } from "../../index.ts"
 
-async function urlOf(flaw?: Flaw): Promise<string> {
+async function urlOf(flaw?: FakeServerBug): Promise<string> {
   const server = await startFakeZooKeeper(flaw)
   onTestFinished(server.close)
   return server.url

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, type OpenRun, openRun, randomEvents } from "../../../test/open-run.ts"
+import { type Events, newServedRun, randomEvents, type ServedRun } from "../../../test/open-run.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { deepFreeze, sameData } from "../../engine/data.ts"
 import { applyEffect } from "../../engine/draft/index.ts"
@@ -18,7 +18,7 @@ const { rules } = resolveServedRules(undefined, new Map(), [])
 const notScheduled = ["CheckpointHighWatermarks", "ShrinkIsr", "RequestMetadata"]
 
 /** Lists all choices anew, as a search would for these partitions, requests and ids. */
-function possibleSteps({ open: { state, fetches, kraft, voters, transactions } }: OpenRun) {
+function possibleSteps({ open: { state, fetches, kraft, voters, transactions } }: ServedRun) {
   const channels = Object.keys(state.fetchChannels).map((link) => [
     link,
     [...fetches.values()].flatMap((one) => one[link]),
@@ -30,7 +30,7 @@ function possibleSteps({ open: { state, fetches, kraft, voters, transactions } }
     .map(({ name }) => name)
 }
 
-function expectRecovered({ driver, seen, leaderOf }: OpenRun) {
+function expectRecovered({ driver, seen, leaderOf }: ServedRun) {
   expect(seen.isRetrying).toBe(false)
   for (const { isr } of Object.values(driver.metadata.partitions)) expect(isr).toHaveLength(3)
   for (const id of driver.brokers)
@@ -40,9 +40,9 @@ function expectRecovered({ driver, seen, leaderOf }: OpenRun) {
     expect(groups?.get(id)?.offsets["orders-0"]?.offset).toBeGreaterThanOrEqual(offset)
 }
 
-const check = (numRuns: number, body: (run: OpenRun, events: Events) => Promise<void>) =>
+const check = (numRuns: number, body: (run: ServedRun, events: Events) => Promise<void>) =>
   fc.assert(
-    fc.asyncProperty(randomEvents, (events) => body(openRun(rules), events)),
+    fc.asyncProperty(randomEvents, (events) => body(newServedRun(rules), events)),
     { seed: 1, numRuns },
   )
 
@@ -76,7 +76,7 @@ test("a step in place gives the same state as on a draft", () =>
   }))
 
 test("an unknown action and a run without an end are errors, and a cycle is no rest", () => {
-  expect(() => tryStep(openRun(rules).open, "Typo" as "CrashBroker", { broker: 1 })).toThrow("no action Typo")
+  expect(() => tryStep(newServedRun(rules).open, "Typo" as "CrashBroker", { broker: 1 })).toThrow("no action Typo")
   let count = 0
   expect(() =>
     runRounds(
@@ -95,7 +95,7 @@ test("an unknown action and a run without an end are errors, and a cycle is no r
 test.each(["crashController", "isolate"] as const)(
   "after %s of a majority, only existing leaders serve",
   async (fault) => {
-    const run = openRun(rules)
+    const run = newServedRun(rules)
     const { driver, play, seen, leaderOf } = run
     await play(fault, 1)
     expect(driver.quorum.leader).toBe(2)
@@ -120,11 +120,11 @@ test.runIf(isThorough)("faults between compactions lose no commit", () =>
   }),
 )
 
-const entriesOf = ({ driver }: OpenRun, partition: string) =>
+const entriesOf = ({ driver }: ServedRun, partition: string) =>
   driver.brokers.map((id) => driver.replica(id, partition)?.log.filter(Boolean).length ?? 0)
 
 test("logs keep only their live entries, and a broker with a new disk can take over", async () => {
-  const run = openRun(rules)
+  const run = newServedRun(rules)
   const { driver, play, leaderOf } = run
   const transaction = () => play("send").then(() => play("end", 2))
   await play("commit", 1)
@@ -153,7 +153,7 @@ test("logs keep only their live entries, and a broker with a new disk can take o
 })
 
 test("deleted topics leave nothing behind, even while a broker reads no metadata", async () => {
-  const run = openRun(rules)
+  const run = newServedRun(rules)
   await run.play("cutOff", 3)
   await repeat(70, () => run.play("create").then(() => run.play("delete")))
   expect(run.open.state.metadataLog.versions.length).toBeLessThan(105)

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, openRun, randomEvents } from "../../../test/open-run.ts"
+import { type Events, newServedRun, randomEvents } from "../../../test/open-run.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { ServedRules } from "../../model/served/cluster.ts"
@@ -12,7 +12,7 @@ const served = choices.filter(({ id }) => !withoutEffect.has(id))
 const rulesWith = (...set: [string, string][]) => resolveServedRules(undefined, new Map(set), []).rules
 
 async function played(rules: ServedRules, events: Events, controllers?: number) {
-  const run = openRun(rules, controllers)
+  const run = newServedRun(rules, controllers)
   for (const [event, id] of events) await run.play(event, id)
   return run
 }

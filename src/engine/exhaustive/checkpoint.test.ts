@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { loaderOf, memoryPlace } from "../../../test/memory-place.ts"
+import { loaderOf, newMemoryCheckpoint } from "../../../test/memory-place.ts"
 import { some } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
@@ -21,7 +21,7 @@ function result({ learned: _learned, bytesPerState: _bytes, ...report }: Exhaust
 
 /** A place whose search is killed during this save. */
 const killedPlace = (killedAt: number) =>
-  memoryPlace((save) => {
+  newMemoryCheckpoint((save) => {
     if (save === killedAt) throw new Killed()
   })
 
@@ -45,7 +45,7 @@ describe("an interrupted search resumes where it was saved", () => {
   })
 
   test.each(some([3, 1, 8]))("stopped after %i rounds, twice", (rounds) => {
-    const place = memoryPlace()
+    const place = newMemoryCheckpoint()
     const stopAfter = (): ExhaustiveOptions => {
       let calls = 0
       return { shouldStop: () => calls++ >= rounds, checkpoint: place.checkpoint() }
@@ -58,7 +58,7 @@ describe("an interrupted search resumes where it was saved", () => {
   })
 
   test("a finished search returns its result at once", () => {
-    const place = memoryPlace()
+    const place = newMemoryCheckpoint()
     exhaustive(model, properties, { checkpoint: place.checkpoint() })
     let calls = 0
     const done = exhaustive(model, properties, { checkpoint: place.checkpoint(), onProgress: () => (calls += 1) })
@@ -91,7 +91,7 @@ test("with `all`, violations that were found before the save are reported", () =
 describe("a saved search is rejected", () => {
   const model = twoPhase(4)
   const properties = [consistent]
-  const place = memoryPlace()
+  const place = newMemoryCheckpoint()
   exhaustive(model, properties, { checkpoint: place.checkpoint(), of: "4 managers" })
 
   const refuse = (
@@ -131,7 +131,7 @@ describe("a saved search is rejected", () => {
   })
 
   test("that has a damaged byte, or the damage is small enough to continue", () => {
-    const place = memoryPlace()
+    const place = newMemoryCheckpoint()
     exhaustive(twoPhase(3), [consistent], { checkpoint: place.checkpoint(), maxStates: 150 })
     const continued = (at: number): string => {
       const bytes = place.bytes()

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { alikeModelOf, alikePropertiesOf } from "../../../test/generated/alike.ts"
+import { buildSymmetricModel, buildSymmetricProperties } from "../../../test/generated/alike.ts"
 import { alike } from "../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { modelOf, propertiesOf } from "../../../test/generated/described.ts"
@@ -66,8 +66,8 @@ test.each([
 
 test.runIf(isThorough)("with symmetry, the result and the number of states are the same", () => {
   const check = fc.property(alike(properties, 600), (given) => {
-    const model = alikeModelOf(given)
-    const properties = alikePropertiesOf(given)
+    const model = buildSymmetricModel(given)
+    const properties = buildSymmetricProperties(given)
     const whole = referenceSearch(model, [])
     const plain = referenceSearch(model, properties)
     const counted = exhaustive(model, [], { symmetry: true, verify: true })

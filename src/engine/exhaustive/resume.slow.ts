@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from "vitest"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
-import { type MemoryPlace, memoryPlace } from "../../../test/memory-place.ts"
+import { type MemoryCheckpoint, newMemoryCheckpoint } from "../../../test/memory-place.ts"
 import { some } from "../../../test/thorough.ts"
 import { everyoneServed, ring } from "../../../test/toys/ring.ts"
 import { action } from "../model.ts"
@@ -27,12 +27,12 @@ const broken: Source = { of: "two-phase", managers: 4, vote: "broken" }
 const wide: Source = { of: "two-phase", managers: 6, vote: "kept" }
 const ringOf = (fault: "none" | "hasty" | "forgetful" | "restless", size = 3): Source => ({ of: "ring", size, fault })
 
-const resumed = (source: Source, threads: number, place: MemoryPlace, options: ExhaustiveOptions = {}) =>
+const resumed = (source: Source, threads: number, place: MemoryCheckpoint, options: ExhaustiveOptions = {}) =>
   search(source, threads, { ...options, checkpoint: place.checkpoint() })
 
 /** Saves only where a search saves itself at its end. */
-const endPlace = (): MemoryPlace => {
-  const place = memoryPlace()
+const endPlace = (): MemoryCheckpoint => {
+  const place = newMemoryCheckpoint()
   return { ...place, checkpoint: () => ({ ...place.checkpoint(), isDue: () => false }) }
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { memoryPlace } from "../../../test/memory-place.ts"
+import { newMemoryCheckpoint } from "../../../test/memory-place.ts"
 import { action, type Model } from "../model.ts"
 import { exhaustive } from "./exhaustive.ts"
 
@@ -35,7 +35,7 @@ function counters(later: Later = {}): Model<Counters> {
 }
 
 function saved(maxStates = 1_000) {
-  const place = memoryPlace()
+  const place = newMemoryCheckpoint()
   exhaustive(counters(), [], { checkpoint: place.checkpoint(), maxStates })
   return place
 }

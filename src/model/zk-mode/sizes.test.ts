@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../properties/kafka/bootstrap-answers-agree.ts"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { clusterHeals } from "../../../test/cluster-heals.ts"
-import { clusterOf, goOn } from "../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../test/drivers/cluster.ts"
 import { some } from "../../../test/thorough.ts"
 
 const sizes = [1, 2, 3, 4, 5, 6, 7]
@@ -16,7 +16,7 @@ describe.each(["cold", "settled", "restarted"])("a cluster with `start: %s`", (s
   test.each(some(sizes))("comes to rest with %i ZooKeeper servers and one to seven brokers", (servers) => {
     for (const brokers of some(sizes)) {
       const model = clusterOf({ start, zookeeper: { servers }, kafka: { brokers, topics: topics(brokers) } })
-      const rest = goOn(model, model.initial)
+      const rest = runUntil(model, model.initial)
       expect(clusterHeals.broken(rest)).toBeNull()
       expect(bootstrapAnswersAgree.broken(rest)).toBeNull()
       const stored = storedPartitions(rest)

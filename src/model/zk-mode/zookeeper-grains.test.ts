@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../properties/kafka/bootstrap-answers-agree.ts"
 import { clusterHeals } from "../../../test/cluster-heals.ts"
-import { clusterOf, goOn } from "../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../test/drivers/cluster.ts"
 import { applyStep } from "../../engine/walk.ts"
 import type { ClusterState } from "./state.ts"
 
@@ -14,7 +14,7 @@ const messages = ({ quorumChannels }: ClusterState) => Object.values(quorumChann
 describe.each(["zab", "server"])("a cluster on ZooKeeper with `grain: %s`", (grain) => {
   test.each(["cold", "settled", "restarted"])("comes to rest with `start: %s`", (start) => {
     const model = clusterOf({ start, zookeeper: { servers: 3, grain }, kafka })
-    const rest = goOn(model, model.initial)
+    const rest = runUntil(model, model.initial)
     expect(clusterHeals.broken(rest)).toBeNull()
     expect(bootstrapAnswersAgree.broken(rest)).toBeNull()
   })
@@ -22,9 +22,9 @@ describe.each(["zab", "server"])("a cluster on ZooKeeper with `grain: %s`", (gra
   test("recovers when ZooKeeper loses its leader", () => {
     const model = clusterOf({ zookeeper: { servers: 3, grain }, kafka }, { serverCrashes: 1 })
     const crashed = applyStep(model, model.initial, { action: "CrashServer", choice: { server: 3 } }) as ClusterState
-    const without = goOn(model, crashed)
+    const without = runUntil(model, crashed)
     expect(without.servers[2]).toMatchObject({ role: "leading", currentEpoch: 2 })
-    expect(clusterHeals.broken(goOn(model, without, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, without, { healing: true }))).toBeNull()
   })
 
   test("has no messages between servers with `prompt: [zookeeper]`, and all servers have applied the change", () => {

@@ -8,12 +8,12 @@ export interface ChaosPage {
   readonly notes: readonly string[]
   readonly source: string
   /** One for each failure, or the run that left the check undecided. */
-  readonly runs: readonly ShownRun[]
+  readonly runs: readonly ChaosPageRun[]
   /** What the whole check covered. */
-  readonly tallies: readonly Tally[]
+  readonly tallies: readonly CoverageTable[]
 }
 
-export interface ShownRun {
+export interface ChaosPageRun {
   readonly title: string
   /** The timeline in short, as the terminal prints it. */
   readonly story: readonly string[]
@@ -35,27 +35,27 @@ export interface TimelineRow {
   readonly says: string
   readonly lanes: readonly string[]
   /** The running instances and active faults. */
-  readonly bars: readonly Bar[]
+  readonly bars: readonly TimelineBar[]
   /** What was printed between this event and the next. */
-  readonly log: readonly LogLine[]
+  readonly log: readonly PageLogLine[]
 }
 
 /** The part of a lasting event that crosses one row. */
-export interface Bar {
+export interface TimelineBar {
   readonly kind: TimelineRow["kind"]
   readonly lane: string
   readonly isFirst: boolean
   readonly isLast: boolean
 }
 
-export interface LogLine {
+export interface PageLogLine {
   readonly at: number
   readonly source: string
   readonly line: string
   readonly isRelevant: boolean
 }
 
-export interface Tally {
+export interface CoverageTable {
   readonly heads: readonly [name: string, count: string]
   readonly rows: readonly {
     readonly name: string

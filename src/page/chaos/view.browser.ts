@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { readerOf, textOf } from "../../../test/page/reading.ts"
 import { fileIn } from "../../../test/toy-io.ts"
 import { buildChaosPage } from "../../cli/chaos/page.ts"
-import { pageText } from "../../cli/print/page-text.ts"
+import { renderPage } from "../../cli/print/page-text.ts"
 import type { ChaosReport, RunTimeline, ShrunkFailure } from "../../commands/chaos/types.ts"
 
 const { folder, reading } = readerOf("quorate-chaos-")
@@ -55,7 +55,7 @@ function pageOf(parts: Partial<ChaosReport>): string {
     seconds: 9,
     ...parts,
   }
-  return fileIn(folder, "chaos.html", pageText(buildChaosPage(report, markup, ["replay first", "replay second"])))
+  return fileIn(folder, "chaos.html", renderPage(buildChaosPage(report, markup, ["replay first", "replay second"])))
 }
 
 const visible = (page: Page, selector: string): Promise<string[]> =>

@@ -1,5 +1,5 @@
 import { Heading } from "../heading.tsx"
-import type { ChaosPage, ShownRun, Tally } from "./data.ts"
+import type { ChaosPage, ChaosPageRun, CoverageTable } from "./data.ts"
 import { Log } from "./log.tsx"
 import { Timeline } from "./timeline.tsx"
 
@@ -29,7 +29,7 @@ export function ChaosView({ page }: { readonly page: ChaosPage }) {
   )
 }
 
-function Run({ id, run: { title, story, facts, timeline } }: { readonly id: string; readonly run: ShownRun }) {
+function Run({ id, run: { title, story, facts, timeline } }: { readonly id: string; readonly run: ChaosPageRun }) {
   return (
     <section id={id}>
       <h2>{title}</h2>
@@ -59,7 +59,7 @@ function Run({ id, run: { title, story, facts, timeline } }: { readonly id: stri
   )
 }
 
-function Counts({ tally: { heads, rows } }: { readonly tally: Tally }) {
+function Counts({ tally: { heads, rows } }: { readonly tally: CoverageTable }) {
   return (
     <table class="failures tally">
       <thead>

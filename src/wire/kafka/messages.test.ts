@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
-import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
+import { damageBytes, decodesOrRejects } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
 import { DecodeError } from "../garbled.ts"
 import type { MessageStruct } from "./codec.ts"
@@ -69,8 +69,8 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
 
   test("throws only Garbled, whatever the bytes of an answer are", () => {
     for (const version of versions) {
-      const bodies = damaged(answers(version).map((response) => bodyOf(api, version, response)))
-      const property = fc.property(bodies, (bytes) => readsOrIsGarbled(() => readResponse(api, version, bytes)))
+      const bodies = damageBytes(answers(version).map((response) => bodyOf(api, version, response)))
+      const property = fc.property(bodies, (bytes) => decodesOrRejects(() => readResponse(api, version, bytes)))
       fc.assert(property, { seed: version, numRuns: runs(40) })
     }
   })

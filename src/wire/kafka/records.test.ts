@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib"
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
+import { damageBytes, decodesOrRejects } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
 import { compressions, newBatch, type WireBatch } from "./records/batch.ts"
 import { crc32c } from "./records/crc32c.ts"
@@ -53,9 +53,9 @@ function sealed(entry: Buffer): Buffer {
 
 test("damaged batches throw only Garbled, also with a right CRC", () => {
   const written = batches.map((batch) => writeBatches([batch]))
-  const all = fc.oneof(damaged(written), damaged(written.map((bytes) => bytes.subarray(12))).map(sealed))
+  const all = fc.oneof(damageBytes(written), damageBytes(written.map((bytes) => bytes.subarray(12))).map(sealed))
   fc.assert(
-    fc.property(all, (bytes) => readsOrIsGarbled(() => readBatches(bytes))),
+    fc.property(all, (bytes) => decodesOrRejects(() => readBatches(bytes))),
     { seed: 1, numRuns: runs(4000) },
   )
 })

@@ -1,6 +1,14 @@
 import type { Group } from "./groups.ts"
-import { checkNumbers, type Entry, endOf, type Isolation, isAborted, markerOf, type Shown } from "./log.ts"
-import { type Answer, type Recorder, type Request, refused } from "./recorder.ts"
+import {
+  checkNumbers,
+  endOf,
+  type Isolation,
+  isAborted,
+  markerOf,
+  type SimulatedLogEntry,
+  type VisibleRecord,
+} from "./log.ts"
+import { type Recorder, refused, type SimulatedRequest, type SimulatedResponse } from "./recorder.ts"
 import { admit, type Transaction } from "./transactions.ts"
 import type { Task, World } from "./world.ts"
 
@@ -12,19 +20,23 @@ export const partitions = [...inputs, ...outputs]
 export interface Cluster {
   readonly world: World
   readonly recorder: Recorder
-  readonly logs: Map<string, Entry[]>
+  readonly logs: Map<string, SimulatedLogEntry[]>
   readonly groups: readonly Group[]
   readonly reset: "earliest" | "latest"
 }
 
-export function logOf({ logs }: Pick<Cluster, "logs">, partition: string): Entry[] {
+export function logOf({ logs }: Pick<Cluster, "logs">, partition: string): SimulatedLogEntry[] {
   const log = logs.get(partition) ?? []
   logs.set(partition, log)
   return log
 }
 
 /** What a leader does with a batch. */
-export function produce(cluster: Cluster, request: Request, transaction?: Transaction): Answer | undefined {
+export function produce(
+  cluster: Cluster,
+  request: SimulatedRequest,
+  transaction?: Transaction,
+): SimulatedResponse | undefined {
   const { world } = cluster
   const { partition = "", values = [], producer, sequence = 0 } = request
   const log = logOf(cluster, partition)
@@ -56,7 +68,7 @@ export function produce(cluster: Cluster, request: Request, transaction?: Transa
 
 /** The records that the application gets, and the offset at which its client continues. */
 export interface Page {
-  readonly records: readonly Shown[]
+  readonly records: readonly VisibleRecord[]
   readonly next: number
   readonly highWatermark: number
 }
@@ -69,7 +81,7 @@ export function read(cluster: Cluster, partition: string, from: number, isolatio
   const end = world.errs("reads beyond the last stable offset") ? log.length : endOf(log, isolation)
   const entries = log.slice(from, Math.min(end, from + most))
   const showsAborted = isolation === "read_uncommitted" || world.errs("shows aborted records")
-  const records = entries.flatMap((entry, at): Shown[] =>
+  const records = entries.flatMap((entry, at): VisibleRecord[] =>
     entry.value !== undefined && (showsAborted || !isAborted(log, entry)) ? [[from + at, entry.value]] : [],
   )
   const isPart = entries.some(({ transaction }) => transaction?.outcome === "committed" && !transaction.isComplete)

@@ -1,6 +1,6 @@
 import { type Cluster, logOf, read } from "./cluster.ts"
 import { committedOffset, type Group, isCurrent, isStable, type Membership, type Position } from "./groups.ts"
-import { endOf, type Isolation, type Shown } from "./log.ts"
+import { endOf, type Isolation, type VisibleRecord } from "./log.ts"
 import type { Read } from "./recorder.ts"
 import type { Task } from "./world.ts"
 
@@ -99,7 +99,7 @@ export class Consumer {
     const slip = world.errs("polls past a record", 15) ? 1 : world.errs("polls a record again", 15) ? -1 : 0
     const most = world.isHealed ? Number.POSITIVE_INFINITY : 1 + world.below(5)
     const page = read(this.cluster, partition, Math.max(0, start + slip), isolation, most)
-    const last: Shown | undefined = page.records.at(-1)
+    const last: VisibleRecord | undefined = page.records.at(-1)
     world.note("a consumer begins at the end", shown === "start" && next === "latest" && start > 0)
     world.note("a removed member reads on", last && this.membership ? !isCurrent(group, this.membership) : false)
     const place = { next: page.next, shown: last === undefined ? shown : last[0] + 1 }

@@ -1,5 +1,5 @@
-import { type Entry, isAborted, isPending } from "./log.ts"
-import { type Answer, ok, refused } from "./recorder.ts"
+import { isAborted, isPending, type SimulatedLogEntry } from "./log.ts"
+import { ok, refused, type SimulatedResponse } from "./recorder.ts"
 import { admit, type Transaction } from "./transactions.ts"
 import type { Task, World } from "./world.ts"
 
@@ -8,7 +8,7 @@ export interface Group {
   readonly name: string
   readonly partitions: readonly string[]
   /** Each record has the value `partition offset`. */
-  readonly log: Entry[]
+  readonly log: SimulatedLogEntry[]
   /** The current process of each member. */
   readonly members: Map<string, string>
   generation: number
@@ -54,7 +54,7 @@ export function commitOffset(
   { partition, offset }: Position,
   membership: Membership | undefined,
   transaction?: Transaction,
-): Answer | undefined {
+): SimulatedResponse | undefined {
   if (membership && !isCurrent(group, membership) && !world.errs("takes offsets of removed members"))
     return refused("ILLEGAL_GENERATION")
   const admitted = transaction === undefined ? ok : admit(world, transaction, group.log)
@@ -85,10 +85,10 @@ export function committedOffset(
 export const isStable = ({ log }: Group, partition: string): boolean =>
   !log.some((one) => isOf(one, partition) && isPending(log, one) && !one.transaction?.isComplete)
 
-const isOf = ({ value }: Entry, partition: string): boolean => value?.startsWith(`${partition} `) === true
+const isOf = ({ value }: SimulatedLogEntry, partition: string): boolean => value?.startsWith(`${partition} `) === true
 
 /** The later record wins, whenever its transaction commits. */
-function offsetIn(world: World, log: readonly Entry[], partition: string): number {
+function offsetIn(world: World, log: readonly SimulatedLogEntry[], partition: string): number {
   const last = log.findLast(
     (one) =>
       isOf(one, partition) &&

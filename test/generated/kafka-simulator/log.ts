@@ -1,7 +1,7 @@
 import type { Transaction } from "./transactions.ts"
 
 export type Isolation = "read_committed" | "read_uncommitted"
-export type Shown = readonly [offset: number, value: string]
+export type VisibleRecord = readonly [offset: number, value: string]
 
 /** The numbers of an idempotent producer's batch. */
 export interface Numbers {
@@ -10,7 +10,7 @@ export interface Numbers {
 }
 
 /** A record, or without a value an offset that has none, such as a marker's. */
-export interface Entry {
+export interface SimulatedLogEntry {
   readonly value?: string
   readonly transaction?: Transaction | undefined
   readonly numbers?: Numbers | undefined
@@ -19,15 +19,15 @@ export interface Entry {
 }
 
 /** The replicated part of a partition. A replica that lags has its beginning. */
-export type Log = readonly Entry[]
+export type Log = readonly SimulatedLogEntry[]
 
-export const markerOf = (log: Log, transaction: Transaction): Entry | undefined =>
+export const markerOf = (log: Log, transaction: Transaction): SimulatedLogEntry | undefined =>
   log.find((one) => one.transaction === transaction && one.commits !== undefined)
 
-export const isPending = (log: Log, { transaction }: Entry): boolean =>
+export const isPending = (log: Log, { transaction }: SimulatedLogEntry): boolean =>
   transaction !== undefined && markerOf(log, transaction) === undefined
 
-export const isAborted = (log: Log, { transaction }: Entry): boolean =>
+export const isAborted = (log: Log, { transaction }: SimulatedLogEntry): boolean =>
   transaction !== undefined && markerOf(log, transaction)?.commits === false
 
 /** Where a reader must stop: the high watermark, or the last stable offset. */

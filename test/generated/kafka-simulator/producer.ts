@@ -1,5 +1,5 @@
 import { type Cluster, produce } from "./cluster.ts"
-import { type Effect, isOk, type Operation, ok, type Request } from "./recorder.ts"
+import { type Effect, isOk, type Operation, ok, type SimulatedRequest } from "./recorder.ts"
 import { type Coordinator, end, initialise, type Transaction } from "./transactions.ts"
 import type { Task } from "./world.ts"
 
@@ -27,12 +27,12 @@ export class Producer {
   }
 
   /** Sends a batch of new records, again if necessary. */
-  produce(partition: string, count: number, input?: Request["input"]): Task<boolean> {
+  produce(partition: string, count: number, input?: SimulatedRequest["input"]): Task<boolean> {
     const sequence = this.sequences.get(partition) ?? 0
     this.sequences.set(partition, sequence + count)
     const values = Array.from({ length: count }, () => `${this.process}.${this.records++}`)
     const producer = { id: this.id, epoch: this.epoch }
-    const request: Request = {
+    const request: SimulatedRequest = {
       f: "produce",
       partition,
       acks: "all",
@@ -79,7 +79,7 @@ export class Producer {
   }
 
   /** Sends a request in the open transaction, if there is one, up to three times. */
-  *persist(request: Request, effect: (transaction?: Transaction) => ReturnType<Effect>): Task<boolean> {
+  *persist(request: SimulatedRequest, effect: (transaction?: Transaction) => ReturnType<Effect>): Task<boolean> {
     const { transaction, cluster } = this
     const send = (): Task<Operation> =>
       cluster.recorder.send(this.process, request, () => effect(transaction), transaction)

@@ -1,7 +1,7 @@
 import { type Cluster, logOf, partitions, read } from "./cluster.ts"
 import { Consumer, type ConsumerSettings } from "./consumer.ts"
 import { commitOffset, committedOffset, type Group, newGroup } from "./groups.ts"
-import type { Isolation, Shown } from "./log.ts"
+import type { Isolation, VisibleRecord } from "./log.ts"
 import { type Effect, isOk } from "./recorder.ts"
 import type { Task } from "./world.ts"
 
@@ -79,7 +79,7 @@ function* pollAndCommit({ world, recorder }: Cluster, consumer: Consumer): Task 
 function* fetch(cluster: Cluster, process: string, partition: string, isolation: Isolation, from: number): Task {
   const { world, recorder } = cluster
   const most = world.isHealed ? Number.POSITIVE_INFINITY : 1 + world.below(12)
-  let records: readonly Shown[] = []
+  let records: readonly VisibleRecord[] = []
   const request = { f: "fetch", partition, offset: from, isolation, ...(world.isHealed && { final: true }) }
   const operation = yield* recorder.send(process, request, () => {
     const page = read(cluster, partition, from, isolation, most)

@@ -1,9 +1,9 @@
-import type { Isolation, Numbers, Shown } from "./log.ts"
+import type { Isolation, Numbers, VisibleRecord } from "./log.ts"
 import type { Transaction } from "./transactions.ts"
 import type { Task, World } from "./world.ts"
 
 /** The fields of a request. The others only go into the history. */
-export interface Request extends Partial<Numbers> {
+export interface SimulatedRequest extends Partial<Numbers> {
   readonly f: string
   readonly partition?: string
   readonly values?: readonly string[]
@@ -15,23 +15,23 @@ export interface Request extends Partial<Numbers> {
   readonly [field: string]: unknown
 }
 
-export interface Answer {
+export interface SimulatedResponse {
   readonly type: "ok" | "fail" | "info"
   readonly offset?: number
   readonly [field: string]: unknown
 }
 
 /** What the server does with a request. Without a response, the request must wait and is tried again. */
-export type Effect = () => Answer | undefined
+export type Effect = () => SimulatedResponse | undefined
 
 export interface Operation {
   readonly process: string
-  readonly request: Request
+  readonly request: SimulatedRequest
   readonly transaction: Transaction | undefined
   /** The places of the two lines. */
   readonly sent: number
   answered: number
-  answer?: Answer
+  answer?: SimulatedResponse
 }
 
 /** The records of one partition that a client was given. */
@@ -40,12 +40,12 @@ export interface Read {
   readonly isolation: Isolation
   /** Where the history shows that the read had to begin. */
   readonly from: number | "start" | "unknown"
-  readonly records: readonly Shown[]
+  readonly records: readonly VisibleRecord[]
   readonly operation: Operation
 }
 
-export const ok: Answer = { type: "ok" }
-export const refused = (error: string): Answer => ({ type: "fail", error })
+export const ok: SimulatedResponse = { type: "ok" }
+export const refused = (error: string): SimulatedResponse => ({ type: "fail", error })
 export const isOk = (operation: Operation): boolean => operation.answer?.type === "ok"
 
 /** Carries requests and responses, loses some, and writes the history. */
@@ -59,26 +59,26 @@ export class Recorder {
     this.world = world
   }
 
-  invoke(process: string, request: Request, transaction?: Transaction): Operation {
+  invoke(process: string, request: SimulatedRequest, transaction?: Transaction): Operation {
     const operation = { process, request, transaction, sent: this.lines.length, answered: Number.POSITIVE_INFINITY }
     this.lines.push({ process, type: "invoke", op: operation.sent, ...request })
     this.operations.push(operation)
     return operation
   }
 
-  answer(operation: Operation, answer: Answer): Operation {
+  answer(operation: Operation, answer: SimulatedResponse): Operation {
     Object.assign(operation, { answer, answered: this.lines.length })
     this.lines.push({ process: operation.process, f: operation.request.f, op: operation.sent, ...answer })
     return operation
   }
 
   /** A call that does not leave the client. */
-  local(process: string, request: Request): void {
+  local(process: string, request: SimulatedRequest): void {
     this.answer(this.invoke(process, request), ok)
   }
 
   /** A request that gets no proper answer may take effect at any later time, or never. */
-  *send(process: string, request: Request, effect: Effect, transaction?: Transaction): Task<Operation> {
+  *send(process: string, request: SimulatedRequest, effect: Effect, transaction?: Transaction): Task<Operation> {
     const { world } = this
     const operation = this.invoke(process, request, transaction)
     if (!world.suffers(10)) {
@@ -91,7 +91,7 @@ export class Recorder {
     return world.chance(10) ? operation : this.answer(operation, world.pick(failuresOf(request)))
   }
 
-  private *served(effect: Effect): Task<Answer> {
+  private *served(effect: Effect): Task<SimulatedResponse> {
     for (;;) {
       yield this.world.delay()
       const answer = effect()
@@ -106,7 +106,7 @@ export class Recorder {
 }
 
 /** The errors that do not say whether the request took effect. Not every recorder knows that. */
-function failuresOf({ f, acks }: Request): readonly Answer[] {
+function failuresOf({ f, acks }: SimulatedRequest): readonly SimulatedResponse[] {
   const moved = f === "produce" ? "NOT_LEADER_OR_FOLLOWER" : "NOT_COORDINATOR"
   const errors = acks === "1" ? ["TimeoutException"] : ["TimeoutException", moved]
   return [{ type: "info" }, { type: "info", error: "NETWORK_EXCEPTION" }, ...errors.map(refused)]

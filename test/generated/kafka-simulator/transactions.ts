@@ -1,6 +1,6 @@
-import type { Entry } from "./log.ts"
+import type { SimulatedLogEntry } from "./log.ts"
 import { markerOf } from "./log.ts"
-import { type Answer, ok, refused } from "./recorder.ts"
+import { ok, refused, type SimulatedResponse } from "./recorder.ts"
 import { type Task, together, type World } from "./world.ts"
 
 /** What a coordinator knows of a transactional id. */
@@ -14,14 +14,14 @@ export interface Coordinator {
 export interface Transaction {
   readonly coordinator: Coordinator
   readonly instance: object
-  readonly logs: Set<Entry[]>
+  readonly logs: Set<SimulatedLogEntry[]>
   outcome?: "committed" | "aborted"
   /** Every marker is written. */
   isComplete?: boolean
 }
 
 /** Aborts the open transaction, waits for its markers, and fences the earlier instances. */
-export function initialise(world: World, coordinator: Coordinator, instance: object): Answer | undefined {
+export function initialise(world: World, coordinator: Coordinator, instance: object): SimulatedResponse | undefined {
   const { last } = coordinator
   if (last !== undefined && !last.isComplete && !world.errs("does not fence")) {
     if (last.outcome === undefined) decide(world, last, "aborted")
@@ -32,7 +32,7 @@ export function initialise(world: World, coordinator: Coordinator, instance: obj
 }
 
 /** Whether a log may take a record of the transaction. Only its first record there needs the coordinator. */
-export function admit(world: World, transaction: Transaction, log: Entry[]): Answer | undefined {
+export function admit(world: World, transaction: Transaction, log: SimulatedLogEntry[]): SimulatedResponse | undefined {
   const { coordinator, logs, outcome } = transaction
   const isOpenHere = log.some((one) => one.transaction === transaction) && markerOf(log, transaction) === undefined
   if (isOpenHere) return ok
@@ -47,7 +47,7 @@ export function admit(world: World, transaction: Transaction, log: Entry[]): Ans
 }
 
 /** The client has its response before any marker is written. */
-export function end(world: World, transaction: Transaction, outcome: "committed" | "aborted"): Answer {
+export function end(world: World, transaction: Transaction, outcome: "committed" | "aborted"): SimulatedResponse {
   if (isFenced(world, transaction)) {
     world.note("a commit that succeeded ends in PRODUCER_FENCED", transaction.outcome === "committed")
     return refused("PRODUCER_FENCED")
@@ -80,7 +80,7 @@ function* complete(world: World, transaction: Transaction, commits: boolean): Ta
 }
 
 /** A marker that the coordinator sends again is in the log twice. */
-function* mark(world: World, log: Entry[], transaction: Transaction, isCommitted: boolean): Task {
+function* mark(world: World, log: SimulatedLogEntry[], transaction: Transaction, isCommitted: boolean): Task {
   if (world.errs("forgets a marker", 10)) return
   const commits = isCommitted && !world.errs("aborts in one partition", 30)
   do {

@@ -2,14 +2,14 @@ import { type Cluster, inputs, outputs, partitions, produce } from "./cluster.ts
 import type { Consumer } from "./consumer.ts"
 import { commitOffset, type Group, type Membership, type Position } from "./groups.ts"
 import type { Producer, TransactionalId } from "./producer.ts"
-import type { Read, Request } from "./recorder.ts"
+import type { Read, SimulatedRequest } from "./recorder.ts"
 import { type Task, together } from "./world.ts"
 
 /** Sends each record once, without idempotence. */
 export function* writePlainly(cluster: Cluster, process: string, rounds: number): Task {
   const { world, recorder } = cluster
   for (let round = 0; round < rounds; round++) {
-    const request: Request = {
+    const request: SimulatedRequest = {
       f: "produce",
       partition: world.pick([...inputs, ...partitions]),
       acks: world.chance(25) ? "1" : "all",

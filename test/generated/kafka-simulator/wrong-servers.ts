@@ -22,7 +22,7 @@ import type { Run } from "./simulate.ts"
 /** The property that a wrong server violates, and whether the clients of a run have seen proof of that. */
 type Wrong = readonly [property: string, isVisible: (run: Run) => boolean]
 
-export const wrongServers: Readonly<Record<Fault, Wrong>> = {
+export const mutantServers: Readonly<Record<Fault, Wrong>> = {
   "shows aborted records": ["only-committed-is-visible", readsUncommitted],
   "reads beyond the last stable offset": ["only-committed-is-visible", readsUncommitted],
   "aborts in one partition": ["one-outcome", isTorn],

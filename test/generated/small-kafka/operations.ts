@@ -10,7 +10,7 @@ export interface Operation {
 }
 
 /** The cluster, its settings, and what the recorder writes down. */
-export interface Scene {
+export interface OperationContext {
   readonly chance: Chance
   readonly cluster: Cluster
   readonly config: Readonly<Record<string, boolean>>
@@ -21,8 +21,8 @@ export interface Scene {
 const partition = "t-0"
 const failed = (error: string): Fields => ({ type: "fail", error })
 
-export function produce(scene: Scene, batch: Batch, acks: string): Operation {
-  const { chance, cluster, config } = scene
+export function produce(context: OperationContext, batch: Batch, acks: string): Operation {
+  const { chance, cluster, config } = context
   function* attempt(): Operation["course"] {
     yield
     if (chance.oneIn(10)) return failed("NOT_ENOUGH_REPLICAS")
@@ -32,7 +32,7 @@ export function produce(scene: Scene, batch: Batch, acks: string): Operation {
     yield
     if (acks === "all" && leader !== cluster.leader()) return failed("NOT_LEADER_OR_FOLLOWER")
     if (acks === "all") leader.highWatermark = Math.max(leader.highWatermark, offset + batch.values.length)
-    return acks !== "0" && scene.recordsOffset() ? { type: "ok", offset } : { type: "ok" }
+    return acks !== "0" && context.recordsOffset() ? { type: "ok", offset } : { type: "ok" }
   }
   function* course(): Operation["course"] {
     if (config.retries && batch.producer === undefined && chance.oneIn(2)) yield* attempt()
@@ -44,8 +44,8 @@ export function produce(scene: Scene, batch: Batch, acks: string): Operation {
 }
 
 /** A read from a leader or a late follower. A final one goes to the current leader, and may be cut into pages. */
-export function fetch(scene: Scene, offset: number, end: number, final = false): Operation {
-  const { chance, cluster, config, recordsEpochs } = scene
+export function fetch(context: OperationContext, offset: number, end: number, final = false): Operation {
+  const { chance, cluster, config, recordsEpochs } = context
   function* course(): Operation["course"] {
     yield
     const { log, highWatermark } = final ? cluster.leader() : cluster.anyLeader()
@@ -68,16 +68,16 @@ function inOneStep(request: Fields, answer: () => Fields): Operation {
   return { request, course: course() }
 }
 
-export const latestOffset = ({ cluster }: Scene): Operation =>
+export const latestOffset = ({ cluster }: OperationContext): Operation =>
   inOneStep({ f: "offsets", partition, at: "latest" }, () => ({ offset: cluster.anyLeader().highWatermark }))
 
-export const metadata = ({ cluster }: Scene): Operation =>
+export const metadata = ({ cluster }: OperationContext): Operation =>
   inOneStep({ f: "metadata" }, () => {
     const { id, epoch } = cluster.anyLeader()
     return { topics: [{ name: "t", partitions: [{ partition: 0, leader: id, epoch }] }] }
   })
 
-export const deleteTopic = ({ chance, cluster }: Scene): Operation =>
+export const deleteTopic = ({ chance, cluster }: OperationContext): Operation =>
   inOneStep({ f: "delete-topic", topic: "t" }, () => {
     if (chance.oneIn(3)) return failed("TOPIC_DELETION_DISABLED")
     cluster.recreate()

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import {
+  type ChaosTestStep,
   committed,
   consumed,
   event,
@@ -12,7 +13,6 @@ import {
   request,
   rows,
   runOf,
-  type Step,
   specOf,
   verdictText,
   worked,
@@ -24,7 +24,7 @@ import { sinks } from "./events.ts"
 const abc = consumed("a b c")
 const redelivered = fetched(1, 3)
 const database = { output: undefined, results: "query" }
-const learnt = (options: ChaosOptions, runs: readonly Step[], input = abc) =>
+const learnt = (options: ChaosOptions, runs: readonly ChaosTestStep[], input = abc) =>
   specOf({ expect: "baseline", ...options }, ...runs.map((steps) => [input, steps]))
 
 /** `runs` are the outputs without faults. Each row has those of a run with a kill. */
@@ -34,8 +34,8 @@ function application(
     runs,
     inputSteps: input = abc,
     ...options
-  }: Omit<ChaosOptions, "runs"> & { runs: readonly Step[]; inputSteps?: Step },
-  ...table: [title: string, steps: Step, message: string][]
+  }: Omit<ChaosOptions, "runs"> & { runs: readonly ChaosTestStep[]; inputSteps?: ChaosTestStep },
+  ...table: [title: string, steps: ChaosTestStep, message: string][]
 ): void {
   describe(title, () => {
     test.each(table)("%s", (_, steps, message) => {
@@ -175,8 +175,8 @@ application(
   ["an accepted request", tea, "same-as-baseline: POST jam is missing"],
 )
 
-const updated = (text: string): Step => [rows(`old ${text}`), removed(sinks.results, 0)]
-test.each<[string, boolean, Step[]]>([
+const updated = (text: string): ChaosTestStep => [rows(`old ${text}`), removed(sinks.results, 0)]
+test.each<[string, boolean, ChaosTestStep[]]>([
   ["one value that differs", true, [rows("x"), rows("y")]],
   ["counters that nobody resets", true, [updated("odd|2 even|1"), updated("odd|4 even|2")]],
   ["counters with a version", false, [updated("odd|2|7 even|1|8"), updated("odd|2|9 even|1|10")]],

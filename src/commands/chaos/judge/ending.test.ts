@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import {
   after,
+  type ChaosTestStep,
   committed,
   consumed,
   crashed,
@@ -14,7 +15,6 @@ import {
   reported,
   request,
   runStateAfter,
-  type Step,
   specOf,
   started,
   worked,
@@ -33,13 +33,14 @@ const producer = specOf({ input: undefined })
 const firstOfBaseline = specOf({ expect: "baseline" })
 const filter = specOf({ expect: "baseline" }, withoutB)
 const http = specOf({ input: undefined, load: "load" })
-const times = (count: number, step: (index: number) => Step): Step =>
+const times = (count: number, step: (index: number) => ChaosTestStep): ChaosTestStep =>
   Array.from({ length: count }, (_, index) => step(index))
 /** Every 10 s for longer than any wait. */
-const forever = (step: (index: number) => Step): Step => times(20, (index) => [step(index), after(10)])
+const forever = (step: (index: number) => ChaosTestStep): ChaosTestStep =>
+  times(20, (index) => [step(index), after(10)])
 
 // The timeout is 30 s. Each row has the ending, and the last second before it.
-test.each<[string, RunSpecification, Step, string, number]>([
+test.each<[string, RunSpecification, ChaosTestStep, string, number]>([
   ["all has arrived", plain, [whole, kill], "caught-up", -1],
   ["a committed input is missing", plain, [withoutB, kill], "drained", 5],
   ["the same in a second attempt", { ...plain, waits: "long" }, [withoutB, kill], "drained", 30],
@@ -97,7 +98,7 @@ test("a run goes on while faults or inputs are to come", () => {
   expect(decideEnd(runStateAfter(plain, started, whole, event("faultsEnded", {})), 10)).toBeUndefined()
 })
 
-test.each<[string, Step, boolean]>([
+test.each<[string, ChaosTestStep, boolean]>([
   ["after a fault", kill, true],
   ["without a fault", [], false],
   ["a fourth time", [kill, times(3, () => event("expiry", {}))], false],

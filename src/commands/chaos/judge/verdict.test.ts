@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import {
+  type ChaosTestStep,
   committed,
   consumed,
   crashed,
@@ -21,7 +22,6 @@ import {
   rows,
   runOf,
   runStateAfter,
-  type Step,
   specOf,
   started,
   uses,
@@ -34,7 +34,7 @@ import { explainUntestable, findUnusedOption } from "./obstacles.ts"
 import type { RunSpecification } from "./specification.ts"
 import { decideVerdict } from "./verdict.ts"
 
-type Row = readonly [title: string, spec: RunSpecification, steps: Step, message: string]
+type Row = readonly [title: string, spec: RunSpecification, steps: ChaosTestStep, message: string]
 
 const verdicts = (...table: Row[]): void =>
   test.each(table)("%s", (_, spec, steps, message) => expect(verdictText(runOf(spec, steps))).toContain(message))
@@ -217,7 +217,7 @@ describe("matching", () => {
     ["1", { userId: 2 }],
     ["2", { userId: 1 }],
   ])
-  test.each<[string, Step, string[]]>([
+  test.each<[string, ChaosTestStep, string[]]>([
     ["a nested field", [orders, outputs(keyless({ order: { id: "order-10" } }))], ["order-10"]],
     ["a prefix", [orders, outputs("bill-order-10 bill-order-1 bill-order-11")], ["order-10", "order-1", ""]],
     ["a batch", [orders, outputs(keyless({ ids: ["order-1", "order-10"] }))], ["order-1,order-10"]],

@@ -1,5 +1,6 @@
 import { assert, expect, test } from "vitest"
 import {
+  type ChaosTestStep,
   committed,
   consumed,
   crashed,
@@ -13,7 +14,6 @@ import {
   request,
   rows,
   runOf,
-  type Step,
   specOf,
   uses,
 } from "../../../../test/chaos-events.ts"
@@ -32,7 +32,7 @@ const plain = specOf({}, whole)
 const baseline = specOf({ expect: "baseline" }, whole)
 const strict = specOf({ properties: ["order", "exactly-once", "clean-rebalance", "commits-catch-up"] })
 
-test.each<[fix: string | undefined, RunSpecification, Step]>([
+test.each<[fix: string | undefined, RunSpecification, ChaosTestStep]>([
   ["Commit an offset only when", plain, [lost, kill]],
   ["Commit an offset only when", baseline, [lost, kill]],
   ["Commit an offset only when", plain, [lost, fault("fail"), crashed]],

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { type CheckRequest, checkRequest } from "../../../cli/check/run-options.ts"
+import { type CheckRequest, parseCheckRequest } from "../../../cli/check/run-options.ts"
 import { newThreadCount } from "./thread-count.ts"
 
 /** The threads for some runs on 8 cores, and the share of the runs that one thread makes before they start. */
 function decided(runs: number, words: readonly string[], secondsOf = (_run: number): number => 1 / 64, inRow = runs) {
   let time = 0
   const memory = (limit = 2 ** 36) => ({ used: 2 ** 27, limit })
-  const threadsFor = newThreadCount({ now: () => time, memory, cores: 8 }, checkRequest(words) as CheckRequest)
+  const threadsFor = newThreadCount({ now: () => time, memory, cores: 8 }, parseCheckRequest(words) as CheckRequest)
   for (let run = 0; run < runs; run += 1) {
     const threads = threadsFor({ made: run % inRow, left: runs - run })
     if (threads > 1) return { threads, alone: run / runs }

@@ -1,79 +1,86 @@
 import type { DriverState, StepHistory } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { ofTopic } from "../recording/changes.ts"
-import { type Mismatch, mismatchOf, type Seen, seenIn } from "./difference.ts"
-import { type Instance, modelTopic } from "./instance.ts"
+import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "./difference.ts"
+import { modelTopic, type TopicModel } from "./instance.ts"
 import { sendRequest } from "./requests.ts"
-import type { Scene } from "./scenes.ts"
-import { atRest, type Schedule } from "./schedules.ts"
-import { afterServerEvent, withCheckpoints } from "./servers.ts"
-import { controllerIn, lockedOutIn, partitionViews } from "./view.ts"
+import type { RecordedRoundContext } from "./scenes.ts"
+import { type SettleSchedule, settleWithSchedule } from "./schedules.ts"
+import { applyServerEvent, withCheckpoints } from "./servers.ts"
+import { controllerIn, findLockedOut, viewPartitions } from "./view.ts"
 
 /** The model of one topic between two rounds. */
-export interface Follower {
+export interface TopicTracker {
   readonly topic: string
-  readonly instance: Instance
+  readonly instance: TopicModel
   readonly situation: DriverState
   /** See `epochLeads`. */
   readonly leads: readonly number[]
 }
 
 /** The model at rest after a round, under one schedule. */
-export interface Attempt {
+export interface ScheduleAttempt {
   readonly situation: DriverState
   /** The steps that led to rest, before the recorder killed a broker that was locked out. */
   readonly trail: StepHistory | null
-  readonly model: Seen
+  readonly model: TopicObservation
   /** The brokers that could not join the cluster in the model. */
   readonly locksOut: readonly BrokerId[]
-  readonly mismatch: Mismatch | undefined
+  readonly mismatch: ObservationMismatch | undefined
 }
 
 /** Starts a round in the model. The result lets it come to rest, and compares it with the recording. */
-export function attemptsAt(follower: Follower, scene: Scene): (schedule: Schedule) => Attempt {
-  const { topic, instance, leads } = follower
-  const { round, before, paused } = scene
-  const real = seenIn(round, topic)
+export function prepareAttempts(
+  tracker: TopicTracker,
+  context: RecordedRoundContext,
+): (schedule: SettleSchedule) => ScheduleAttempt {
+  const { topic, instance, leads } = tracker
+  const { round, before, paused } = context
+  const real = observeTopic(round, topic)
   const request = ofTopic(round.requests, topic)
   const shown = { before: ofTopic(before, topic), after: real.partitions }
-  const sent = request && sendRequest(instance, follower.situation, request, shown)
-  const asked = { ...follower.situation, state: sent?.state ?? follower.situation.state, trail: null }
-  const begun = round.server ? afterServerEvent(instance, asked, round.server, scene) : asked
-  const isIdle = begun === undefined || begun.state === follower.situation.state
+  const sent = request && sendRequest(instance, tracker.situation, request, shown)
+  const asked = { ...tracker.situation, state: sent?.state ?? tracker.situation.state, trail: null }
+  const begun = round.server ? applyServerEvent(instance, asked, round.server, context) : asked
+  const isIdle = begun === undefined || begun.state === tracker.situation.state
   return (schedule) => {
-    const rest = isIdle ? asked : atRest(instance, begun, schedule)
-    const locksOut = scene.hasQuorum ? lockedOutIn(instance, rest.state, paused.broker) : []
-    const situation = withCheckpoints(instance, withoutLockedOut(instance, rest, scene), scene)
+    const rest = isIdle ? asked : settleWithSchedule(instance, begun, schedule)
+    const locksOut = context.hasQuorum ? findLockedOut(instance, rest.state, paused.broker) : []
+    const situation = withCheckpoints(instance, withoutLockedOut(instance, rest, context), context)
     // Another topic can be the cause of a real lock-out. `compareTape` checks that some topic is.
     const lockedOut = [...real.lockedOut, ...locksOut.filter((broker) => !real.lockedOut.includes(broker))]
-    const model = { ...seenInModel(instance, situation, scene), lockedOut, answer: sent?.answerAt(rest.state) }
+    const model = { ...observeModel(instance, situation, context), lockedOut, answer: sent?.responseAt(rest.state) }
     return {
       situation,
       trail: rest.trail,
       model,
       locksOut,
-      mismatch: begun ? mismatchOf(real, model, leads) : cannotFollow,
+      mismatch: begun ? findMismatch(real, model, leads) : cannotFollow,
     }
   }
 }
 
-const cannotFollow: Mismatch = { kind: "state", fields: ["event"] }
+const cannotFollow: ObservationMismatch = { kind: "state", fields: ["event"] }
 
 /** The recorder kills a broker that is locked out. */
-function withoutLockedOut(instance: Instance, situation: DriverState, scene: Scene): DriverState {
+function withoutLockedOut(instance: TopicModel, situation: DriverState, context: RecordedRoundContext): DriverState {
   let now = situation
-  for (const id of scene.round.lockedOut ?? []) {
-    const killed = afterServerEvent(instance, now, { is: "kill", role: "broker", id }, scene)
-    if (killed) now = atRest(instance, killed, { winner: scene.winner })
+  for (const id of context.round.lockedOut ?? []) {
+    const killed = applyServerEvent(instance, now, { is: "kill", role: "broker", id }, context)
+    if (killed) now = settleWithSchedule(instance, killed, { winner: context.winner })
   }
   return now
 }
 
 /** Nothing, if nobody could describe the real cluster. */
-function seenInModel(instance: Instance, { state }: DriverState, { round, paused }: Scene): Omit<Seen, "lockedOut"> {
+function observeModel(
+  instance: TopicModel,
+  { state }: DriverState,
+  { round, paused }: RecordedRoundContext,
+): Omit<TopicObservation, "lockedOut"> {
   if (round.topics === undefined) return {}
   return {
-    partitions: partitionViews(instance, state, modelTopic, paused.broker),
+    partitions: viewPartitions(instance, state, modelTopic, paused.broker),
     controller: controllerIn(instance, state),
   }
 }

@@ -1,51 +1,70 @@
-import type { Tape } from "../recording/tape.ts"
-import { type Counts, countsOf } from "./counts.ts"
-import { type Difference, eventName, seenIn, storyOf } from "./difference.ts"
-import type { Rules } from "./instance.ts"
-import { followTopics, type Result } from "./topics.ts"
+import type { KafkaRecording } from "../recording/tape.ts"
+import { type ComparisonCounts, countResults } from "./counts.ts"
+import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
+import type { RuleSelection } from "./instance.ts"
+import { followTopics, type TopicRoundResult } from "./topics.ts"
 
-export interface CompareOptions extends Rules {
+export interface CompareOptions extends RuleSelection {
   /** Selects the topics to follow. Default: all. */
   readonly topics?: (name: string) => boolean
 }
 
-export interface Comparison {
-  readonly counts: Counts
+export interface RecordingComparison {
+  readonly counts: ComparisonCounts
   /** In the order of their rounds. */
-  readonly differences: readonly Difference[]
+  readonly differences: readonly LockstepDifference[]
 }
 
 /** The topics of a recording, in the order of their first requests. */
-export const topicsOf = (tape: Tape): readonly string[] => [
-  ...new Set(tape.rounds.flatMap(({ requests = {} }) => Object.keys(requests))),
+export const listTopics = (recording: KafkaRecording): readonly string[] => [
+  ...new Set(recording.rounds.flatMap(({ requests = {} }) => Object.keys(requests))),
 ]
 
 /** Runs the model along a recording, and compares after each round. Each topic has its own model, until its state first differs. */
-export function compareTape(tape: Tape, { topics: isWanted = () => true, ...rules }: CompareOptions = {}): Comparison {
-  const all = topicsOf(tape)
+export function compareRecording(
+  recording: KafkaRecording,
+  { topics: isWanted = () => true, ...rules }: CompareOptions = {},
+): RecordingComparison {
+  const all = listTopics(recording)
   const topics = all.filter(isWanted)
-  const results = followTopics(tape, topics, rules)
-  const ofTopics = results.flatMap((result) => differenceIn(tape, result))
-  const lockOuts = topics.length === all.length ? unexplainedLockOuts(tape, results) : []
+  const results = followTopics(recording, topics, rules)
+  const ofTopics = results.flatMap((result) => findDifference(recording, result))
+  const lockOuts = topics.length === all.length ? findUnexplainedLockOuts(recording, results) : []
   const differences = [...ofTopics, ...lockOuts].sort((a, b) => a.round - b.round)
-  return { counts: countsOf(results), differences }
+  return { counts: countResults(results), differences }
 }
 
-function differenceIn({ rounds }: Tape, { topic, scene: { round, index }, followed }: Result): readonly Difference[] {
+function findDifference(
+  { rounds }: KafkaRecording,
+  { topic, context: { round, index }, followed }: TopicRoundResult,
+): readonly LockstepDifference[] {
   if (followed?.mismatch === undefined) return []
   const { mismatch, model } = followed
-  const story = storyOf(rounds.slice(0, index + 1), topic)
+  const story = extractTimeline(rounds.slice(0, index + 1), topic)
   return [
-    { ...mismatch, topic, round: index, event: eventName(round, topic), real: seenIn(round, topic), model, story },
+    {
+      ...mismatch,
+      topic,
+      round: index,
+      event: eventName(round, topic),
+      real: observeTopic(round, topic),
+      model,
+      story,
+    },
   ]
 }
 
 /** The model of some topic must lock out each broker that Kafka locks out. */
-const unexplainedLockOuts = ({ rounds }: Tape, results: readonly Result[]): readonly Difference[] =>
-  rounds.flatMap((round, index): readonly Difference[] => {
+const findUnexplainedLockOuts = (
+  { rounds }: KafkaRecording,
+  results: readonly TopicRoundResult[],
+): readonly LockstepDifference[] =>
+  rounds.flatMap((round, index): readonly LockstepDifference[] => {
     const { lockedOut = [] } = round
     if (lockedOut.length === 0) return []
-    const locksOut = results.flatMap(({ scene, followed }) => (scene.index === index ? (followed?.locksOut ?? []) : []))
+    const locksOut = results.flatMap(({ context, followed }) =>
+      context.index === index ? (followed?.locksOut ?? []) : [],
+    )
     if (lockedOut.every((broker) => locksOut.includes(broker))) return []
     const real = { lockedOut }
     const model = { lockedOut: [...new Set(locksOut)] }

@@ -1,12 +1,12 @@
 import { sameData } from "../../../engine/data.ts"
 import { ofTopic } from "../recording/changes.ts"
-import type { Result } from "./topics.ts"
+import type { TopicRoundResult } from "./topics.ts"
 
 /**
  * How much a comparison has covered. An event is a request, or the event of a server for one topic that exists: the kill of a
  * broker counts once for each topic.
  */
-export interface Counts {
+export interface ComparisonCounts {
   readonly topics: number
   /** The events after which the state was compared. */
   readonly events: number
@@ -26,12 +26,12 @@ export interface Counts {
   readonly otherScheduleForEpoch: number
 }
 
-export function countsOf(results: readonly Result[]): Counts {
+export function countResults(results: readonly TopicRoundResult[]): ComparisonCounts {
   const events = results.filter(isEvent)
   const followed = events.filter((result) => result.followed !== undefined)
-  const compared = followed.filter(({ scene }) => scene.round.topics !== undefined)
-  const ofServers = compared.filter(({ scene }) => scene.round.server !== undefined)
-  const serverRounds = new Set(ofServers.map(({ scene }) => scene)).size
+  const compared = followed.filter(({ context }) => context.round.topics !== undefined)
+  const ofServers = compared.filter(({ context }) => context.round.server !== undefined)
+  const serverRounds = new Set(ofServers.map(({ context }) => context)).size
   const avoided = results.flatMap((result) => result.followed?.avoided ?? [])
   return {
     topics: new Set(results.map(({ topic }) => topic)).size,
@@ -46,15 +46,16 @@ export function countsOf(results: readonly Result[]): Counts {
   }
 }
 
-const isEvent = ({ topic, scene: { round, before } }: Result): boolean =>
+const isEvent = ({ topic, context: { round, before } }: TopicRoundResult): boolean =>
   ofTopic<unknown>(round.requests ?? before, topic) !== undefined
 
-const isChange = ({ topic, scene: { round, before } }: Result): boolean =>
+const isChange = ({ topic, context: { round, before } }: TopicRoundResult): boolean =>
   !sameData(ofTopic(before, topic), ofTopic(round.topics, topic))
 
 /** The counts of several recordings together. */
-export function sumOf(all: readonly Counts[]): Counts {
-  const sum: Record<keyof Counts, number> = { ...countsOf([]) }
-  for (const counts of all) for (const [key, count] of Object.entries(counts)) sum[key as keyof Counts] += count
+export function sumCounts(all: readonly ComparisonCounts[]): ComparisonCounts {
+  const sum: Record<keyof ComparisonCounts, number> = { ...countResults([]) }
+  for (const counts of all)
+    for (const [key, count] of Object.entries(counts)) sum[key as keyof ComparisonCounts] += count
   return sum
 }

@@ -7,16 +7,16 @@ import { cached } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { systemOf } from "../recording/stored.ts"
 import type { ClusterShape } from "../recording/tape.ts"
-import { type KafkaConfig, type Modelled, modelledBy } from "./modelled.ts"
+import { createKafkaModel, type KafkaConfig, type KafkaModel } from "./modelled.ts"
 
 /** Every topic of a recording has a model of its own, and has this name there. */
 export const modelTopic = "orders"
 
 /** The model of a real cluster with one topic, which does not exist at first. All its processes have just been started. */
-export type Instance = Modelled
+export type TopicModel = KafkaModel
 
 /** The rules of the model. Default: the profile of the release that was recorded. */
-export interface Rules {
+export interface RuleSelection {
   /** Another profile, such as `kafka-4.2`. */
   readonly profile?: string
   /** Single rules, as `--set` takes them: `kafka.isrShrink=silent`. */
@@ -26,15 +26,15 @@ export interface Rules {
 /** Each event gets these budgets afresh. */
 const oneOfEach = { brokerCrashes: 1, controlledShutdowns: 1, lostDisks: 1 }
 
-const instances = new Map<string, Instance>()
+const instances = new Map<string, TopicModel>()
 
 /** `partitions` is the largest number that the topic ever has. Recordings of equal clusters share their instances. */
-export const instanceOf = (cluster: ClusterShape, partitions: number, rules: Rules): Instance =>
+export const getTopicModel = (cluster: ClusterShape, partitions: number, rules: RuleSelection): TopicModel =>
   cached(instances, toCanonicalJson([cluster, partitions, rules]), () =>
-    modelledBy(withRules(cluster, rules, configOf(cluster, partitions))),
+    createKafkaModel(withRules(cluster, rules, buildConfig(cluster, partitions))),
   )
 
-function configOf({ mode, brokers, quorum }: ClusterShape, partitions: number): KafkaConfig {
+function buildConfig({ mode, brokers, quorum }: ClusterShape, partitions: number): KafkaConfig {
   const topics = { [modelTopic]: { exists: false, expandsTo: partitions, replicationFactor: 1 } }
   const kafka = { brokers, topics, consumer: "idle" }
   const common = { start: "cold", inFlight: "kept" }
@@ -52,7 +52,7 @@ function configOf({ mode, brokers, quorum }: ClusterShape, partitions: number): 
 
 function withRules(
   { mode, release }: ClusterShape,
-  { profile = release, set = [] }: Rules,
+  { profile = release, set = [] }: RuleSelection,
   config: KafkaConfig,
 ): KafkaConfig {
   const name = systemOf(mode)

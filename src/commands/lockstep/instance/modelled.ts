@@ -4,20 +4,20 @@ import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
 import * as kraft from "../../../model/kraft/index.ts"
 import * as zk from "../../../model/zk-mode/index.ts"
 import type { ClusterShape } from "../recording/tape.ts"
-import type { Viewed } from "./view.ts"
+import type { ViewOptions } from "./view.ts"
 
 export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig
 
 /** A model of either mode that takes requests. It hides the type of its state, as a driver does. */
-export interface Modelled extends ClusterDriver, Viewed {
+export interface KafkaModel extends ClusterDriver, ViewOptions {
   readonly administer: (state: DataPlane, topic: string, request: AdminRequest) => Answered<DataPlane>
 }
 
-type Administer = (config: KafkaConfig, ...request: Parameters<Modelled["administer"]>) => Answered<DataPlane>
+type Administer = (config: KafkaConfig, ...request: Parameters<KafkaModel["administer"]>) => Answered<DataPlane>
 
 export const modeIn = (config: KafkaConfig): ClusterShape["mode"] => ("kraft" in config ? "kraft" : "zookeeper")
 
-export function modelledBy(config: KafkaConfig): Modelled {
+export function createKafkaModel(config: KafkaConfig): KafkaModel {
   const mode = modeIn(config)
   const sizes = { replicationFactor: config.kafka.brokers, metadata: { kind: mode } }
   const administer = (mode === "kraft" ? kraft.administer : zk.administer) as unknown as Administer
@@ -32,5 +32,5 @@ export function modelledBy(config: KafkaConfig): Modelled {
 }
 
 /** The response that the client gets, once the cluster is at rest. */
-export const finalAnswer = ({ answer, timesOut }: Answered<DataPlane>, atRest: DataPlane): string =>
+export const finalResponse = ({ answer, timesOut }: Answered<DataPlane>, atRest: DataPlane): string =>
   timesOut?.(atRest) ? "REQUEST_TIMED_OUT" : answer

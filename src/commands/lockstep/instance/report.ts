@@ -1,43 +1,43 @@
 import { groupBy } from "../../../support/collections.ts"
-import type { Comparison } from "./compare.ts"
-import { sumOf } from "./counts.ts"
-import { type Difference, seenIn, signatureOf } from "./difference.ts"
-import { seenText, storyLines } from "./words.ts"
+import type { RecordingComparison } from "./compare.ts"
+import { sumCounts } from "./counts.ts"
+import { type LockstepDifference, observeTopic, signatureOf } from "./difference.ts"
+import { formatObservation, formatTimeline } from "./words.ts"
 
 /** The differences of some recordings, the most frequent first and each with its shortest timeline. Then the totals. */
-export function comparisonLines(comparisons: readonly Comparison[]): readonly string[] {
+export function formatComparisonLines(comparisons: readonly RecordingComparison[]): readonly string[] {
   const differences = comparisons.flatMap((comparison) => comparison.differences)
   const groups = [...groupBy(differences, signatureOf)].sort(([, a], [, b]) => b.length - a.length)
   const lines = groups.flatMap(([signature, group]) => {
     const shortest = group.reduce((best, one) => (one.story.length < best.story.length ? one : best))
-    return [`${group.length} × ${signature}`, ...differenceLines(shortest).map((line) => `  ${line}`), ""]
+    return [`${group.length} × ${signature}`, ...formatDifferenceLines(shortest).map((line) => `  ${line}`), ""]
   })
-  return [...lines, ...totalLines(comparisons)]
+  return [...lines, ...formatTotalLines(comparisons)]
 }
 
 /** The timeline of a difference, and what each side showed in the end. */
-export function differenceLines({ topic, round, story, real, model }: Difference): readonly string[] {
-  const told = topic === null ? story.filter(({ server }) => server !== undefined) : story
+export function formatDifferenceLines({ topic, round, story, real, model }: LockstepDifference): readonly string[] {
+  const shown = topic === null ? story.filter(({ server }) => server !== undefined) : story
   return [
     `${topic === null ? "All topics" : `Topic ${topic}`}, up to round ${round + 1}:`,
-    ...storyLines(told, (one) => seenIn(one, topic ?? "")).map((line) => `  ${line}`),
-    `Kafka: ${seenText(real)}`,
-    `Model: ${seenText(model)}`,
+    ...formatTimeline(shown, (one) => observeTopic(one, topic ?? "")).map((line) => `  ${line}`),
+    `Kafka: ${formatObservation(real)}`,
+    `Model: ${formatObservation(model)}`,
   ]
 }
 
 /** What was compared, and how often it differed. */
-function totalLines(comparisons: readonly Comparison[]): readonly string[] {
-  const counts = sumOf(comparisons.map((comparison) => comparison.counts))
+function formatTotalLines(comparisons: readonly RecordingComparison[]): readonly string[] {
+  const counts = sumCounts(comparisons.map((comparison) => comparison.counts))
   const { topics, events, changing, distinct, ofServers, dropped, unseen } = counts
   const kinds = comparisons.flatMap(({ differences }) => differences.map(({ kind }) => kind))
-  const many = (kind: Difference["kind"]): number => kinds.filter((one) => one === kind).length
-  const share = (of: number): string => ((1000 * many("state")) / Math.max(of, 1)).toFixed(2)
+  const countKind = (kind: LockstepDifference["kind"]): number => kinds.filter((one) => one === kind).length
+  const share = (of: number): string => ((1000 * countKind("state")) / Math.max(of, 1)).toFixed(2)
   return [
     `Compared ${events} events on ${topics} topics. ${changing} changed their topic. A server event counts once for each topic.`,
     `If it counts once for all topics, there are ${distinct} events, ${ofServers} of them server events.`,
-    `The state differs after ${many("state")}: ${share(events)} in 1,000 events, or ${share(distinct)} by the second count.`,
-    `Only the response differs after ${many("answer")}, and only a leader epoch after ${many("epoch")}.`,
+    `The state differs after ${countKind("state")}: ${share(events)} in 1,000 events, or ${share(distinct)} by the second count.`,
+    `Only the response differs after ${countKind("answer")}, and only a leader epoch after ${countKind("epoch")}.`,
     `The model needed a schedule other than the fair one ${counts.otherSchedule} times, and ${counts.otherScheduleForEpoch} more for a leader epoch.`,
     `Not compared: ${dropped} events after their topic had differed, and the state after ${unseen} events at which no server could describe the cluster.`,
   ]

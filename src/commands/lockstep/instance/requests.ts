@@ -12,55 +12,60 @@ import { isUp } from "../../../model/broker/liveness.ts"
 import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
 import { send } from "../../../model/network/channels.ts"
 import { linkName } from "../../../model/network/state.ts"
-import type { PartitionView, Request, Write } from "../recording/tape.ts"
-import { type Instance, modelTopic } from "./instance.ts"
-import { finalAnswer } from "./modelled.ts"
-import { errorName, partitionViews } from "./view.ts"
+import type { PartitionView, RecordWrite, TopicRequest } from "../recording/tape.ts"
+import { modelTopic, type TopicModel } from "./instance.ts"
+import { finalResponse } from "./modelled.ts"
+import { errorName, viewPartitions } from "./view.ts"
 
 /** A request on its way. Its response is known once the cluster is at rest. */
-export interface Sent {
+export interface SentTopicRequest {
   readonly state: DataPlane
-  readonly answerAt: (atRest: DataPlane) => string
+  readonly responseAt: (atRest: DataPlane) => string
 }
 
 /** What the recording shows of the topic: when it was last seen before the request, and after it. */
-interface Shown {
+interface RecordedTopic {
   readonly before: readonly PartitionView[] | undefined
   readonly after: readonly PartitionView[] | undefined
 }
 
 export function sendRequest(
-  instance: Instance,
+  instance: TopicModel,
   { state, hasQuorum }: DriverState,
-  request: Request,
-  shown: Shown,
-): Sent {
+  request: TopicRequest,
+  shown: RecordedTopic,
+): SentTopicRequest {
   if (request.is === "write") {
     const { partition = 0 } = request
     return sendRecord(state, partitionName(modelTopic, partition), shown.before?.[partition]?.leader ?? null, request)
   }
-  if (!hasQuorum) return { state, answerAt: () => "REQUEST_TIMED_OUT" }
+  if (!hasQuorum) return { state, responseAt: () => "REQUEST_TIMED_OUT" }
   const answered = withPlacement(instance, state, request, shown)
-  return { state: answered.state, answerAt: (atRest) => finalAnswer(answered, atRest) }
+  return { state: answered.state, responseAt: (atRest) => finalResponse(answered, atRest) }
 }
 
 /** Kafka places a new partition at random. If the model accepts the request too, it gets the real placement. */
 function withPlacement(
-  instance: Instance,
+  instance: TopicModel,
   state: DataPlane,
   request: AdminRequest,
-  { after }: Shown,
+  { after }: RecordedTopic,
 ): Answered<DataPlane> {
   const own = instance.administer(state, modelTopic, request)
   if (request.is !== "add-partition" || request.replicas !== undefined || own.answer !== "NONE") return own
-  const index = partitionViews(instance, state, modelTopic)?.length ?? 0
+  const index = viewPartitions(instance, state, modelTopic)?.length ?? 0
   const replicas = after?.[index]?.replicas
   return replicas === undefined ? own : instance.administer(state, modelTopic, { ...request, replicas })
 }
 
 /** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */
-export function sendRecord(state: DataPlane, partition: PartitionName, leader: BrokerId | null, write: Write): Sent {
-  if (leader === null || !isUp(state, leader)) return { state, answerAt: () => "NO_LEADER" }
+export function sendRecord(
+  state: DataPlane,
+  partition: PartitionName,
+  leader: BrokerId | null,
+  write: RecordWrite,
+): SentTopicRequest {
+  if (leader === null || !isUp(state, leader)) return { state, responseAt: () => "NO_LEADER" }
   const client = clientProcess(1)
   const broker = brokerProcess(leader)
   const back = linkName(broker, client)
@@ -70,7 +75,7 @@ export function sendRecord(state: DataPlane, partition: PartitionName, leader: B
       clientChannels[back] = []
       send(clientChannels, client, broker, { kind: "Produce", partition, value, acks: acks === 1 ? "1" : "all" })
     }),
-    answerAt({ clientChannels }) {
+    responseAt({ clientChannels }) {
       const response = clientChannels[back]?.find((one) => one.kind === "ProduceResponse" && one.value === value)
       return response?.kind === "ProduceResponse" ? errorName(response.error ?? "NONE") : "REQUEST_TIMED_OUT"
     },

@@ -1,13 +1,13 @@
 import type { BrokerId } from "../../../model/broker/index.ts"
-import type { Topics } from "../recording/changes.ts"
-import type { Round, ServerEvent, Tape } from "../recording/tape.ts"
+import type { RecordedTopics } from "../recording/changes.ts"
+import type { KafkaRecording, RecordedRound, ServerEvent } from "../recording/tape.ts"
 
 /** A round, with what follows from the rounds around it. All topics share it. */
-export interface Scene {
+export interface RecordedRoundContext {
   readonly index: number
-  readonly round: Round
+  readonly round: RecordedRound
   /** The topics as they were last seen before this round. */
-  readonly before: Topics
+  readonly before: RecordedTopics
   /** The servers that are paused after this round. */
   readonly paused: Readonly<Record<ServerEvent["role"], readonly number[]>>
   /** The running brokers that have a replica of any topic after this round. */
@@ -22,15 +22,15 @@ export interface Scene {
 
 const leaves = ({ is }: ServerEvent): boolean => is === "kill" || is === "stop" || is === "pause"
 
-export function scenesOf({ cluster, rounds }: Tape): readonly Scene[] {
+export function buildRoundContexts({ cluster, rounds }: KafkaRecording): readonly RecordedRoundContext[] {
   /** The last event of each server that does not run. */
   let away: readonly ServerEvent[] = []
-  let seen: Topics = {}
+  let seen: RecordedTopics = {}
   const hasMajority = (): boolean => away.filter(({ role }) => role === "quorum").length * 2 < cluster.quorum
   const pausedIn = (role: ServerEvent["role"]): readonly number[] =>
     away.filter((one) => one.is === "pause" && one.role === role).map(({ id }) => id)
-  const winners = winnersOf(rounds)
-  return rounds.map((round, index): Scene => {
+  const winners = findWinners(rounds)
+  return rounds.map((round, index): RecordedRoundContext => {
     const { server } = round
     const before = seen
     const hadQuorum = hasMajority()
@@ -40,16 +40,16 @@ export function scenesOf({ cluster, rounds }: Tape): readonly Scene[] {
     const hasQuorum = hasMajority()
     const isFailover = server?.role === "quorum" && hasQuorum && (leaves(server) || !hadQuorum)
     const paused = { broker: pausedIn("broker"), quorum: pausedIn("quorum") }
-    return { index, round, before, paused, hosts: hostsIn(round), hasQuorum, isFailover, winner: winners[index] }
+    return { index, round, before, paused, hosts: findHosts(round), hasQuorum, isFailover, winner: winners[index] }
   })
 }
 
-function hostsIn({ topics = {} }: Round): readonly BrokerId[] {
+function findHosts({ topics = {} }: RecordedRound): readonly BrokerId[] {
   const views = Object.values(topics).flat()
   return [...new Set(views.flatMap(({ logs }) => Object.keys(logs).map(Number)))]
 }
 
-function winnersOf(rounds: readonly Round[]): readonly (BrokerId | undefined)[] {
+function findWinners(rounds: readonly RecordedRound[]): readonly (BrokerId | undefined)[] {
   const winners = rounds.map(({ controller }) => controller)
   for (let index = winners.length - 2; index >= 0; index -= 1) winners[index] ??= winners[index + 1]
   return winners

@@ -3,18 +3,18 @@ import { settle } from "../../../driver/settle.ts"
 import type { EnabledStep } from "../../../engine/index.ts"
 import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
 import { splitWords } from "../../../model/schedule.ts"
-import { controllerIn, type Viewed } from "./view.ts"
+import { controllerIn, type ViewOptions } from "./view.ts"
 
 type Step = EnabledStep<DataPlane>
-type Steps = (step: Step) => boolean
+type StepFilter = (step: Step) => boolean
 
 /** How the model comes to rest. Without `late` and `never`, it is the fair schedule. */
-export interface Schedule {
+export interface SettleSchedule {
   /** With ZooKeeper: the broker that wins the next race to be the controller. */
   readonly winner: BrokerId | undefined
   /** These steps wait until nothing else can happen. */
-  readonly late?: Steps
-  readonly never?: Steps
+  readonly late?: StepFilter
+  readonly never?: StepFilter
 }
 
 /** The recorder sends its requests itself, so the model's client does nothing, and gets no other request served. */
@@ -32,10 +32,10 @@ const brokerOf = ({ choice }: Step): BrokerId | undefined => {
   return broker ?? follower
 }
 
-export function atRest(
-  instance: ClusterDriver & Viewed,
+export function settleWithSchedule(
+  instance: ClusterDriver & ViewOptions,
   from: DriverState,
-  { winner, late, never }: Schedule,
+  { winner, late, never }: SettleSchedule,
 ): DriverState {
   // While nobody is the controller, the losers of the race receive nothing from ZooKeeper.
   const losesRace = (step: Step, state: DataPlane): boolean =>
@@ -51,7 +51,7 @@ export function atRest(
 }
 
 /** What can be late in a run that took these steps: each action, each broker, each action at one broker, and each two brokers. */
-export function delaysIn(trail: StepHistory | null): readonly Steps[] {
+export function listDelays(trail: StepHistory | null): readonly StepFilter[] {
   const steps = trail?.steps ?? []
   const traits: readonly ((step: Step) => unknown)[] = [
     ({ action }) => action,
@@ -70,7 +70,7 @@ export function delaysIn(trail: StepHistory | null): readonly Steps[] {
  * Another topic can lock a broker out, and the model of this one cannot know. The controller then fails at the broker's
  * registration, or at the heartbeat that would unfence it.
  */
-export const lockOuts = (brokers: readonly BrokerId[]): readonly Steps[] =>
+export const lockOuts = (brokers: readonly BrokerId[]): readonly StepFilter[] =>
   ["RegisterBroker", "SendHeartbeat"].map(
     (action) => (step) => step.action === action && brokers.some((broker) => broker === brokerOf(step)),
   )

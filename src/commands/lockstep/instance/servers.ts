@@ -7,23 +7,23 @@ import { controllerProcess } from "../../../model/kraft/names.ts"
 import { serverProcess } from "../../../model/zookeeper/state.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { ServerEvent } from "../recording/tape.ts"
-import type { Instance } from "./instance.ts"
-import type { Scene } from "./scenes.ts"
+import type { TopicModel } from "./instance.ts"
+import type { RecordedRoundContext } from "./scenes.ts"
 
 /** The model right after the event of a server. Undefined if that cannot happen to the server. */
-export function afterServerEvent(
-  instance: Instance,
+export function applyServerEvent(
+  instance: TopicModel,
   before: DriverState,
   event: ServerEvent,
-  scene: Scene,
+  context: RecordedRoundContext,
 ): DriverState | undefined {
-  const situation = withPauses(instance, before, scene)
+  const situation = withPauses(instance, before, context)
   if (event.role === "quorum" && instance.mode === "kraft")
-    return withQuorum(instance, situation, scene.isFailover ? "failover" : "none")
+    return withQuorum(instance, situation, context.isFailover ? "failover" : "none")
   if (event.is === "pause" || event.is === "resume") return situation
   if (event.role === "quorum") return applyEvent(instance, situation, ofZooKeeper[event.is], { server: event.id })
   const broker = event.id
-  if (event.is === "start-empty") return startedEmpty(instance, situation, broker)
+  if (event.is === "start-empty") return startEmpty(instance, situation, broker)
   if (event.is === "start") return applyEvent(instance, situation, "RestartBroker", { broker })
   // A broker that has not finished its start has nothing to hand over.
   const stopping = event.is === "stop" ? applyEvent(instance, situation, "ShutDownBroker", { broker }) : undefined
@@ -38,7 +38,11 @@ const ofZooKeeper = {
 } as const
 
 /** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
-function withPauses({ atRest, mode }: Instance, situation: DriverState, { paused, hasQuorum }: Scene): DriverState {
+function withPauses(
+  { atRest, mode }: TopicModel,
+  situation: DriverState,
+  { paused, hasQuorum }: RecordedRoundContext,
+): DriverState {
   const { links, budgets } = atRest.state
   const silent: string[] = paused.broker.map(brokerProcess)
   if (mode === "zookeeper") silent.push(...paused.quorum.map(serverProcess))
@@ -49,26 +53,30 @@ function withPauses({ atRest, mode }: Instance, situation: DriverState, { paused
 }
 
 /** The model lets only a broker with records lose its disk. */
-const startedEmpty = (instance: Instance, situation: DriverState, broker: BrokerId): DriverState | undefined =>
+const startEmpty = (instance: TopicModel, situation: DriverState, broker: BrokerId): DriverState | undefined =>
   situation.state.brokers[broker]?.status === "crashed"
-    ? forOtherTopics(instance, situation, "RestartBrokerWithoutDisk", broker)
+    ? forceStep(instance, situation, "RestartBrokerWithoutDisk", broker)
     : undefined
 
 /**
  * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
  * high watermark of a log that it no longer uses.
  */
-export function withCheckpoints(instance: Instance, situation: DriverState, { hosts }: Scene): DriverState {
+export function withCheckpoints(
+  instance: TopicModel,
+  situation: DriverState,
+  { hosts }: RecordedRoundContext,
+): DriverState {
   const { checkpoints, replicas } = situation.state
   const hasUnused = (broker: BrokerId): boolean =>
     Object.keys(checkpoints[broker] ?? {}).some((partition) => !replicas[replicaName(broker, partition)]?.inUse)
   return hosts
     .filter(hasUnused)
-    .reduce((now, id) => forOtherTopics(instance, now, "CheckpointHighWatermarks", id), situation)
+    .reduce((now, id) => forceStep(instance, now, "CheckpointHighWatermarks", id), situation)
 }
 
 /** Takes a step whose guard would hold if the model had the other topics of the recording. */
-function forOtherTopics({ model }: Instance, situation: DriverState, action: string, broker: BrokerId): DriverState {
+function forceStep({ model }: TopicModel, situation: DriverState, action: string, broker: BrokerId): DriverState {
   const step = findStep(model, situation.state, { action, choice: { broker } })
   invariant(step, `no step ${action} of broker ${broker}`)
   return { ...situation, state: take(situation.state, step) }

@@ -2,46 +2,50 @@ import { describe, expect, it } from "vitest"
 import { knownDifferences } from "../../../../test/known-differences.ts"
 import { isThorough, some } from "../../../../test/thorough.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { readTape } from "../recording/read.ts"
-import { storedTapes } from "../recording/stored.ts"
-import type { Tape } from "../recording/tape.ts"
-import { compareTape, topicsOf } from "./compare.ts"
+import { readRecording } from "../recording/read.ts"
+import { listStoredRecordings } from "../recording/stored.ts"
+import type { KafkaRecording } from "../recording/tape.ts"
+import { compareRecording, listTopics } from "./compare.ts"
 import { signatureOf } from "./difference.ts"
-import type { Rules } from "./instance.ts"
-import { comparisonLines } from "./report.ts"
+import type { RuleSelection } from "./instance.ts"
+import { formatComparisonLines } from "./report.ts"
 
-const tapes = storedTapes(packageRoot).filter(
+const tapes = listStoredRecordings(packageRoot).filter(
   ({ system, name }) => system !== "zookeeper" && (isThorough || !name.endsWith(".gz")),
 )
 
 /** `npm test` follows only the first topics of the short recordings. */
 const topicsMax = isThorough ? Number.POSITIVE_INFINITY : 4
 
-const differsInState = (tape: Tape, topic: string, rules: Rules): boolean =>
-  compareTape(tape, { ...rules, topics: (name) => name === topic }).differences.some(({ kind }) => kind === "state")
+const differsInState = (recording: KafkaRecording, topic: string, rules: RuleSelection): boolean =>
+  compareRecording(recording, { ...rules, topics: (name) => name === topic }).differences.some(
+    ({ kind }) => kind === "state",
+  )
 
 /** Whether some stored topic agrees with the rules of its release, and not with the wrong ones. */
-const isNoticed = (release: string, system: string, wrong: Rules): boolean =>
+const isNoticed = (release: string, system: string, wrong: RuleSelection): boolean =>
   tapes
     .filter((stored) => stored.release === release && stored.system === system)
     .some(({ file }) => {
-      const tape = readTape(file)
-      return topicsOf(tape).some((topic) => differsInState(tape, topic, wrong) && !differsInState(tape, topic, {}))
+      const recording = readRecording(file)
+      return listTopics(recording).some(
+        (topic) => differsInState(recording, topic, wrong) && !differsInState(recording, topic, {}),
+      )
     })
 
 describe("the stored tapes", () => {
   it.each(some(tapes))("$name differs from the model only where that is known", ({ name, file }) => {
-    const tape = readTape(file)
-    const all = topicsOf(tape)
+    const recording = readRecording(file)
+    const all = listTopics(recording)
     const topics = all.slice(0, topicsMax)
     const isFollowed = (topic: string | null): boolean =>
       topic === null ? topics.length === all.length : topics.includes(topic)
-    const comparison = compareTape(tape, { topics: isFollowed })
+    const comparison = compareRecording(recording, { topics: isFollowed })
     const found = comparison.differences.map((one) => `${one.topic} ${one.round + 1}: ${signatureOf(one)}`)
     const known = knownDifferences
       .filter((one) => one.tape === name && isFollowed(one.topic))
       .map(({ topic, round, is }) => `${topic} ${round}: ${is}`)
-    expect(found.sort(), comparisonLines([comparison]).join("\n")).toEqual(known.sort())
+    expect(found.sort(), formatComparisonLines([comparison]).join("\n")).toEqual(known.sort())
     expect(comparison.counts.events).toBeGreaterThan(0)
   })
 
@@ -66,8 +70,10 @@ describe("the stored tapes", () => {
   })
 
   it("have the tape of each known difference", () => {
-    expect(knownDifferences.filter(({ tape }) => !storedTapes(packageRoot).some(({ name }) => name === tape))).toEqual(
-      [],
-    )
+    expect(
+      knownDifferences.filter(
+        ({ tape: recording }) => !listStoredRecordings(packageRoot).some(({ name }) => name === recording),
+      ),
+    ).toEqual([])
   })
 })

@@ -2,57 +2,70 @@ import type { DriverState } from "../../../driver/driver.ts"
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { ofTopic } from "../recording/changes.ts"
-import type { Tape } from "../recording/tape.ts"
-import type { Follower } from "./attempt.ts"
-import { epochLeads, seenIn } from "./difference.ts"
-import { type Followed, follow } from "./follow.ts"
-import { type Instance, instanceOf, type Rules } from "./instance.ts"
-import { type Scene, scenesOf } from "./scenes.ts"
-import { atRest } from "./schedules.ts"
+import type { KafkaRecording } from "../recording/tape.ts"
+import type { TopicTracker } from "./attempt.ts"
+import { computeEpochLeads, observeTopic } from "./difference.ts"
+import { type FollowedRound, follow } from "./follow.ts"
+import { getTopicModel, type RuleSelection, type TopicModel } from "./instance.ts"
+import { buildRoundContexts, type RecordedRoundContext } from "./scenes.ts"
+import { settleWithSchedule } from "./schedules.ts"
 
 /** What the model of a topic made of a round. */
-export interface Result {
+export interface TopicRoundResult {
   readonly topic: string
-  readonly scene: Scene
+  readonly context: RecordedRoundContext
   /** Undefined once the state has differed. */
-  readonly followed: Omit<Followed, "situation"> | undefined
+  readonly followed: Omit<FollowedRound, "situation"> | undefined
 }
 
 /** Follows each topic from its first request on. */
-export function followTopics(tape: Tape, topics: readonly string[], rules: Rules): readonly Result[] {
-  const scenes = scenesOf(tape)
+export function followTopics(
+  recording: KafkaRecording,
+  topics: readonly string[],
+  rules: RuleSelection,
+): readonly TopicRoundResult[] {
+  const contexts = buildRoundContexts(recording)
   // While no server of the quorum fails, one does what they all do together, and is much faster.
-  const hasFailures = tape.rounds.some(({ server }) => server?.role === "quorum")
-  const cluster = { ...tape.cluster, quorum: hasFailures ? tape.cluster.quorum : 1 }
-  return [...groupBy(topics, (topic) => partitionsOf(scenes, topic))].flatMap(([partitions, alike]) => {
-    const firsts = alike.map((topic) => scenes.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined))
-    const instance = instanceOf(cluster, partitions, rules)
-    const starts = withoutTopic(instance, scenes, Math.max(...firsts))
+  const hasFailures = recording.rounds.some(({ server }) => server?.role === "quorum")
+  const cluster = { ...recording.cluster, quorum: hasFailures ? recording.cluster.quorum : 1 }
+  return [...groupBy(topics, (topic) => countPartitions(contexts, topic))].flatMap(([partitions, alike]) => {
+    const firsts = alike.map((topic) => contexts.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined))
+    const instance = getTopicModel(cluster, partitions, rules)
+    const starts = withoutTopic(instance, contexts, Math.max(...firsts))
     return alike.flatMap((topic, at) => {
       const first = firsts[at] ?? 0
-      return resultsOf({ topic, instance, situation: starts[first] ?? instance.atRest, leads: [] }, scenes.slice(first))
+      return followRounds(
+        { topic, instance, situation: starts[first] ?? instance.atRest, leads: [] },
+        contexts.slice(first),
+      )
     })
   })
 }
 
-function resultsOf(start: Follower, scenes: readonly Scene[]): readonly Result[] {
+function followRounds(start: TopicTracker, contexts: readonly RecordedRoundContext[]): readonly TopicRoundResult[] {
   const { topic } = start
-  let follower: Follower | undefined = start
-  return scenes.map((scene): Result => {
-    if (follower === undefined) return { topic, scene, followed: undefined }
-    const { situation, ...followed } = follow(follower, scene)
-    const leads = scene.round.topics ? epochLeads(seenIn(scene.round, topic), followed.model) : follower.leads
-    follower = followed.mismatch?.kind === "state" ? undefined : { ...follower, situation, leads }
-    return { topic, scene, followed }
+  let tracker: TopicTracker | undefined = start
+  return contexts.map((context): TopicRoundResult => {
+    if (tracker === undefined) return { topic, context, followed: undefined }
+    const { situation, ...followed } = follow(tracker, context)
+    const leads = context.round.topics
+      ? computeEpochLeads(observeTopic(context.round, topic), followed.model)
+      : tracker.leads
+    tracker = followed.mismatch?.kind === "state" ? undefined : { ...tracker, situation, leads }
+    return { topic, context, followed }
   })
 }
 
 /** The model before each round up to `last`, as long as it has had no request. Topics begin there. */
-function withoutTopic(instance: Instance, scenes: readonly Scene[], last: number): readonly DriverState[] {
-  let situation = atRest(instance, instance.atRest, { winner: scenes[0]?.winner })
+function withoutTopic(
+  instance: TopicModel,
+  contexts: readonly RecordedRoundContext[],
+  last: number,
+): readonly DriverState[] {
+  let situation = settleWithSchedule(instance, instance.atRest, { winner: contexts[0]?.winner })
   const situations = [situation]
-  for (const scene of scenes.slice(0, last)) {
-    situation = follow({ topic: "", instance, situation, leads: [] }, scene).situation
+  for (const context of contexts.slice(0, last)) {
+    situation = follow({ topic: "", instance, situation, leads: [] }, context).situation
     situations.push(situation)
   }
   return situations
@@ -61,9 +74,9 @@ function withoutTopic(instance: Instance, scenes: readonly Scene[], last: number
 const partitionsMax = 8
 
 /** How many partitions a topic would have at most, if every request were accepted. */
-function partitionsOf(scenes: readonly Scene[], topic: string): number {
+function countPartitions(contexts: readonly RecordedRoundContext[], topic: string): number {
   let most = 1
-  for (const { round, before } of scenes) {
+  for (const { round, before } of contexts) {
     const request = ofTopic(round.requests, topic)
     if (request?.is === "create") most = Math.max(most, request.assignment.length)
     if (request?.is === "add-partition") most = Math.max(most, (ofTopic(before, topic)?.length ?? 0) + 1)

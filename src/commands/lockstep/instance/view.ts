@@ -18,7 +18,7 @@ import { authoritativeTree } from "../../../model/zookeeper/index.ts"
 import type { ClusterShape, PartitionView } from "../recording/tape.ts"
 
 /** What it takes to read the state of a model. */
-export interface Viewed {
+export interface ViewOptions {
   readonly mode: ClusterShape["mode"]
   readonly behaviour: Pick<BrokerBehaviour, "latestOffset">
 }
@@ -28,24 +28,24 @@ const sorted = (brokers: readonly BrokerId[] = []): readonly BrokerId[] => broke
 /** Kafka's name for an error of the model. */
 export const errorName = (error: string): string => (error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : error)
 
-const metadataOf = ({ mode }: Viewed, state: DataPlane): StoredMetadata =>
+const metadataOf = ({ mode }: ViewOptions, state: DataPlane): StoredMetadata =>
   mode === "kraft" ? metadataInLog(state as KraftCluster) : metadataInZooKeeper(state as ClusterState)
 
 /** What a recording would show of a topic. Undefined if there is no such topic, or if it is marked for deletion. */
-export function partitionViews(
-  viewed: Viewed,
+export function viewPartitions(
+  viewed: ViewOptions,
   state: DataPlane,
   topic: TopicName,
   paused: readonly BrokerId[] = [],
 ): readonly PartitionView[] | undefined {
   const { topics, partitions } = metadataOf(viewed, state)
   if (topics[topic]?.isBeingDeleted) return undefined
-  const answers = (broker: BrokerId): boolean => isUp(state, broker) && !paused.includes(broker)
+  const responds = (broker: BrokerId): boolean => isUp(state, broker) && !paused.includes(broker)
   return topics[topic]?.assignment.map((replicas, index): PartitionView => {
     const partition = partitionName(topic, index)
     const stored = partitions.find((one) => one.partition === partition)
     const { leader = null, leaderEpoch: epoch = -1, isr, elr } = stored ?? {}
-    const { adding, removing } = moveOf(viewed, state, topic, index) ?? {}
+    const { adding, removing } = reassignmentOf(viewed, state, topic, index) ?? {}
     const records = (broker: BrokerId): readonly number[] =>
       state.replicas[replicaName(broker, partition)]?.log.flatMap((entry) => entry?.value ?? []) ?? []
     return {
@@ -56,27 +56,41 @@ export function partitionViews(
       adding: sorted(adding),
       removing: sorted(removing),
       elr: sorted(elr),
-      logs: Object.fromEntries(replicas.filter(answers).map((broker) => [broker, records(broker)])),
-      end: stored && leader !== null && answers(leader) ? endAt(viewed, state, leader, stored) : null,
+      logs: Object.fromEntries(replicas.filter(responds).map((broker) => [broker, records(broker)])),
+      end: stored && leader !== null && responds(leader) ? endAt(viewed, state, leader, stored) : null,
     }
   })
 }
 
-function moveOf({ mode }: Viewed, state: DataPlane, topic: TopicName, index: number): PartitionAssignment | undefined {
+function reassignmentOf(
+  { mode }: ViewOptions,
+  state: DataPlane,
+  topic: TopicName,
+  index: number,
+): PartitionAssignment | undefined {
   if (mode === "kraft") return committedVersion(state as KraftCluster).metadata.partitions[partitionName(topic, index)]
   const node = authoritativeTree(state as ClusterState).nodes[paths.topic(topic)]
   return node && assignmentIn(node.data as StoredTopic, index)
 }
 
 /** The request names no leader epoch, so the leader's own passes its check. */
-function endAt(viewed: Viewed, state: DataPlane, leader: BrokerId, { partition }: CommittedPartition): number | string {
+function endAt(
+  viewed: ViewOptions,
+  state: DataPlane,
+  leader: BrokerId,
+  { partition }: CommittedPartition,
+): number | string {
   const replica = state.replicas[replicaName(leader, partition)] ?? null
   const result = latestOffset(viewed, replica, replica?.leaderEpoch ?? 0)
   return "latest" in result ? result.latest : errorName(result.error)
 }
 
 /** The brokers that run, and that the cluster does not count as alive. */
-export function lockedOutIn(viewed: Viewed, state: DataPlane, paused: readonly BrokerId[] = []): readonly BrokerId[] {
+export function findLockedOut(
+  viewed: ViewOptions,
+  state: DataPlane,
+  paused: readonly BrokerId[] = [],
+): readonly BrokerId[] {
   const { brokers } = metadataOf(viewed, state)
   return Object.keys(state.brokers)
     .map(Number)
@@ -84,7 +98,7 @@ export function lockedOutIn(viewed: Viewed, state: DataPlane, paused: readonly B
 }
 
 /** With ZooKeeper: the broker that is the controller. */
-export function controllerIn({ mode }: Viewed, state: DataPlane): BrokerId | undefined {
+export function controllerIn({ mode }: ViewOptions, state: DataPlane): BrokerId | undefined {
   if (mode === "kraft") return undefined
   const node = authoritativeTree(state as ClusterState).nodes[paths.controller]
   return (node?.data as { readonly broker: BrokerId } | undefined)?.broker

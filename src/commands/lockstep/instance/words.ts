@@ -1,20 +1,20 @@
-import type { Move, PartitionView, Request, Round, ServerEvent } from "../recording/tape.ts"
-import type { Seen } from "./difference.ts"
+import type { LockstepMove, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../recording/tape.ts"
+import type { TopicObservation } from "./difference.ts"
 
 /** A move in a few words, such as `kill broker 2`. Requests are not named by their topics. */
-export const moveText = ({ server, requests }: Move): string =>
-  server ? serverText(server) : Object.values(requests).map(requestText).join("; ") || "nothing"
+export const describeMove = ({ server, requests }: LockstepMove): string =>
+  server ? describeServer(server) : Object.values(requests).map(describeRequest).join("; ") || "nothing"
 
-const serverText = ({ is, role, id }: ServerEvent): string =>
+const describeServer = ({ is, role, id }: ServerEvent): string =>
   `${is} ${role === "broker" ? role : "quorum server"} ${id}`
 
-function requestText({ is, ...details }: Request): string {
+function describeRequest({ is, ...details }: TopicRequest): string {
   const named = Object.entries(details).map(([key, value]) => `${key}=${JSON.stringify(value)}`)
   return [is, ...named].join(" ")
 }
 
 /** A partition in one line. Empty lists are left out. */
-function viewText(view: PartitionView): string {
+function describeView(view: PartitionView): string {
   const { leader, epoch, logs, end } = view
   const lists = (["isr", "replicas", "adding", "removing", "elr"] as const).filter((field) => view[field].length > 0)
   return [
@@ -26,23 +26,26 @@ function viewText(view: PartitionView): string {
 }
 
 /** What one side shows, in one line. */
-export const seenText = ({ answer = "NONE", partitions, controller, lockedOut }: Seen): string =>
+export const formatObservation = ({ answer = "NONE", partitions, controller, lockedOut }: TopicObservation): string =>
   [
     ...(answer === "NONE" ? [] : [answer]),
-    ...(partitions?.map(viewText) ?? []),
+    ...(partitions?.map(describeView) ?? []),
     ...(controller === undefined ? [] : [`controller ${controller}`]),
     ...(lockedOut.length === 0 ? [] : [`locked out [${lockedOut}]`]),
   ].join(" | ") || "no topic"
 
 /** A line for each round of a timeline, with what it has changed. */
-export function storyLines(story: readonly Round[], seenAfter: (round: Round) => Seen): readonly string[] {
+export function formatTimeline(
+  timeline: readonly RecordedRound[],
+  seenAfter: (round: RecordedRound) => TopicObservation,
+): readonly string[] {
   let before = ""
-  return story.map((round) => {
-    if (round.topics === undefined) return `${moveText(round)} → not seen`
+  return timeline.map((round) => {
+    if (round.topics === undefined) return `${describeMove(round)} → not seen`
     const { answer = "NONE", ...seen } = seenAfter(round)
-    const now = seenText(seen)
+    const now = formatObservation(seen)
     const news = [...(answer === "NONE" ? [] : [answer]), ...(now === before ? [] : [now])]
     before = now
-    return news.length === 0 ? moveText(round) : `${moveText(round)} → ${news.join(" | ")}`
+    return news.length === 0 ? describeMove(round) : `${describeMove(round)} → ${news.join(" | ")}`
   })
 }

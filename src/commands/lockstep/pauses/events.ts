@@ -1,11 +1,11 @@
 import type { Step } from "../../../engine/index.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
-import type { OutsideEvent } from "../reproduce/events.ts"
-import type { Cue } from "../reproduce/plan.ts"
+import type { ExternalEvent } from "../reproduce/events.ts"
+import type { PlannedMove } from "../reproduce/plan.ts"
 
 /** The model has no such actions, because any of its processes can be slow. A plan needs them. */
-export const pause = (broker: BrokerId): OutsideEvent => ({ action: "Pause", choice: { broker }, step: null })
-export const resume = (broker: BrokerId): OutsideEvent => ({ action: "Resume", choice: { broker }, step: null })
+export const pause = (broker: BrokerId): ExternalEvent => ({ action: "Pause", choice: { broker }, step: null })
+export const resume = (broker: BrokerId): ExternalEvent => ({ action: "Resume", choice: { broker }, step: null })
 
 interface Subject {
   readonly broker?: BrokerId
@@ -21,7 +21,7 @@ export function brokerOf({ choice }: Pick<Step, "choice">): BrokerId {
 }
 
 /** The timer that fires in a step, if the step is a fault that a pause can cause. */
-export function timerOf(step: Step): Cue["timer"] {
+export function timerOf(step: Step): PlannedMove["timer"] {
   if (step.action === "ExpireSession") return { of: "session", broker: brokerOf(step) }
   return step.action === "ShrinkIsrOfSlowFollower" ? { of: "lag", broker: brokerOf(step) } : undefined
 }

@@ -1,18 +1,18 @@
 import { HistoryRecorder } from "../../../wire/recorder/history.ts"
-import { answerMs, produceTimeoutMs } from "../real/ask.ts"
-import { SpoiledRound } from "../real/errors.ts"
-import type { Status } from "../real/playable.ts"
-import { type Observed, RealCluster } from "../real/real-cluster.ts"
-import { lagDetectionFactor, type RealOptions, sessionMsOf } from "../real/settings.ts"
-import type { Move, Round, ServerEvent } from "../recording/tape.ts"
-import { deviations } from "../reproduce/expectation.ts"
-import { type Cue, type Plan, type StagedRound, stillOpen } from "../reproduce/plan.ts"
-import { Silences } from "./silences.ts"
-import { type Times, timesFor } from "./times.ts"
-import { Writer } from "./writer.ts"
+import { produceTimeoutMs, responseTimeoutMs } from "../real/ask.ts"
+import { InconclusiveRoundError } from "../real/errors.ts"
+import type { ServerStatus } from "../real/playable.ts"
+import { type ObservedCluster, RealCluster } from "../real/real-cluster.ts"
+import { lagDetectionFactor, type RealClusterOptions, sessionMsOf } from "../real/settings.ts"
+import type { LockstepMove, RecordedRound, ServerEvent } from "../recording/tape.ts"
+import { findDeviations } from "../reproduce/expectation.ts"
+import { type PlannedMove, type ReproductionPlan, type ReproductionRound, stillOpen } from "../reproduce/plan.ts"
+import { DowntimeTracker } from "./silences.ts"
+import { type ClusterTimeouts, computeTimeouts } from "./times.ts"
+import { RecordWriter } from "./writer.ts"
 
 /** How a plan is played. */
-export interface PlayerOptions extends RealOptions {
+export interface PlanRunnerOptions extends RealClusterOptions {
   /** How many times longer than usual the sessions are. */
   readonly room?: number
   /** Gets the writes and their answers. */
@@ -29,34 +29,37 @@ const openMs = 3_600_000
 const noticedLagShare = 0.9
 
 /** Runs a plan on real servers. A cluster does not settle during a pause, so then it waits for the expected state. */
-export class Player {
+export class PlanRunner {
   readonly cluster: RealCluster
-  readonly #times: Times | undefined
-  readonly #writer: Writer
-  readonly #silences = new Silences(() => performance.now())
+  readonly #times: ClusterTimeouts | undefined
+  readonly #writer: RecordWriter
+  readonly #silences = new DowntimeTracker(() => performance.now())
   /** The brokers that began to stop during a pause. They may have to wait for its end. */
   readonly #stops = new Map<number, Promise<void>>()
-  #topics: Round["topics"]
+  #topics: RecordedRound["topics"]
 
-  private constructor(cluster: RealCluster, times: Times | undefined, history: HistoryRecorder) {
+  private constructor(cluster: RealCluster, times: ClusterTimeouts | undefined, history: HistoryRecorder) {
     this.cluster = cluster
     this.#times = times
-    this.#writer = new Writer({ connect: (broker) => cluster.kafka.connect(broker, answerMs) }, history)
+    this.#writer = new RecordWriter({ connect: (broker) => cluster.kafka.connect(broker, responseTimeoutMs) }, history)
   }
 
-  static async start({ cluster, cues }: Pick<Plan, "cluster" | "cues">, options: PlayerOptions = {}): Promise<Player> {
+  static async start(
+    { cluster, plannedMoves }: Pick<ReproductionPlan, "cluster" | "plannedMoves">,
+    options: PlanRunnerOptions = {},
+  ): Promise<PlanRunner> {
     const { room = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
-    const times = timesFor(cues, room)
+    const times = computeTimeouts(plannedMoves, room)
     const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
     const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)
-    return new Player(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
+    return new PlanRunner(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
   }
 
-  /** Throws `SpoiledRound` if the result says nothing about Kafka. */
-  async play(cue: Cue): Promise<StagedRound> {
-    const round = cue.isInPause ? await this.#inPause(cue) : await this.#untilRest(cue)
+  /** Throws `InconclusiveRoundError` if the result says nothing about Kafka. */
+  async play(plannedMove: PlannedMove): Promise<ReproductionRound> {
+    const round = plannedMove.isInPause ? await this.#inPause(plannedMove) : await this.#untilSettled(plannedMove)
     this.#topics = round.topics ?? this.#topics
-    this.#writer.take([...Object.keys(round.late ?? {}).map(Number), ...answeredRecords(round)])
+    this.#writer.take([...Object.keys(round.late ?? {}).map(Number), ...completedRecords(round)])
     return round
   }
 
@@ -68,7 +71,7 @@ export class Player {
     this.#topics = (await this.cluster.rest()).topics
   }
 
-  async #actOnAll(status: Status, is: ServerEvent["is"]): Promise<void> {
+  async #actOnAll(status: ServerStatus, is: ServerEvent["is"]): Promise<void> {
     for (const [index, one] of this.cluster.statuses.broker.entries())
       if (one === status) await this.cluster.act({ is, role: "broker", id: index + 1 })
   }
@@ -78,16 +81,16 @@ export class Player {
     await this.cluster.close()
   }
 
-  async #untilRest({ move }: Cue): Promise<StagedRound> {
+  async #untilSettled({ move }: PlannedMove): Promise<ReproductionRound> {
     if (this.#silences.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
     this.#silences.clear()
     const isResume = move.server?.is === "resume"
     if (!isResume) await this.#stopped()
     const written = this.#write(move, produceTimeoutMs)
-    if (written === undefined && !isResume) return this.#withAnswers(await this.cluster.play(move))
+    if (written === undefined && !isResume) return this.#withResponses(await this.cluster.play(move))
     if (move.server !== undefined) await this.cluster.act(move.server)
     await Promise.all([written, this.#stopped()])
-    return this.#withAnswers({ ...move, ...(await this.cluster.rest()) })
+    return this.#withResponses({ ...move, ...(await this.cluster.rest()) })
   }
 
   async #stopped(): Promise<void> {
@@ -95,12 +98,13 @@ export class Player {
     this.#stops.clear()
   }
 
-  async #inPause({ move, expected, timer }: Cue): Promise<StagedRound> {
+  async #inPause({ move, expected, timer }: PlannedMove): Promise<ReproductionRound> {
     const begun = await this.#begin(move)
-    if (!this.cluster.statuses.broker.includes("up")) return this.#withAnswers(begun)
-    const roundWith = (observed: Observed): StagedRound => this.#withAnswers({ ...begun, ...this.#visible(observed) })
-    const missing = (observed: Observed): readonly string[] =>
-      expected === undefined ? [] : deviations(roundWith(observed), expected).flatMap(({ fields }) => fields)
+    if (!this.cluster.statuses.broker.includes("up")) return this.#withResponses(begun)
+    const roundWith = (observed: ObservedCluster): ReproductionRound =>
+      this.#withResponses({ ...begun, ...this.#visible(observed) })
+    const missing = (observed: ObservedCluster): readonly string[] =>
+      expected === undefined ? [] : findDeviations(roundWith(observed), expected).flatMap(({ fields }) => fields)
     const { sessionMs = 0, lagMs = sessionMs } = this.#times ?? {}
     const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : lagDetectionFactor * lagMs))
     const differs = missing(observed).length > 0
@@ -110,7 +114,7 @@ export class Player {
   }
 
   /** Waits neither for the end of a stop, nor for the response to a write. */
-  async #begin(move: Move): Promise<Round> {
+  async #begin(move: LockstepMove): Promise<RecordedRound> {
     if (move.server !== undefined) await this.#signal(move.server)
     else if (this.#write(move, openMs) === undefined)
       return { ...move, answers: await this.cluster.send(move.requests) }
@@ -129,7 +133,7 @@ export class Player {
   }
 
   /** Undefined unless the move is a write to a leader that is up. */
-  #write({ requests = {} }: Move, waitMs: number): Promise<void> | undefined {
+  #write({ requests = {} }: LockstepMove, waitMs: number): Promise<void> | undefined {
     const [topic = "", write] = Object.entries(requests)[0] ?? []
     if (write?.is !== "write") return undefined
     const { partition = 0 } = write
@@ -139,7 +143,7 @@ export class Player {
   }
 
   /** Adds the response to the round's own write, and those to earlier ones. */
-  #withAnswers(round: Round): StagedRound {
+  #withResponses(round: RecordedRound): ReproductionRound {
     const late = new Map(this.#writer.answers)
     const [topic = "", write] = Object.entries(round.requests ?? {})[0] ?? []
     const own = write?.is === "write" && { answers: { [topic]: late.get(write.record) ?? stillOpen } }
@@ -148,7 +152,7 @@ export class Player {
   }
 
   /** Nobody can say when a broker that stops is gone, so its logs are not compared. */
-  #visible({ topics = {}, ...others }: Observed): Observed {
+  #visible({ topics = {}, ...others }: ObservedCluster): ObservedCluster {
     const running = ([broker]: readonly [string, unknown]): boolean => !this.#stops.has(Number(broker))
     const shown = Object.entries(topics).map(([topic, views]) => [
       topic,
@@ -158,10 +162,10 @@ export class Player {
   }
 }
 
-const overlongPause = (): SpoiledRound =>
-  new SpoiledRound("disturbed", "a pause took so long that the cluster noticed it.")
+const overlongPause = (): InconclusiveRoundError =>
+  new InconclusiveRoundError("disturbed", "a pause took so long that the cluster noticed it.")
 
-const answeredRecords = ({ requests = {}, answers = {} }: Round): readonly number[] =>
+const completedRecords = ({ requests = {}, answers = {} }: RecordedRound): readonly number[] =>
   Object.entries(requests).flatMap(([topic, request]) =>
     request.is === "write" && answers[topic] !== stillOpen ? [request.record] : [],
   )

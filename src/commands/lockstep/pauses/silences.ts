@@ -1,7 +1,7 @@
 import type { ServerEvent } from "../recording/tape.ts"
 
 /** Measures for how long brokers are paused or dead. */
-export class Silences {
+export class DowntimeTracker {
   readonly #now: () => number
   readonly #since = new Map<number, number>()
   #endedMs = 0

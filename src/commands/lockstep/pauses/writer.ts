@@ -2,13 +2,13 @@ import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import type { TopicPartitionName } from "../../../wire/recorder/kafka/calls/call.ts"
 import { produce } from "../../../wire/recorder/kafka/calls/logs.ts"
 import { type BrokerConnector, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
-import type { Write } from "../recording/tape.ts"
+import type { RecordWrite } from "../recording/tape.ts"
 
 /** A write that has no response from Kafka, because its connection broke. */
 const isLost = (error: string): boolean => error === "NETWORK_EXCEPTION" || error === "BROKER_NOT_AVAILABLE"
 
 /** Sends records, each on a connection of its own, so that one write can wait while others continue. */
-export class Writer {
+export class RecordWriter {
   readonly #cluster: BrokerConnector
   readonly #history: HistoryRecorder
   readonly #clients: KafkaClient[] = []
@@ -25,12 +25,17 @@ export class Writer {
   }
 
   /** The leader waits for its followers for `wait` milliseconds. */
-  async send(leader: number, partition: TopicPartitionName, { record, acks }: Write, wait: number): Promise<void> {
+  async send(
+    leader: number,
+    partition: TopicPartitionName,
+    { record, acks }: RecordWrite,
+    wait: number,
+  ): Promise<void> {
     const client = new KafkaClient(this.#cluster, this.#history, this.#clients.length + 1)
     this.#clients.push(client)
     const outcome = await client.record(leader, produce(partition, [`${record}`], { acks: acks ? "1" : "all", wait }))
-    const answer = outcome.type === "ok" ? "NONE" : `${outcome.error}`
-    if (!isLost(answer)) this.#answers.set(record, answer)
+    const response = outcome.type === "ok" ? "NONE" : `${outcome.error}`
+    if (!isLost(response)) this.#answers.set(record, response)
   }
 
   /** A round has shown the responses to these records. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
-import { answerMs, ask, resourceTypes } from "./ask.ts"
-import type { Sight } from "./look.ts"
+import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
+import type { ClusterSnapshot } from "./look.ts"
 import { fetchWaitMs } from "./settings.ts"
 
 /** Short, because every round waits for the barrier. */
@@ -15,7 +15,7 @@ const allBrokers = { resourceType: resourceTypes.broker, resourceName: "" }
  * Shows that the servers have done all work that was queued. Brokers apply changes in order. So a broker that shows a new
  * value of a setting has applied each earlier change, also one that no response shows.
  */
-export class Barrier {
+export class MetadataBarrier {
   readonly #kafka: KafkaCluster
   #count = 1_000_000
 
@@ -24,35 +24,35 @@ export class Barrier {
   }
 
   /** False if a server did not get that far. */
-  async pass({ told, controller }: Sight): Promise<boolean> {
-    const brokers = [...told.keys()]
+  async pass({ brokerMetadata, controller }: ClusterSnapshot): Promise<boolean> {
+    const brokers = [...brokerMetadata.keys()]
     const admin = controller ?? brokers[0]
     // A dead controller keeps its role until its session ends, and nothing is decided meanwhile.
-    if (admin === undefined || !told.has(admin)) return true
+    if (admin === undefined || !brokerMetadata.has(admin)) return true
     this.#count += 1
     const value = `${this.#count}`
     const resources = [{ ...allBrokers, configs: [{ name, value }] }]
-    const answer = await ask(this.#kafka, admin, "IncrementalAlterConfigs", { resources })
-    if (answer?.responses[0]?.errorCode !== 0) return false
+    const response = await ask(this.#kafka, admin, "IncrementalAlterConfigs", { resources })
+    if (response?.responses[0]?.errorCode !== 0) return false
     if ((await Promise.all(brokers.map((broker) => this.#shows(broker, value)))).includes(false)) return false
     // This request waits in the controller's queue, behind the work that those changes gave it.
     return (await ask(this.#kafka, admin, "ListPartitionReassignments", { topics: null }))?.errorCode === 0
   }
 
   /** The same, and the fetches that were open have ended too. So leaders know how far their followers have copied. */
-  async drain(sight: Sight): Promise<boolean> {
-    if (!(await this.pass(sight))) return false
+  async drain(snapshot: ClusterSnapshot): Promise<boolean> {
+    if (!(await this.pass(snapshot))) return false
     await sleep(2 * fetchWaitMs)
-    return this.pass(sight)
+    return this.pass(snapshot)
   }
 
   async #shows(broker: number, value: string): Promise<boolean> {
     const resources = [{ ...allBrokers, configurationKeys: [name] }]
-    const end = performance.now() + answerMs
+    const end = performance.now() + responseTimeoutMs
     while (performance.now() < end) {
-      const answer = await ask(this.#kafka, broker, "DescribeConfigs", { resources })
-      if (answer === undefined) return false
-      if (answer.results[0]?.configs[0]?.value === value) return true
+      const response = await ask(this.#kafka, broker, "DescribeConfigs", { resources })
+      if (response === undefined) return false
+      if (response.results[0]?.configs[0]?.value === value) return true
       await sleep(pollMs)
     }
     return false

@@ -3,12 +3,18 @@ import { lineOf } from "../../../real-servers/releases.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import { ask } from "./ask.ts"
-import { type Assigned, type Quorum, type Stored, sorted, type Told } from "./quorum.ts"
+import {
+  type AssignedPartition,
+  type ControllerView,
+  type MetadataByBroker,
+  type RealQuorum,
+  sortIds,
+} from "./quorum.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
 
 /** Controllers that are processes of their own. Their node ids follow those of the brokers. */
-export class KraftQuorum implements Quorum {
+export class KraftQuorum implements RealQuorum {
   readonly processes: ServerProcesses
   readonly #kafka: KafkaCluster
 
@@ -31,9 +37,9 @@ export class KraftQuorum implements Quorum {
 
   async leaderOf(up: readonly number[]): Promise<number | undefined> {
     const describe = (id: number) => ask(this.#kafka, this.#nodeOf(id), "DescribeQuorum", { topics: [metadataLog] })
-    const answers = (await Promise.all(up.map(describe))).map((answer) => answer?.topics[0]?.partitions[0])
-    const [led, rival] = answers.filter((answer) => answer?.errorCode === 0)
-    if (led === undefined || rival !== undefined || answers.includes(undefined) || led.highWatermark < 0)
+    const responses = (await Promise.all(up.map(describe))).map((response) => response?.topics[0]?.partitions[0])
+    const [led, rival] = responses.filter((response) => response?.errorCode === 0)
+    if (led === undefined || rival !== undefined || responses.includes(undefined) || led.highWatermark < 0)
       return undefined
     const current = led.currentVoters.filter(({ logEndOffset }) => logEndOffset >= led.highWatermark)
     const allFollow = up.every((id) => current.some(({ replicaId }) => replicaId === this.#nodeOf(id)))
@@ -41,40 +47,40 @@ export class KraftQuorum implements Quorum {
   }
 
   /** Only brokers describe topics, so one must be up. */
-  async read(told: Told): Promise<Stored | string> {
-    const [broker = 0] = told.keys()
+  async read(brokerMetadata: MetadataByBroker): Promise<ControllerView | string> {
+    const [broker = 0] = brokerMetadata.keys()
     const [described, moves] = await Promise.all([
-      this.#describe(broker, told),
+      this.#describe(broker, brokerMetadata),
       ask(this.#kafka, broker, "ListPartitionReassignments", { topics: null }),
     ])
     if (described === undefined || moves?.errorCode !== 0) return `broker ${broker} does not describe the topics`
-    const assigned = (topic: string, partition: WirePartitionMetadata): Assigned => {
+    const assigned = (topic: string, partition: WirePartitionMetadata): AssignedPartition => {
       const moving = moves.topics.find(({ name }) => name === topic)?.partitions
       const move = moving?.find(({ partitionIndex }) => partitionIndex === partition.partitionIndex)
       return {
         leader: partition.leaderId < 0 ? null : partition.leaderId,
         epoch: partition.leaderEpoch,
-        isr: sorted(partition.isrNodes),
+        isr: sortIds(partition.isrNodes),
         replicas: partition.replicaNodes,
-        adding: sorted(move?.addingReplicas ?? []),
-        removing: sorted(move?.removingReplicas ?? []),
-        elr: sorted(partition.eligibleLeaderReplicas ?? []),
+        adding: sortIds(move?.addingReplicas ?? []),
+        removing: sortIds(move?.removingReplicas ?? []),
+        elr: sortIds(partition.eligibleLeaderReplicas ?? []),
       }
     }
-    const topics = described.map(({ name, partitions }): [string, readonly Assigned[]] => {
+    const topics = described.map(({ name, partitions }): [string, readonly AssignedPartition[]] => {
       const inOrder = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex)
       return [`${name}`, inOrder.map((partition) => assigned(`${name}`, partition))]
     })
-    return { topics: new Map(topics), unfinished: replicasWithoutDisk(told) }
+    return { topics: new Map(topics), unfinished: replicasWithoutDisk(brokerMetadata) }
   }
 
   async close(): Promise<void> {}
 
   /** Eligible leader replicas came with 4.0, and only `DescribeTopicPartitions` shows them. */
-  async #describe(broker: number, told: Told): Promise<readonly DescribedTopic[] | undefined> {
-    if (lineOf(this.#kafka.plan.release) < 400) return told.get(broker)?.topics
-    const answer = await ask(this.#kafka, broker, "DescribeTopicPartitions", { topics: [] })
-    return answer?.nextCursor === null ? answer.topics : undefined
+  async #describe(broker: number, brokerMetadata: MetadataByBroker): Promise<readonly DescribedTopic[] | undefined> {
+    if (lineOf(this.#kafka.plan.release) < 400) return brokerMetadata.get(broker)?.topics
+    const response = await ask(this.#kafka, broker, "DescribeTopicPartitions", { topics: [] })
+    return response?.nextCursor === null ? response.topics : undefined
   }
 
   #nodeOf(id: number): number {
@@ -88,12 +94,12 @@ interface DescribedTopic {
 }
 
 /** A broker with a new disk tells the controller which replicas are on it. Until then they count as offline. */
-function replicasWithoutDisk(told: Told): readonly string[] {
-  const [metadata] = told.values()
+function replicasWithoutDisk(brokerMetadata: MetadataByBroker): readonly string[] {
+  const [metadata] = brokerMetadata.values()
   return (metadata?.topics ?? []).flatMap(({ name, partitions }) =>
     partitions.flatMap(({ partitionIndex, offlineReplicas }) =>
       offlineReplicas
-        .filter((broker) => told.has(broker))
+        .filter((broker) => brokerMetadata.has(broker))
         .map((broker) => `${name}-${partitionIndex} is offline on broker ${broker}`),
     ),
   )

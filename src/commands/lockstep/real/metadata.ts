@@ -1,13 +1,13 @@
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import type { PartitionView } from "../recording/tape.ts"
-import type { Sight } from "./look.ts"
-import { sorted, type Told } from "./quorum.ts"
+import type { ClusterSnapshot } from "./look.ts"
+import { type MetadataByBroker, sortIds } from "./quorum.ts"
 
 /** Why the brokers do not know yet who is up. Undefined if they do. No cluster rests like that. */
-export function disagreementIn(told: Told, controller?: number): string | undefined {
-  const up = [...told.keys()]
-  for (const [broker, { brokers, controllerId }] of told) {
-    const known = sorted(brokers.map(({ nodeId }) => nodeId))
+export function findDisagreement(brokerMetadata: MetadataByBroker, controller?: number): string | undefined {
+  const up = [...brokerMetadata.keys()]
+  for (const [broker, { brokers, controllerId }] of brokerMetadata) {
+    const known = sortIds(brokers.map(({ nodeId }) => nodeId))
     if (`${known}` !== `${up}`) return `broker ${broker} knows the brokers [${known}], and [${up}] are up`
     if (controller !== undefined && controllerId !== controller) return `broker ${broker} does not know the controller`
   }
@@ -15,13 +15,14 @@ export function disagreementIn(told: Told, controller?: number): string | undefi
 }
 
 /** The partitions of which a broker has other metadata than the controller. */
-export function staleMetadata({ topics, told }: Sight): readonly string[] {
-  return [...told].flatMap(([broker, metadata]) => {
+export function findStaleMetadata({ topics, brokerMetadata }: ClusterSnapshot): readonly string[] {
+  return [...brokerMetadata].flatMap(([broker, metadata]) => {
     const known = new Map(metadata.topics.map(({ name, partitions }) => [name, partitions]))
     return [...topics].flatMap(([topic, views]) =>
       views.flatMap((view, index) => {
         const partition = known.get(topic)?.find(({ partitionIndex }) => partitionIndex === index)
-        const isCurrent = view.epoch < 0 || (partition !== undefined && isSame(partition, view, [...told.keys()]))
+        const isCurrent =
+          view.epoch < 0 || (partition !== undefined && isSame(partition, view, [...brokerMetadata.keys()]))
         return isCurrent ? [] : [`broker ${broker} has stale metadata for ${topic}-${index} in epoch ${view.epoch}`]
       }),
     )
@@ -37,7 +38,7 @@ function isSame(
   return (
     partition.leaderId === (up.find((broker) => broker === leader) ?? -1) &&
     partition.leaderEpoch === epoch &&
-    `${sorted(partition.isrNodes)}` === `${isr}` &&
+    `${sortIds(partition.isrNodes)}` === `${isr}` &&
     `${partition.replicaNodes}` === `${replicas}`
   )
 }

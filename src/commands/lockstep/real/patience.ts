@@ -1,21 +1,29 @@
-import type { Request } from "../recording/tape.ts"
-import type { Sight } from "./look.ts"
-import type { Answers, Requests } from "./requests.ts"
+import type { TopicRequest } from "../recording/tape.ts"
+import type { ClusterSnapshot } from "./look.ts"
+import type { RequestsByTopic, ResponsesByTopic } from "./requests.ts"
 
 /**
  * With ZooKeeper, a broker holds some responses back until its own metadata shows the result, which may never happen. So those
  * requests have a short timeout. If the result is there at rest, a patient client would have got `NONE`.
  */
-export function withPatience(answers: Answers, requests: Requests, atRest: Sight): Answers {
-  const patient = Object.entries(requests).map(([topic, request]) => {
-    const wasEarly = answers[topic] === "REQUEST_TIMED_OUT" && isDone(topic, request, atRest)
-    return [topic, wasEarly ? "NONE" : answers[topic]]
+export function resolveEarlyTimeouts(
+  responses: ResponsesByTopic,
+  requests: RequestsByTopic,
+  atRest: ClusterSnapshot,
+): ResponsesByTopic {
+  const resolved = Object.entries(requests).map(([topic, request]) => {
+    const wasEarly = responses[topic] === "REQUEST_TIMED_OUT" && isDone(topic, request, atRest)
+    return [topic, wasEarly ? "NONE" : responses[topic]]
   })
-  return Object.fromEntries(patient)
+  return Object.fromEntries(resolved)
 }
 
-function isDone(topic: string, request: Request, { topics, told, controller }: Sight): boolean {
-  const metadata = controller === undefined ? undefined : told.get(controller)
+function isDone(
+  topic: string,
+  request: TopicRequest,
+  { topics, brokerMetadata, controller }: ClusterSnapshot,
+): boolean {
+  const metadata = controller === undefined ? undefined : brokerMetadata.get(controller)
   if (metadata === undefined) return false
   const partitions = metadata.topics.find(({ name }) => name === topic)?.partitions
   const led = partitions?.filter(({ leaderId }) => leaderId >= 0) ?? []

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
-import type { Move, ServerEvent } from "../recording/tape.ts"
-import { type Statuses, whyUnplayable } from "./playable.ts"
+import type { LockstepMove, ServerEvent } from "../recording/tape.ts"
+import { type ServerStatuses, whyUnrunnable } from "./playable.ts"
 
-const steady: Statuses = { broker: ["up", "paused", "down"], quorum: ["up", "up", "up"] }
-const bare: Statuses = { ...steady, quorum: ["up", "up", "down"] }
-const lost: Statuses = { ...steady, quorum: ["up", "down", "down"] }
+const steady: ServerStatuses = { broker: ["up", "paused", "down"], quorum: ["up", "up", "up"] }
+const bare: ServerStatuses = { ...steady, quorum: ["up", "up", "down"] }
+const lost: ServerStatuses = { ...steady, quorum: ["up", "down", "down"] }
 
-const broker = (is: ServerEvent["is"], id: number): Move => ({ server: { is, role: "broker", id } })
-const member = (is: ServerEvent["is"], id: number): Move => ({ server: { is, role: "quorum", id } })
-const write: Move = { requests: { orders: { is: "write", record: 1 } } }
-const cancel: Move = { requests: { orders: { is: "cancel" } } }
+const broker = (is: ServerEvent["is"], id: number): LockstepMove => ({ server: { is, role: "broker", id } })
+const member = (is: ServerEvent["is"], id: number): LockstepMove => ({ server: { is, role: "quorum", id } })
+const write: LockstepMove = { requests: { orders: { is: "write", record: 1 } } }
+const cancel: LockstepMove = { requests: { orders: { is: "cancel" } } }
 
-test.each<[Statuses, Move]>([
+test.each<[ServerStatuses, LockstepMove]>([
   [steady, broker("kill", 2)],
   [steady, member("pause", 1)],
   [bare, member("kill", 1)],
@@ -21,10 +21,10 @@ test.each<[Statuses, Move]>([
   [lost, member("start", 2)],
   [lost, write],
 ])("%j can play %j", (statuses, move) => {
-  expect(whyUnplayable(statuses, move)).toBeUndefined()
+  expect(whyUnrunnable(statuses, move)).toBeUndefined()
 })
 
-test.each<[string, Statuses, Move]>([
+test.each<[string, ServerStatuses, LockstepMove]>([
   ["there is no broker 4", steady, broker("kill", 4)],
   ["broker 2 is paused", steady, broker("stop", 2)],
   ["broker 1 is up", steady, broker("start", 1)],
@@ -34,5 +34,5 @@ test.each<[string, Statuses, Move]>([
   ["may take effect later", lost, cancel],
   ["no broker is up", { ...steady, broker: ["down"] }, cancel],
 ])("a move is refused because %s", (reason, statuses, move) => {
-  expect(whyUnplayable(statuses, move)).toContain(reason)
+  expect(whyUnrunnable(statuses, move)).toContain(reason)
 })

@@ -1,11 +1,11 @@
-import type { ClusterShape, Move, ServerEvent } from "../recording/tape.ts"
+import type { ClusterShape, LockstepMove, ServerEvent } from "../recording/tape.ts"
 
-export type Status = "up" | "paused" | "down"
+export type ServerStatus = "up" | "paused" | "down"
 
 /** The status of each server. The first of a role has the id 1. */
-export type Statuses = { readonly [role in ServerEvent["role"]]: readonly Status[] }
+export type ServerStatuses = { readonly [role in ServerEvent["role"]]: readonly ServerStatus[] }
 
-const needs: { readonly [is in ServerEvent["is"]]: readonly Status[] } = {
+const preconditions: { readonly [is in ServerEvent["is"]]: readonly ServerStatus[] } = {
   kill: ["up", "paused"],
   stop: ["up"],
   pause: ["up"],
@@ -15,44 +15,44 @@ const needs: { readonly [is in ServerEvent["is"]]: readonly Status[] } = {
 }
 
 /** The ids of the servers that run and are not paused. */
-export const upOf = (statuses: readonly Status[]): readonly number[] =>
+export const upOf = (statuses: readonly ServerStatus[]): readonly number[] =>
   statuses.flatMap((status, index) => (status === "up" ? [index + 1] : []))
 
-export const hasQuorum = ({ quorum }: Statuses): boolean => upOf(quorum).length > quorum.length / 2
+export const hasQuorum = ({ quorum }: ServerStatuses): boolean => upOf(quorum).length > quorum.length / 2
 
 /** Whether anybody can describe the topics. With KRaft, only a broker can. */
-export const canDescribe = (statuses: Statuses, mode: ClusterShape["mode"]): boolean =>
+export const canDescribe = (statuses: ServerStatuses, mode: ClusterShape["mode"]): boolean =>
   hasQuorum(statuses) && (mode === "zookeeper" || statuses.broker.includes("up"))
 
-export function statusAfter({ is }: ServerEvent): Status {
+export function statusAfter({ is }: ServerEvent): ServerStatus {
   if (is === "kill" || is === "stop") return "down"
   return is === "pause" ? "paused" : "up"
 }
 
 /** The status of each server after some moves. At first all are up. */
-export function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly Move[]): Statuses {
-  const statuses = { broker: Array<Status>(brokers).fill("up"), quorum: Array<Status>(quorum).fill("up") }
+export function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly LockstepMove[]): ServerStatuses {
+  const statuses = { broker: Array<ServerStatus>(brokers).fill("up"), quorum: Array<ServerStatus>(quorum).fill("up") }
   for (const { server } of moves) if (server !== undefined) statuses[server.role][server.id - 1] = statusAfter(server)
   return statuses
 }
 
 /** Why an event makes no sense for its server. Undefined if it does. */
-export function whyImpossible(statuses: Statuses, { is, role, id }: ServerEvent): string | undefined {
+export function whyImpossible(statuses: ServerStatuses, { is, role, id }: ServerEvent): string | undefined {
   const status = statuses[role][id - 1]
   const server = role === "broker" ? `broker ${id}` : `server ${id} of the quorum`
   if (status === undefined) return `there is no ${server}`
-  return needs[is].includes(status) ? undefined : `${server} is ${status}`
+  return preconditions[is].includes(status) ? undefined : `${server} is ${status}`
 }
 
 /** Why a move cannot be played in lockstep: it would hang, or a race would decide it. Undefined if it can be played. */
-export function whyUnplayable(statuses: Statuses, { server, requests }: Move): string | undefined {
-  if (server !== undefined) return whyImpossible(statuses, server) ?? whyWithoutRest(statuses, server)
+export function whyUnrunnable(statuses: ServerStatuses, { server, requests }: LockstepMove): string | undefined {
+  if (server !== undefined) return whyImpossible(statuses, server) ?? whyNeverSettles(statuses, server)
   if (Object.values(requests).every(({ is }) => is === "write")) return undefined
   if (!hasQuorum(statuses)) return "without a quorum, an admin request waits and may take effect later"
   return statuses.broker.includes("up") ? undefined : "no broker is up to take an admin request"
 }
 
-function whyWithoutRest(statuses: Statuses, { is, role, id }: ServerEvent): string | undefined {
+function whyNeverSettles(statuses: ServerStatuses, { is, role, id }: ServerEvent): string | undefined {
   if (role === "broker")
     return is === "kill" || hasQuorum(statuses) ? undefined : `without a quorum, the ${is} of a broker does not finish`
   if (hasQuorum({ ...statuses, quorum: statuses.quorum.with(id - 1, "down") })) return undefined

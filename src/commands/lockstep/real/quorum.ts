@@ -3,11 +3,11 @@ import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { PartitionView } from "../recording/tape.ts"
 
 /** A partition as the controller has it. One that never had a leader has the epoch -1 with ZooKeeper. */
-export type Assigned = Omit<PartitionView, "logs" | "end">
+export type AssignedPartition = Omit<PartitionView, "logs" | "end">
 
 /** What the controller has decided so far. */
-export interface Stored {
-  readonly topics: ReadonlyMap<string, readonly Assigned[]>
+export interface ControllerView {
+  readonly topics: ReadonlyMap<string, readonly AssignedPartition[]>
   /** With ZooKeeper: the broker that is the controller. */
   readonly controller?: number
   /** Work that the controller should still do. */
@@ -15,10 +15,10 @@ export interface Stored {
 }
 
 /** What each broker that is up returns for a request for all metadata. */
-export type Told = ReadonlyMap<number, KafkaResponses["Metadata"]>
+export type MetadataByBroker = ReadonlyMap<number, KafkaResponses["Metadata"]>
 
 /** The KRaft controllers or the ZooKeeper servers of a cluster, with ids from 1 on. */
-export interface Quorum {
+export interface RealQuorum {
   readonly processes: ServerProcesses
   /** The name of a server's process. */
   nameOf(id: number): string
@@ -27,8 +27,8 @@ export interface Quorum {
   /** The server that leads, once all of these follow it. */
   leaderOf(up: readonly number[]): Promise<number | undefined>
   /** A text says what is missing for a response. */
-  read(told: Told): Promise<Stored | string>
+  read(brokerMetadata: MetadataByBroker): Promise<ControllerView | string>
   close(): Promise<void>
 }
 
-export const sorted = (brokers: Iterable<number>): readonly number[] => [...brokers].sort((a, b) => a - b)
+export const sortIds = (brokers: Iterable<number>): readonly number[] => [...brokers].sort((a, b) => a - b)

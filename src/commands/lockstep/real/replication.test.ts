@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { PartitionView } from "../recording/tape.ts"
-import { type Circumstances, workLeft } from "./replication.ts"
+import { listPendingWork, type ReplicationContext } from "./replication.ts"
 
 const healthy: PartitionView = {
   ...{ leader: 1, epoch: 0, isr: [1, 2], replicas: [1, 2], adding: [], removing: [], elr: [] },
@@ -8,7 +8,7 @@ const healthy: PartitionView = {
 }
 const alone = { isr: [1], logs: { 1: [7, 8] } }
 
-type Case = [what: string, view: Partial<PartitionView>, circumstances: Partial<Circumstances>, work: string[]]
+type Case = [what: string, view: Partial<PartitionView>, circumstances: Partial<ReplicationContext>, work: string[]]
 
 test.each<Case>([
   ["a healthy partition", {}, {}, []],
@@ -35,5 +35,5 @@ test.each<Case>([
   ["an old checkpoint", {}, { saved: (broker) => 2 - broker }, ["the high watermark 1 is not on the disks of [2]"]],
 ])("the work left in %s", (_, view, circumstances, work) => {
   const usual = { minIsr: 1, hasQuorum: true, saved: () => 1, topicId: () => "a" }
-  expect(workLeft({ ...healthy, ...view }, { ...usual, ...circumstances })).toEqual(work)
+  expect(listPendingWork({ ...healthy, ...view }, { ...usual, ...circumstances })).toEqual(work)
 })

@@ -1,13 +1,13 @@
 import { lineOf } from "../../../real-servers/releases.ts"
 import type { PartitionView } from "../recording/tape.ts"
 import { ask, resourceTypes } from "./ask.ts"
-import { checkpointOf, topicIdOn } from "./disks.ts"
-import type { Views } from "./look.ts"
+import { readCheckpoint, readTopicId } from "./disks.ts"
+import type { TopicViews } from "./look.ts"
 import { hasQuorum } from "./playable.ts"
-import type { Servers } from "./servers.ts"
+import type { RealServers } from "./servers.ts"
 
 /** What decides whether a partition has work left, beside its view. */
-export interface Circumstances {
+export interface ReplicationContext {
   /** With fewer replicas in the ISR, the high watermark may stand still. */
   readonly minIsr: number
   /** Without a quorum, no ISR can change. */
@@ -19,35 +19,40 @@ export interface Circumstances {
 }
 
 /** What leaders and followers should still do. It only decides how long a round waits, and never changes a view. */
-export async function unfinishedReplication(servers: Servers, topics: Views): Promise<readonly string[]> {
-  const checkpoints = new Map(servers.up("broker").map((broker) => [broker, checkpointOf(servers.kafka, broker)]))
+export async function findUnfinishedReplication(servers: RealServers, topics: TopicViews): Promise<readonly string[]> {
+  const checkpoints = new Map(servers.up("broker").map((broker) => [broker, readCheckpoint(servers.kafka, broker)]))
   const behind = [...topics].filter(([, views]) => views.some(isEndBehind)).map(([topic]) => topic)
-  const minIsrOf = await minIsrsOf(servers, behind)
+  const minIsrOf = await fetchMinIsrs(servers, behind)
   return [...topics].flatMap(([topic, views]) =>
     views.flatMap((view, index) => {
       const partition = `${topic}-${index}`
       const saved = (broker: number): number => checkpoints.get(broker)?.get(partition) ?? 0
-      const topicId = (broker: number): string | undefined => topicIdOn(servers.kafka, broker, partition)
-      const left = workLeft(view, { minIsr: minIsrOf(topic), hasQuorum: hasQuorum(servers.statuses), saved, topicId })
+      const topicId = (broker: number): string | undefined => readTopicId(servers.kafka, broker, partition)
+      const left = listPendingWork(view, {
+        minIsr: minIsrOf(topic),
+        hasQuorum: hasQuorum(servers.statuses),
+        saved,
+        topicId,
+      })
       return left.map((work) => `${partition} in epoch ${view.epoch}: ${work}`)
     }),
   )
 }
 
 /** Each text names only the facts that concern it, so that work that is stuck keeps its text in later rounds. */
-export function workLeft(view: PartitionView, circumstances: Circumstances): readonly string[] {
+export function listPendingWork(view: PartitionView, context: ReplicationContext): readonly string[] {
   const { isr, logs, end } = view
-  const led = leaderLogOf(view)
-  if (led === undefined) return []
+  const leaderLog = leaderLogOf(view)
+  if (leaderLog === undefined) return []
   const live = Object.keys(logs).map(Number)
-  const lagging = live.filter((broker) => `${logs[broker]}` !== `${led}`)
-  const unsaved = live.filter((broker) => typeof end === "number" && circumstances.saved(broker) !== end)
-  const topicIds = new Set(isr.flatMap((broker) => circumstances.topicId(broker) ?? []))
+  const lagging = live.filter((broker) => `${logs[broker]}` !== `${leaderLog}`)
+  const unsaved = live.filter((broker) => typeof end === "number" && context.saved(broker) !== end)
+  const topicIds = new Set(isr.flatMap((broker) => context.topicId(broker) ?? []))
   return [
-    circumstances.hasQuorum && `${live}` !== `${isr}` && `the ISR is [${isr}], and [${live}] are up`,
-    lagging.length > 0 && `the logs of [${lagging}] differ from the leader's [${led}]`,
+    context.hasQuorum && `${live}` !== `${isr}` && `the ISR is [${isr}], and [${live}] are up`,
+    lagging.length > 0 && `the logs of [${lagging}] differ from the leader's [${leaderLog}]`,
     topicIds.size > 1 && `the logs of the ISR [${isr}] belong to different topics`,
-    isEndBehind(view) && !mayEndWait(view, circumstances) && `the latest offset is ${end}, and not ${led.length}`,
+    isEndBehind(view) && !mayEndWait(view, context) && `the latest offset is ${end}, and not ${leaderLog.length}`,
     unsaved.length > 0 && `the high watermark ${end} is not on the disks of [${unsaved}]`,
   ].filter((work) => work !== false)
 }
@@ -56,17 +61,17 @@ const leaderLogOf = ({ leader, logs }: PartitionView): readonly number[] | undef
   leader === null ? undefined : logs[leader]
 
 function isEndBehind(view: PartitionView): boolean {
-  const led = leaderLogOf(view)
-  return led !== undefined && view.end !== led.length
+  const leaderLog = leaderLogOf(view)
+  return leaderLog !== undefined && view.end !== leaderLog.length
 }
 
 /** While the high watermark stands still, a new leader cannot name the latest offset (KIP-207). */
-function mayEndWait({ isr, replicas, logs, end }: PartitionView, { minIsr }: Circumstances): boolean {
+function mayEndWait({ isr, replicas, logs, end }: PartitionView, { minIsr }: ReplicationContext): boolean {
   const isHeldBack = isr.length < Math.min(minIsr, replicas.length) || isr.some((broker) => logs[broker] === undefined)
   return isHeldBack && (typeof end === "number" || end === "OFFSET_NOT_AVAILABLE")
 }
 
-async function minIsrsOf(servers: Servers, topics: readonly string[]): Promise<(topic: string) => number> {
+async function fetchMinIsrs(servers: RealServers, topics: readonly string[]): Promise<(topic: string) => number> {
   const [broker] = servers.up("broker")
   // The setting holds the high watermark back since 3.7 (KAFKA-15583).
   if (broker === undefined || topics.length === 0 || lineOf(servers.kafka.plan.release) < 307) return () => 1
@@ -78,6 +83,6 @@ async function minIsrsOf(servers: Servers, topics: readonly string[]): Promise<(
     resourceName,
     configurationKeys,
   }))
-  const answer = await ask(servers.kafka, broker, "DescribeConfigs", { resources })
-  return (topic) => Number(answer?.results.find(({ resourceName }) => resourceName === topic)?.configs[0]?.value ?? 1)
+  const response = await ask(servers.kafka, broker, "DescribeConfigs", { resources })
+  return (topic) => Number(response?.results.find(({ resourceName }) => resourceName === topic)?.configs[0]?.value ?? 1)
 }

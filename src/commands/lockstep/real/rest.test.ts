@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { SpoiledRound } from "./errors.ts"
-import { type Candidate, RestFinder } from "./rest.ts"
+import { InconclusiveRoundError } from "./errors.ts"
+import { type SettleCandidate, SettleDetector } from "./rest.ts"
 
 /** A finder with a clock that only its own waits move. */
 function setUp() {
@@ -8,8 +8,8 @@ function setUp() {
   const sleep = async (ms: number): Promise<void> => {
     time.now += ms
   }
-  const finder = new RestFinder({ stuckMs: 10_000, giveUpMs: 60_000 }, { now: () => time.now, sleep })
-  const seen = (text: string, unfinished: readonly string[] = [], flush = (): boolean => true): Candidate => ({
+  const finder = new SettleDetector({ stuckMs: 10_000, giveUpMs: 60_000 }, { now: () => time.now, sleep })
+  const seen = (text: string, unfinished: readonly string[] = [], flush = (): boolean => true): SettleCandidate => ({
     text,
     unfinished,
     flush: () => sleep(50).then(flush),
@@ -42,7 +42,7 @@ test("a round waits for unfinished work, although nothing changes for seconds", 
 
 test("work that is stuck costs its wait only once", async () => {
   const { time, finder, seen } = setUp()
-  const look = async (): Promise<Candidate> => seen("small ISR", ["a follower lags"])
+  const look = async (): Promise<SettleCandidate> => seen("small ISR", ["a follower lags"])
 
   await finder.find(look)
   const first = time.now
@@ -57,14 +57,14 @@ test.each([
   ["the state keeps changing", "keeps changing", (seen, now) => seen(`${now}`)],
   ["a server never empties its queue", "does not keep up", (seen) => seen("same", [], () => false)],
   ["work is left on a server that hangs", "a follower lags", (seen) => seen("same", ["a follower lags"], () => false)],
-] satisfies [string, string, (seen: ReturnType<typeof setUp>["seen"], now: number) => Candidate | string][])(
+] satisfies [string, string, (seen: ReturnType<typeof setUp>["seen"], now: number) => SettleCandidate | string][])(
   "there is no view if %s",
   async (_, reason, look) => {
     const { time, finder, seen } = setUp()
 
     const error = await finder.find(async () => look(seen, time.now)).catch((thrown) => thrown)
 
-    expect(error).toBeInstanceOf(SpoiledRound)
+    expect(error).toBeInstanceOf(InconclusiveRoundError)
     expect(error).toMatchObject({ kind: "restless", message: expect.stringContaining(reason) })
   },
 )

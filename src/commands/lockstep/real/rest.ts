@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { SpoiledRound } from "./errors.ts"
+import { InconclusiveRoundError } from "./errors.ts"
 
 /** A state in which the cluster may have settled. */
-export interface Candidate {
+export interface SettleCandidate {
   /** Two candidates with the same text show the same state. */
   readonly text: string
   /** Work that a healthy cluster would still do. A fault of Kafka can leave it undone forever. */
@@ -11,14 +11,14 @@ export interface Candidate {
   readonly flush: () => Promise<boolean>
 }
 
-export interface RestTimes {
+export interface SettleTimeouts {
   /** How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it. */
   readonly stuckMs: number
   readonly giveUpMs: number
 }
 
 /** Time in milliseconds. */
-export interface Clock {
+export interface SettleClock {
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<unknown>
 }
@@ -28,12 +28,12 @@ const pauseMs = 150
 const flushesIfStuck = 5
 
 /** Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty their queues. */
-export class RestFinder {
-  readonly #times: RestTimes
-  readonly #clock: Clock
+export class SettleDetector {
+  readonly #times: SettleTimeouts
+  readonly #clock: SettleClock
   #stuck: readonly string[] = []
 
-  constructor(times: RestTimes, clock: Clock = { now: () => performance.now(), sleep }) {
+  constructor(times: SettleTimeouts, clock: SettleClock = { now: () => performance.now(), sleep }) {
     this.#times = times
     this.#clock = clock
   }
@@ -44,7 +44,7 @@ export class RestFinder {
   }
 
   /** `look` returns a text as long as the cluster is surely not at rest. */
-  async find<Found extends Candidate>(look: () => Promise<Found | string>): Promise<Found> {
+  async find<Found extends SettleCandidate>(look: () => Promise<Found | string>): Promise<Found> {
     const { now, sleep } = this.#clock
     let same = { text: "", since: 0, flushes: 0 }
     let reason = ""
@@ -64,6 +64,6 @@ export class RestFinder {
         return seen
       }
     }
-    throw new SpoiledRound("restless", `${reason}.`)
+    throw new InconclusiveRoundError("restless", `${reason}.`)
   }
 }

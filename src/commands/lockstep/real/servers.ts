@@ -9,28 +9,36 @@ import { untilStarted } from "../../../real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../real-servers/zookeeper-ensemble.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { ClusterShape, ServerEvent } from "../recording/tape.ts"
-import { SpoiledRound } from "./errors.ts"
+import { InconclusiveRoundError } from "./errors.ts"
 import { KraftQuorum } from "./kraft-quorum.ts"
-import { canDescribe, hasQuorum, type Status, type Statuses, statusAfter, upOf, whyImpossible } from "./playable.ts"
-import type { Quorum } from "./quorum.ts"
-import { type RealOptions, sessionMsOf, settingsFor } from "./settings.ts"
+import {
+  canDescribe,
+  hasQuorum,
+  type ServerStatus,
+  type ServerStatuses,
+  statusAfter,
+  upOf,
+  whyImpossible,
+} from "./playable.ts"
+import type { RealQuorum } from "./quorum.ts"
+import { buildBrokerSettings, type RealClusterOptions, sessionMsOf } from "./settings.ts"
 import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
 
 const serversMax = 9
 
 /** The processes of a cluster, and the status that the events have given each. */
-export class Servers {
+export class RealServers {
   readonly kafka: KafkaCluster
-  readonly quorum: Quorum
-  readonly #statuses: { readonly broker: Status[]; readonly quorum: Status[] }
+  readonly quorum: RealQuorum
+  readonly #statuses: { readonly broker: ServerStatus[]; readonly quorum: ServerStatus[] }
 
-  private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: Quorum) {
+  private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: RealQuorum) {
     this.kafka = kafka
     this.quorum = quorum
     this.#statuses = { broker: upTo(shape.brokers).map(() => "up"), quorum: upTo(shape.quorum).map(() => "up") }
   }
 
-  static async start(shape: ClusterShape, options: RealOptions): Promise<Servers> {
+  static async start(shape: ClusterShape, options: RealClusterOptions): Promise<RealServers> {
     const { release, mode } = shape
     checkRelease(release, mode)
     if (![shape.brokers, shape.quorum].every((count) => upTo(serversMax).includes(count)))
@@ -39,12 +47,12 @@ export class Servers {
         `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
       )
     await jarsOf(release, options.say)
-    const settings = { ...settingsFor(sessionMsOf(shape, options)), ...options.settings }
+    const settings = { ...buildBrokerSettings(sessionMsOf(shape, options)), ...options.settings }
     const plan = { ...options, release, brokers: upTo(shape.brokers), settings }
     if (mode === "kraft") {
       const controllers = upTo(shape.quorum).map((id) => shape.brokers + id)
       const kafka = await KafkaCluster.start({ ...plan, controllers })
-      return new Servers(shape, kafka, new KraftQuorum(kafka))
+      return new RealServers(shape, kafka, new KraftQuorum(kafka))
     }
     const ensemble = await ZooKeeperEnsemble.start(shape.quorum, release)
     try {
@@ -53,14 +61,14 @@ export class Servers {
         controllers: [],
         zookeeper: ensemble.url.replace(/^\w+:\/\//, ""),
       })
-      return new Servers(shape, kafka, new ZooKeeperQuorum(ensemble))
+      return new RealServers(shape, kafka, new ZooKeeperQuorum(ensemble))
     } catch (error) {
       await ensemble.close()
       throw error
     }
   }
 
-  get statuses(): Statuses {
+  get statuses(): ServerStatuses {
     return { broker: [...this.#statuses.broker], quorum: [...this.#statuses.quorum] }
   }
 
@@ -116,5 +124,5 @@ export class Servers {
 
 async function stopInTime(processes: ServerProcesses, name: string): Promise<void> {
   const isLate = await Promise.race([processes.stop(name), sleep(untilStarted.seconds * 1000, true, { ref: false })])
-  if (isLate) throw new SpoiledRound("restless", `a server does not stop.\n${processes.lastLines(name)}`)
+  if (isLate) throw new InconclusiveRoundError("restless", `a server does not stop.\n${processes.lastLines(name)}`)
 }

@@ -3,7 +3,7 @@ import type { Settings } from "../../../real-servers/server-processes.ts"
 import type { ClusterShape } from "../recording/tape.ts"
 
 /** What a run may set differently. */
-export interface RealOptions extends Pick<ClusterPlan, "settings" | "features" | "classes"> {
+export interface RealClusterOptions extends Pick<ClusterPlan, "settings" | "features" | "classes"> {
   /** The length of a broker's session. A longer one suits a busy machine, but each kill takes that long. */
   readonly sessionMs?: number
   /** Gets a line before a release is downloaded. By default, the line goes to stderr. */
@@ -11,7 +11,7 @@ export interface RealOptions extends Pick<ClusterPlan, "settings" | "features" |
 }
 
 /** A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another. */
-export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealOptions): number {
+export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealClusterOptions): number {
   return sessionMs ?? (mode === "zookeeper" && quorum > 1 ? 12_000 : 5000)
 }
 
@@ -30,7 +30,7 @@ export const fetchWaitMs = 150
 const never = 24 * 3_600_000
 
 /** Kafka's timers either fire within a round, or never. */
-export function settingsFor(sessionMs: number): Settings {
+export function buildBrokerSettings(sessionMs: number): Settings {
   return {
     "broker.session.timeout.ms": sessionMs,
     "zookeeper.session.timeout.ms": sessionMs,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { isRefused, isSessionOver, machineTrouble, sessionsBegun, slowFollowers } from "./signs.ts"
+import { countSessions, findMachineError, findSlowFollowers, isRefused, isSessionOver } from "./signs.ts"
 
 test("sessions are counted for each broker, in both modes", () => {
   const log = `The request from broker 1 to unfence has been granted because it has caught up
@@ -7,7 +7,7 @@ Fencing broker 1 at epoch 7 because its session has timed out.
 The request from broker 1 to unfence has been granted because it has caught up
 Registered broker 2 at path /brokers/ids/2 with addresses: PLAINTEXT://127.0.0.1:20002`
 
-  expect([1, 2, 3].map((broker) => sessionsBegun(log, broker))).toEqual([2, 1, 0])
+  expect([1, 2, 3].map((broker) => countSessions(log, broker))).toEqual([2, 1, 0])
   expect([1, 2].map((broker) => isSessionOver(log, broker))).toEqual([true, false])
 })
 
@@ -24,10 +24,10 @@ test("only repeated failures of the controller lock a broker out", () => {
 test("a leader names its slow followers", () => {
   const line = "INFO [Partition my-orders-4 broker=1] Shrinking ISR from 3,1,2 to 1. Leader: (highWatermark: 1)"
 
-  expect(slowFollowers(line)).toEqual([3, 2].map((broker) => ({ topic: "my-orders", index: 4, broker })))
+  expect(findSlowFollowers(line)).toEqual([3, 2].map((broker) => ({ topic: "my-orders", index: 4, broker })))
 })
 
 test("a port that is taken is no fault of Kafka", () => {
-  expect(machineTrouble("java.net.BindException: Address already in use")).toBe("Address already in use")
-  expect(machineTrouble("Encountered fatal fault: Error loading metadata log")).toBeUndefined()
+  expect(findMachineError("java.net.BindException: Address already in use")).toBe("Address already in use")
+  expect(findMachineError("Encountered fatal fault: Error loading metadata log")).toBeUndefined()
 })

@@ -3,7 +3,7 @@
 const count = (log: string, pattern: string): number => log.match(new RegExp(pattern, "g"))?.length ?? 0
 
 /** How often a broker has begun a session: with KRaft in the log of the controllers, with ZooKeeper in its own. */
-export const sessionsBegun = (log: string, broker: number): number =>
+export const countSessions = (log: string, broker: number): number =>
   count(log, `request from broker ${broker} to unfence has been granted|Registered broker ${broker} at path`)
 
 /** Whether a KRaft controller has noticed the end of a session. */
@@ -29,7 +29,7 @@ export interface SlowFollower {
 }
 
 /** The followers that a leader found too slow for the ISR. */
-export function slowFollowers(log: string): readonly SlowFollower[] {
+export function findSlowFollowers(log: string): readonly SlowFollower[] {
   const lines = log.matchAll(/Partition (\S+)-(\d+) broker=\d+\] Shrinking ISR from ([\d,]+) to ([\d,]+)/g)
   return [...lines].flatMap(([, topic = "", index, before = "", after = ""]) =>
     before
@@ -40,7 +40,7 @@ export function slowFollowers(log: string): readonly SlowFollower[] {
 }
 
 /** Why a server has ended, if the machine is to blame. */
-export const machineTrouble = (log: string): string | undefined =>
+export const findMachineError = (log: string): string | undefined =>
   /Address already in use|OutOfMemoryError|insufficient memory|No space left on device|Too many open files/.exec(
     log,
   )?.[0]

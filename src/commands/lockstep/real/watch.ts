@@ -3,21 +3,28 @@ import { join } from "node:path"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { lineOf } from "../../../real-servers/releases.ts"
 import type { ServerEvent } from "../recording/tape.ts"
-import { SpoiledRound } from "./errors.ts"
-import type { Views } from "./look.ts"
+import { InconclusiveRoundError } from "./errors.ts"
+import type { TopicViews } from "./look.ts"
 import { hasQuorum, statusAfter } from "./playable.ts"
-import type { Servers } from "./servers.ts"
-import { isRefused, isSessionOver, machineTrouble, sessionsBegun, sinceActivation, slowFollowers } from "./signs.ts"
+import type { RealServers } from "./servers.ts"
+import {
+  countSessions,
+  findMachineError,
+  findSlowFollowers,
+  isRefused,
+  isSessionOver,
+  sinceActivation,
+} from "./signs.ts"
 
 /** Notices what happens to servers in a round beside its events. */
-export class Watch {
-  readonly #servers: Servers
+export class ServerMonitor {
+  readonly #servers: RealServers
   readonly #logs: ServerLogs
   /** The events of brokers in this round. */
   #events: ServerEvent[] = []
   #lockedOut: number[] = []
 
-  constructor(servers: Servers) {
+  constructor(servers: RealServers) {
     this.#servers = servers
     this.#logs = new ServerLogs(servers)
   }
@@ -31,14 +38,18 @@ export class Watch {
     const servers = this.#servers
     for (const id of servers.ended("quorum")) {
       const [processes, name] = servers.processOf("quorum", id)
-      throw new SpoiledRound("disturbed", `server ${id} of the quorum has exited.\n${processes.lastLines(name)}`)
+      throw new InconclusiveRoundError(
+        "disturbed",
+        `server ${id} of the quorum has exited.\n${processes.lastLines(name)}`,
+      )
     }
     const refused = this.#joining.filter(
       (id) => servers.up("broker").includes(id) && isRefused(this.#logs.of("broker", id)),
     )
     for (const id of new Set([...servers.ended("broker"), ...refused])) {
-      const trouble = machineTrouble(this.#logs.of("broker", id))
-      if (trouble !== undefined) throw new SpoiledRound("disturbed", `broker ${id} has exited with "${trouble}".`)
+      const machineError = findMachineError(this.#logs.of("broker", id))
+      if (machineError !== undefined)
+        throw new InconclusiveRoundError("disturbed", `broker ${id} has exited with "${machineError}".`)
       await servers.act({ is: "kill", role: "broker", id })
       this.#lockedOut.push(id)
     }
@@ -71,16 +82,18 @@ export class Watch {
   }
 
   /** Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out. */
-  endRound(topics: Views): readonly number[] {
+  endRound(topics: TopicViews): readonly number[] {
     const printed = this.#logs.ofAll("broker") + this.#logs.ofAll("quorum")
     const slow = this.#slowFollower(topics)
     const lost = this.#servers
       .up("broker")
-      .find((id) => sessionsBegun(printed, id) > this.#joining.filter((one) => one === id).length)
+      .find((id) => countSessions(printed, id) > this.#joining.filter((one) => one === id).length)
     const lockedOut = this.#lockedOut
     this.beginRound()
-    if (lost !== undefined) throw new SpoiledRound("disturbed", `broker ${lost} was healthy, and lost its session.`)
-    if (slow !== undefined) throw new SpoiledRound("disturbed", `broker ${slow} was healthy, and fell out of an ISR.`)
+    if (lost !== undefined)
+      throw new InconclusiveRoundError("disturbed", `broker ${lost} was healthy, and lost its session.`)
+    if (slow !== undefined)
+      throw new InconclusiveRoundError("disturbed", `broker ${slow} was healthy, and fell out of an ISR.`)
     return lockedOut
   }
 
@@ -91,10 +104,10 @@ export class Watch {
   }
 
   /** A follower that is back in the ISR was only slow. A leader that wakes from a pause finds all slow, but has no say. */
-  #slowFollower(topics: Views): number | undefined {
+  #slowFollower(topics: TopicViews): number | undefined {
     const healthy = this.#servers.up("broker").filter((broker) => this.#events.every(({ id }) => id !== broker))
     return healthy
-      .flatMap((id) => slowFollowers(this.#logs.of("broker", id)))
+      .flatMap((id) => findSlowFollowers(this.#logs.of("broker", id)))
       .find(({ topic, index, broker }) => healthy.includes(broker) && topics.get(topic)?.[index]?.isr.includes(broker))
       ?.broker
   }
@@ -107,11 +120,11 @@ export class Watch {
 
 /** What each server has printed in this round. */
 class ServerLogs {
-  readonly #servers: Servers
+  readonly #servers: RealServers
   /** Where this round begins in each file. */
   readonly #starts = new Map<string, number>()
 
-  constructor(servers: Servers) {
+  constructor(servers: RealServers) {
     this.#servers = servers
   }
 

@@ -1,5 +1,5 @@
 import type { ZooKeeperWireSession } from "../../../wire/zookeeper/session.ts"
-import { type Assigned, type Stored, sorted } from "./quorum.ts"
+import { type AssignedPartition, type ControllerView, sortIds } from "./quorum.ts"
 
 type ByPartition = { readonly [partition: string]: readonly number[] }
 
@@ -16,18 +16,21 @@ interface StateNode {
 }
 
 /** Reads what Kafka keeps in ZooKeeper. A topic that is marked for deletion is gone for clients, so it is left out. */
-export async function readZnodes(session: ZooKeeperWireSession, up: readonly number[]): Promise<Stored | string> {
+export async function readZnodes(
+  session: ZooKeeperWireSession,
+  up: readonly number[],
+): Promise<ControllerView | string> {
   await session.call({ f: "sync", path: "/" })
-  const registered = sorted((await childrenOf(session, "/brokers/ids")).map(Number))
+  const registered = sortIds((await readChildren(session, "/brokers/ids")).map(Number))
   // A paused broker may keep its session. The metadata of the others shows when that has ended, so without any we wait here.
   const isSteady = up.length > 0 ? up.every((broker) => registered.includes(broker)) : registered.length === 0
   if (!isSteady) return `ZooKeeper has the brokers [${registered}], and [${up}] are up`
-  const controller = (await jsonAt<{ readonly brokerid: number }>(session, "/controller"))?.brokerid
+  const controller = (await readJson<{ readonly brokerid: number }>(session, "/controller"))?.brokerid
   if (controller === undefined && up.length > 0) return "no broker is the controller"
 
-  const marked = await childrenOf(session, "/admin/delete_topics")
-  const names = await childrenOf(session, "/brokers/topics")
-  const all = await Promise.all(names.map(async (name) => [name, await partitionsOf(session, name)] as const))
+  const marked = await readChildren(session, "/admin/delete_topics")
+  const names = await readChildren(session, "/brokers/topics")
+  const all = await Promise.all(names.map(async (name) => [name, await readPartitions(session, name)] as const))
   const isUp = (broker: number): boolean => up.includes(broker)
   const unfinished = all.flatMap(([name, partitions]) => {
     if (marked.includes(name))
@@ -39,29 +42,29 @@ export async function readZnodes(session: ZooKeeperWireSession, up: readonly num
   return { topics, unfinished, ...(controller !== undefined && { controller }) }
 }
 
-async function partitionsOf(session: ZooKeeperWireSession, name: string): Promise<readonly Assigned[]> {
-  const topic = await jsonAt<TopicNode>(session, `/brokers/topics/${name}`)
-  const read = async ([index, replicas]: [string, readonly number[]]): Promise<Assigned> => {
-    const state = await jsonAt<StateNode>(session, `/brokers/topics/${name}/partitions/${index}/state`)
+async function readPartitions(session: ZooKeeperWireSession, name: string): Promise<readonly AssignedPartition[]> {
+  const topic = await readJson<TopicNode>(session, `/brokers/topics/${name}`)
+  const read = async ([index, replicas]: [string, readonly number[]]): Promise<AssignedPartition> => {
+    const state = await readJson<StateNode>(session, `/brokers/topics/${name}/partitions/${index}/state`)
     return {
       leader: state === undefined || state.leader < 0 ? null : state.leader,
       epoch: state?.leader_epoch ?? -1,
-      isr: sorted(state?.isr ?? []),
+      isr: sortIds(state?.isr ?? []),
       replicas,
-      adding: sorted(topic?.adding_replicas?.[index] ?? []),
-      removing: sorted(topic?.removing_replicas?.[index] ?? []),
+      adding: sortIds(topic?.adding_replicas?.[index] ?? []),
+      removing: sortIds(topic?.removing_replicas?.[index] ?? []),
       elr: [],
     }
   }
   return Promise.all(Object.entries(topic?.partitions ?? {}).map(read))
 }
 
-async function jsonAt<Node>(session: ZooKeeperWireSession, path: string): Promise<Node | undefined> {
+async function readJson<Node>(session: ZooKeeperWireSession, path: string): Promise<Node | undefined> {
   const { value } = await session.call({ f: "get", path })
   return typeof value === "string" && value !== "" ? JSON.parse(value) : undefined
 }
 
-async function childrenOf(session: ZooKeeperWireSession, path: string): Promise<readonly string[]> {
-  const answer = await session.call({ f: "children", path })
-  return answer.error === undefined ? (answer.children as readonly string[]) : []
+async function readChildren(session: ZooKeeperWireSession, path: string): Promise<readonly string[]> {
+  const response = await session.call({ f: "children", path })
+  return response.error === undefined ? (response.children as readonly string[]) : []
 }

@@ -4,12 +4,12 @@ import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { ZooKeeperEnsemble } from "../../../real-servers/zookeeper-ensemble.ts"
 import { modeOf, zookeeperName } from "../../../real-servers/zookeeper-server.ts"
 import { ZooKeeperWireSession } from "../../../wire/zookeeper/session.ts"
-import { answerMs } from "./ask.ts"
-import type { Quorum, Stored, Told } from "./quorum.ts"
+import { responseTimeoutMs } from "./ask.ts"
+import type { ControllerView, MetadataByBroker, RealQuorum } from "./quorum.ts"
 import { readZnodes } from "./znodes.ts"
 
 /** The ZooKeeper servers of a cluster. */
-export class ZooKeeperQuorum implements Quorum {
+export class ZooKeeperQuorum implements RealQuorum {
   readonly processes: ServerProcesses
   readonly #ensemble: ZooKeeperEnsemble
 
@@ -36,12 +36,12 @@ export class ZooKeeperQuorum implements Quorum {
     return leaders.length === 1 && !modes.includes(undefined) ? leaders[0] : undefined
   }
 
-  async read(told: Told): Promise<Stored | string> {
+  async read(brokerMetadata: MetadataByBroker): Promise<ControllerView | string> {
     const server = this.#ensemble.servers.find(({ id }) => this.processes.isRunning(this.nameOf(id)))
-    const session = new ZooKeeperWireSession(answerMs, { onWatch: () => {}, onDisconnect: () => {} })
+    const session = new ZooKeeperWireSession(responseTimeoutMs, { onWatch: () => {}, onDisconnect: () => {} })
     try {
       const isConnected = server !== undefined && (await session.connect(server.clientPort)) === "connected"
-      const stored = isConnected ? await readZnodes(session, [...told.keys()]) : undefined
+      const stored = isConnected ? await readZnodes(session, [...brokerMetadata.keys()]) : undefined
       return stored !== undefined && session.isConnected ? stored : "ZooKeeper does not respond"
     } finally {
       await session.close()

@@ -1,10 +1,10 @@
 import { sameData } from "../../../engine/data.ts"
-import type { PartitionView, Round } from "./tape.ts"
+import type { PartitionView, RecordedRound } from "./tape.ts"
 
-export type Topics = NonNullable<Round["topics"]>
+export type RecordedTopics = NonNullable<RecordedRound["topics"]>
 
 /** For each topic that has changed: the new values of each partition, or null if the topic is gone. */
-export type Changes = Readonly<Record<string, readonly Partial<PartitionView>[] | null>>
+export type TopicChanges = Readonly<Record<string, readonly Partial<PartitionView>[] | null>>
 
 /** A new partition is stored as a change of this one. */
 const blank: PartitionView = {
@@ -27,7 +27,7 @@ export const ofTopic = <T>(byTopic: Readonly<Record<string, T>> | undefined, top
 export const changedFields = (before: PartitionView, after: PartitionView): readonly (keyof PartitionView)[] =>
   (Object.keys(blank) as (keyof PartitionView)[]).filter((field) => !sameData(before[field], after[field]))
 
-export function changesBetween(before: Topics, after: Topics): Changes {
+export function diffTopics(before: RecordedTopics, after: RecordedTopics): TopicChanges {
   const gone = Object.keys(before).filter((topic) => ofTopic(after, topic) === undefined)
   const changed = Object.entries(after).filter(([topic, views]) => !sameData(ofTopic(before, topic), views))
   return Object.fromEntries([
@@ -39,7 +39,7 @@ export function changesBetween(before: Topics, after: Topics): Changes {
 const newValues = (before: PartitionView | undefined, after: PartitionView): Partial<PartitionView> =>
   Object.fromEntries(changedFields(before ?? blank, after).map((field) => [field, after[field]]))
 
-export function withChanges(before: Topics, changes: Changes): Topics {
+export function applyChanges(before: RecordedTopics, changes: TopicChanges): RecordedTopics {
   const after = new Map(Object.entries(before))
   for (const [topic, partitions] of Object.entries(changes)) {
     const views = partitions?.map((values, at) => ({ ...(after.get(topic)?.[at] ?? blank), ...values }))

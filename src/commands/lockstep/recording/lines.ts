@@ -1,6 +1,6 @@
 import * as z from "zod"
 
-export const tapeFormat = "quorate-tape/1"
+export const recordingFormat = "quorate-tape/1"
 
 /** The model has at most so many brokers, and so many servers in a quorum. */
 const serversMax = 7
@@ -15,7 +15,7 @@ const topicName = z.string().regex(/^(?!__proto__$)[\w.-]{1,249}$/, "the name of
 
 /** The first line of a recording. */
 export const headLine = z.strictObject({
-  format: z.literal(tapeFormat),
+  format: z.literal(recordingFormat),
   cluster: z.strictObject({
     release: z.string().regex(/^kafka-\d+(\.\d+){2,3}$/, "a release such as kafka-4.4.0"),
     mode: z.enum(["kraft", "zookeeper"]),

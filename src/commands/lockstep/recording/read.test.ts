@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
-import { parseTape } from "./read.ts"
-import type { PartitionView, Tape } from "./tape.ts"
-import { tapeText } from "./write.ts"
+import { parseRecording } from "./read.ts"
+import type { KafkaRecording, PartitionView } from "./tape.ts"
+import { formatRecording } from "./write.ts"
 
 const fresh: PartitionView = {
   ...{ leader: 1, epoch: 0, isr: [1, 2], replicas: [1, 2] },
@@ -10,7 +10,7 @@ const fresh: PartitionView = {
 const alone: PartitionView = { ...fresh, isr: [1], logs: { 1: [] } }
 const create = { is: "create", assignment: [[1, 2]], minInsyncReplicas: 2, uncleanElection: false } as const
 
-const tape: Tape = {
+const tape: KafkaRecording = {
   cluster: { release: "kafka-3.9.1", mode: "zookeeper", brokers: 2, quorum: 1 },
   seed: 7,
   rounds: [
@@ -30,11 +30,11 @@ const tape: Tape = {
   ],
 }
 
-const [head, ...lines] = tapeText(tape).trimEnd().split("\n")
+const [head, ...lines] = formatRecording(tape).trimEnd().split("\n")
 
 describe("the file of a tape", () => {
   it("gives the same tape back", () => {
-    expect(parseTape(tapeText(tape), "t")).toEqual(tape)
+    expect(parseRecording(formatRecording(tape), "t")).toEqual(tape)
   })
 
   it("has only what a round has changed", () => {
@@ -55,6 +55,6 @@ describe("the file of a tape", () => {
     [`${head}\n{"requests":{},"errors":{"a":"X"}}`, /^t:2:1: errors.a: expected a request/],
     [`${head}\n{"requests":{},"changed":{"a":[{"isr":"all"}]}}`, /^t:2:1: changed.a.0.isr: /],
   ])("is refused at the line that is wrong: %#", (text, message) => {
-    expect(() => parseTape(text ?? "", "t")).toThrow(message)
+    expect(() => parseRecording(text ?? "", "t")).toThrow(message)
   })
 })

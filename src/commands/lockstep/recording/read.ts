@@ -5,15 +5,15 @@ import { QuorateError } from "../../../support/errors.ts"
 import { readText } from "../../../support/file.ts"
 import { formatPath, inputError } from "../../../support/problem.ts"
 import { validateData } from "../../../support/validate.ts"
-import { ofTopic, type Topics, withChanges } from "./changes.ts"
+import { applyChanges, ofTopic, type RecordedTopics } from "./changes.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
-import type { ClusterShape, Move, Round, Tape } from "./tape.ts"
+import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "./tape.ts"
 
 /** A day of recording is smaller. */
 const bytesMax = 256 * 1024 * 1024
 
 /** Long recordings are stored with gzip, which leaves a tenth of their size. */
-function tapeText(file: string): string {
+function readRecordingText(file: string): string {
   if (!file.endsWith(".gz")) return readText(file, bytesMax)
   try {
     return gunzipSync(readFileSync(file), { maxOutputLength: bytesMax }).toString("utf8")
@@ -35,20 +35,20 @@ const refuseAt =
   }
 
 /** The recording in a file. Fails with BAD_TRACE at the first line that is wrong. */
-export const readTape = (file: string): Tape => parseTape(tapeText(file), file)
+export const readRecording = (file: string): KafkaRecording => parseRecording(readRecordingText(file), file)
 
 /** The same for a text. `file` names it in messages. */
-export function parseTape(text: string, file: string): Tape {
+export function parseRecording(text: string, file: string): KafkaRecording {
   const [first = "", ...others] = text.trimEnd().split("\n")
-  const { format: _, ...head } = parsed(headLine, first, refuseAt(file, 1))
-  let seen: Topics = {}
-  const rounds = others.map((one, at): Round => {
+  const { format: _, ...head } = parseLine(headLine, first, refuseAt(file, 1))
+  let seen: RecordedTopics = {}
+  const rounds = others.map((one, at): RecordedRound => {
     const refuse = refuseAt(file, at + 2)
-    const line = parsed(roundLine, one, refuse)
+    const line = parseLine(roundLine, one, refuse)
     const { changed = {}, unseen, controller, lockedOut } = line
-    seen = withChanges(seen, changed)
+    seen = applyChanges(seen, changed)
     return {
-      ...moveIn(line, head.cluster, refuse),
+      ...parseMove(line, head.cluster, refuse),
       ...(unseen === undefined && { topics: seen }),
       ...(controller !== undefined && { controller }),
       ...(lockedOut !== undefined && { lockedOut }),
@@ -59,23 +59,26 @@ export function parseTape(text: string, file: string): Tape {
 
 /** The first line of a recording of any format, as far as a schema describes it. */
 export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
-  parsed(schema, tapeText(file).split("\n", 1)[0] ?? "", refuseAt(file, 1))
+  parseLine(schema, readRecordingText(file).split("\n", 1)[0] ?? "", refuseAt(file, 1))
 
 /** A file of another kind of recording: a head, and then one round in each line. */
 export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round: z.ZodType<Line>): [Head, Line[]] {
-  const [first = "", ...others] = tapeText(file).trimEnd().split("\n")
-  return [parsed(head, first, refuseAt(file, 1)), others.map((line, at) => parsed(round, line, refuseAt(file, at + 2)))]
+  const [first = "", ...others] = readRecordingText(file).trimEnd().split("\n")
+  return [
+    parseLine(head, first, refuseAt(file, 1)),
+    others.map((line, at) => parseLine(round, line, refuseAt(file, at + 2))),
+  ]
 }
 
-function parsed<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
-  const checked = validateData(schema, jsonIn(line, refuse))
+function parseLine<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
+  const checked = validateData(schema, parseJson(line, refuse))
   if (checked.ok) return checked.value
   return refuse(
     ...checked.mistakes.map(({ path, says }) => (path.length === 0 ? says : `${formatPath(path)}: ${says}`)),
   )
 }
 
-function jsonIn(line: string, refuse: Refuse): unknown {
+function parseJson(line: string, refuse: Refuse): unknown {
   try {
     return JSON.parse(line)
   } catch {
@@ -83,7 +86,11 @@ function jsonIn(line: string, refuse: Refuse): unknown {
   }
 }
 
-function moveIn(line: RoundLine, cluster: ClusterShape, refuse: Refuse): Move & Pick<Round, "answers"> {
+function parseMove(
+  line: RoundLine,
+  cluster: ClusterShape,
+  refuse: Refuse,
+): LockstepMove & Pick<RecordedRound, "answers"> {
   const { server, requests, errors = {} } = line
   const unasked = Object.keys(errors).find((topic) => ofTopic(requests, topic) === undefined)
   if (unasked !== undefined) return refuse(`errors.${unasked}: expected a request for this topic, found none`)

@@ -5,7 +5,7 @@ import { readHead } from "./read.ts"
 import type { ClusterShape } from "./tape.ts"
 
 /** A recording that the package keeps. The tests compare the model with it. */
-export interface StoredTape {
+export interface StoredRecording {
   /** Its path in `spec/tapes`. */
   readonly name: string
   readonly file: string
@@ -22,7 +22,7 @@ const head = z.object({
 /** The model that has a mode of Kafka. */
 export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
 
-export function storedTapes(root: string): readonly StoredTape[] {
+export function listStoredRecordings(root: string): readonly StoredRecording[] {
   const folder = join(root, "spec", "tapes")
   const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
   return names

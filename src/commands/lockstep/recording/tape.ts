@@ -1,12 +1,12 @@
 import type { AdminRequest } from "../../../model/broker/requests.ts"
 
 /** What happened on real servers, round by round. The model follows it later, without Java. */
-export interface Tape {
+export interface KafkaRecording {
   readonly cluster: ClusterShape
   /** The seed that drew the events. A recording of a written timeline has none. */
   readonly seed?: number
   /** At first all servers run, and there is no topic. */
-  readonly rounds: readonly Round[]
+  readonly rounds: readonly RecordedRound[]
 }
 
 /** Brokers have the ids 1 to `brokers`. The servers of the quorum are processes of their own, and count from 1 too. */
@@ -27,22 +27,22 @@ export interface ServerEvent {
 }
 
 /** One record, sent to the leader that the last round showed. Without `acks` it waits for all replicas in the ISR. */
-export interface Write {
+export interface RecordWrite {
   readonly is: "write"
   readonly partition?: number
   readonly record: number
   readonly acks?: 1
 }
 
-export type Request = AdminRequest | Write
+export type TopicRequest = AdminRequest | RecordWrite
 
 /** One event of a server, or at most one request for each topic. The topics share the servers, and nothing else. */
-export type Move =
+export type LockstepMove =
   | { readonly server: ServerEvent; readonly requests?: never }
-  | { readonly requests: { readonly [topic: string]: Request }; readonly server?: never }
+  | { readonly requests: { readonly [topic: string]: TopicRequest }; readonly server?: never }
 
 /** A move, and the cluster once it has come to rest. */
-export type Round = Move & {
+export type RecordedRound = LockstepMove & {
   /** For each request: the name of Kafka's error, or `NONE`. A write to a partition without a leader has `NO_LEADER`. */
   readonly answers?: { readonly [topic: string]: string }
   /** The partitions of each topic that exists. Absent while nobody can say, as without a quorum. */

@@ -1,24 +1,27 @@
 import { invariant } from "../../../support/errors.ts"
-import { changesBetween, ofTopic, type Topics } from "./changes.ts"
-import { tapeFormat } from "./lines.ts"
-import type { Round, Tape } from "./tape.ts"
+import { diffTopics, ofTopic, type RecordedTopics } from "./changes.ts"
+import { recordingFormat } from "./lines.ts"
+import type { KafkaRecording, RecordedRound } from "./tape.ts"
 
 /** A recording as JSON lines: the cluster, and then one line for each round. */
-export function tapeText({ cluster, seed, rounds }: Tape): string {
-  const lines: object[] = [{ format: tapeFormat, cluster, seed }]
-  let seen: Topics = {}
+export function formatRecording({ cluster, seed, rounds }: KafkaRecording): string {
+  const lines: object[] = [{ format: recordingFormat, cluster, seed }]
+  let seen: RecordedTopics = {}
   for (const round of rounds) {
-    lines.push(lineOf(round, seen))
+    lines.push(encodeRound(round, seen))
     seen = round.topics ?? seen
   }
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("")
 }
 
-function lineOf({ server, requests, answers, topics, controller, lockedOut }: Round, seen: Topics): object {
-  const isAnswered = (topic: string): boolean => ofTopic(answers, topic) !== undefined
-  invariant(Object.keys(requests ?? {}).every(isAnswered), "a recorded request has no response")
+function encodeRound(
+  { server, requests, answers, topics, controller, lockedOut }: RecordedRound,
+  seen: RecordedTopics,
+): object {
+  const hasResponse = (topic: string): boolean => ofTopic(answers, topic) !== undefined
+  invariant(Object.keys(requests ?? {}).every(hasResponse), "a recorded request has no response")
   const errors = Object.fromEntries(Object.entries(answers ?? {}).filter(([, answer]) => answer !== "NONE"))
-  const observed = topics === undefined ? { unseen: true } : { changed: unlessEmpty(changesBetween(seen, topics)) }
+  const observed = topics === undefined ? { unseen: true } : { changed: unlessEmpty(diffTopics(seen, topics)) }
   return { server, requests, errors: unlessEmpty(errors), ...observed, controller, lockedOut }
 }
 

@@ -5,14 +5,14 @@ import { withValue } from "../../../formats/spec/profiled-config.ts"
 import { checkPropertyAt } from "../../../formats/trace/judge.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
-import { outsideEvents } from "./events.ts"
-import { type Obstacle, obstacle } from "./plan.ts"
-import type { Departure } from "./setting.ts"
+import { findExternalEvents } from "./events.ts"
+import { newObstacle, type ReproductionObstacle } from "./plan.ts"
+import type { ConfigDifference } from "./setting.ts"
 
 const stepsMax = 2_000
 
 /** Whether the property is violated at rest, if the steps run as written up to `exact`, and from then on with rest after each event. */
-function showsAtRest(
+function violatesWhenSettled(
   { model, property }: Pick<Trace, "model" | "property">,
   steps: readonly Step[],
   exact: number,
@@ -22,7 +22,7 @@ function showsAtRest(
   const start = initialState(model)
   let state = rest(replay(model, steps.slice(0, exact)).states.at(-1) ?? start)
   if (checkPropertyAt(property, state, start, steps[exact - 1]) !== null) return true
-  for (const event of outsideEvents({ model }, steps.slice(exact))) {
+  for (const event of findExternalEvents({ model }, steps.slice(exact))) {
     const before = state
     state = rest(applyStep(model, before, event) ?? before)
     if (checkPropertyAt(property, state, before, event) !== null) return true
@@ -31,12 +31,12 @@ function showsAtRest(
 }
 
 /** The step of a trace that needs exact timing. Undefined if the violation stays with rest after each event. */
-export function timingObstacle(trace: Trace, length: number): Obstacle | undefined {
+export function findTimingObstacle(trace: Trace, length: number): ReproductionObstacle | undefined {
   const steps = trace.data.steps.slice(0, length)
   const { name, kind } = trace.property
-  if (showsAtRest(trace, steps, 0)) return undefined
-  if (!showsAtRest(trace, steps, length))
-    return obstacle(
+  if (violatesWhenSettled(trace, steps, 0)) return undefined
+  if (!violatesWhenSettled(trace, steps, length))
+    return newObstacle(
       length === 0 ? null : length,
       kind === "afterHealing"
         ? `${name} is violated only if the messages after the last step arrive in a certain order.`
@@ -46,19 +46,23 @@ export function timingObstacle(trace: Trace, length: number): Obstacle | undefin
   let shown = length
   while (shown - gone > 1) {
     const middle = (gone + shown) >> 1
-    if (showsAtRest(trace, steps, middle)) shown = middle
+    if (violatesWhenSettled(trace, steps, middle)) shown = middle
     else gone = middle
   }
   const step = formatTraceStep(steps[gone] as Step)
-  return obstacle(
+  return newObstacle(
     shown,
     `${step} needs exact timing. If the cluster settles before that step, ${name} is not violated.`,
   )
 }
 
 /** The configuration differences that the violation depends on: it is gone if any one of them has its real value. */
-export const neededDepartures = (trace: Trace, length: number, all: readonly Departure[]): readonly Departure[] =>
+export const findNeededDifferences = (
+  trace: Trace,
+  length: number,
+  all: readonly ConfigDifference[],
+): readonly ConfigDifference[] =>
   all.filter(({ id, inCluster }) => {
     const model = trace.system.model(withValue(trace.config, id.split("."), inCluster))
-    return !showsAtRest({ model, property: trace.property }, trace.data.steps.slice(0, length), 0)
+    return !violatesWhenSettled({ model, property: trace.property }, trace.data.steps.slice(0, length), 0)
   })

@@ -9,155 +9,192 @@ import {
   type StoredMetadata,
   topicOf,
 } from "../../../model/broker/index.ts"
-import { finalAnswer } from "../instance/modelled.ts"
+import { finalResponse } from "../instance/modelled.ts"
 import { sendRecord } from "../instance/requests.ts"
-import { atRest, delaysIn, type Schedule } from "../instance/schedules.ts"
-import type { Move, Round } from "../recording/tape.ts"
-import type { OutsideEvent } from "./events.ts"
-import { deviations, observed } from "./expectation.ts"
-import { movesOf } from "./moves.ts"
-import type { Cue, StagedRound } from "./plan.ts"
-import { hasOneController, type Setting } from "./setting.ts"
+import { listDelays, type SettleSchedule, settleWithSchedule } from "../instance/schedules.ts"
+import type { LockstepMove, RecordedRound } from "../recording/tape.ts"
+import type { ExternalEvent } from "./events.ts"
+import { findDeviations, observeCluster } from "./expectation.ts"
+import { translateStep } from "./moves.ts"
+import type { PlannedMove, ReproductionRound } from "./plan.ts"
+import { hasOneController, type ReleaseModel } from "./setting.ts"
 import { canBeDescribed } from "./statuses.ts"
 
 /** The model at rest, and the cues that lead there. */
-export interface Progress {
+export interface PlanProgress {
   readonly situation: DriverState
-  readonly cues: readonly Cue[]
+  readonly plannedMoves: readonly PlannedMove[]
   /** Absent until the first pause. */
-  readonly pauses?: Pauses
+  readonly pauses?: PausedBrokers
 }
 
 /** The brokers that are paused. Those in `held` still have their sessions. */
-export interface Pauses {
+export interface PausedBrokers {
   readonly paused: readonly BrokerId[]
   readonly held: readonly BrokerId[]
 }
 
 /** An event that has just happened. Its responses are known once the cluster is at rest. */
-interface Begun {
+interface StartedEvent {
   readonly situation: DriverState
-  readonly answersAt?: (atRest: DataPlane) => Round["answers"]
+  readonly responsesAt?: (atRest: DataPlane) => RecordedRound["answers"]
 }
 
-export const expectedRounds = (cues: readonly Cue[]): readonly StagedRound[] =>
-  cues.map(({ move, expected }) => expected ?? move)
+export const expectedRounds = (plannedMoves: readonly PlannedMove[]): readonly ReproductionRound[] =>
+  plannedMoves.map(({ move, expected }) => expected ?? move)
 
-const cuesOf = (step: number | null, moves: readonly Move[], expected: Omit<Round, keyof Move>): readonly Cue[] =>
+const planMoves = (
+  step: number | null,
+  moves: readonly LockstepMove[],
+  expected: Omit<RecordedRound, keyof LockstepMove>,
+): readonly PlannedMove[] =>
   moves.map((move, index) => ({
     step,
     move,
     ...(index === moves.length - 1 && { expected: { ...move, ...expected } }),
   }))
 
-const isUnclean = ({ config }: Setting): boolean => config.kafka.uncleanElection === "on"
+const isUnclean = ({ config }: ReleaseModel): boolean => config.kafka.uncleanElection === "on"
 
 /** The start state of the model at rest. */
-export function opening(setting: Setting): Progress {
-  const situation = atRest(setting, setting.atRest, { winner: undefined })
+export function planSetup(releaseModel: ReleaseModel): PlanProgress {
+  const situation = settleWithSchedule(releaseModel, releaseModel.atRest, { winner: undefined })
   const { state } = situation
   const spares = Object.keys(state.brokers)
     .map(Number)
     .filter((id) => state.brokers[id]?.status === "absent")
-  const moves = openingMoves(setting.metadata(state), spares, isUnclean(setting))
+  const moves = buildSetupMoves(releaseModel.metadata(state), spares, isUnclean(releaseModel))
   const answers = Object.fromEntries(Object.keys(moves.at(-1)?.requests ?? {}).map((topic) => [topic, "NONE"]))
-  return { situation, cues: cuesOf(null, moves, { ...observed(setting, state), answers }) }
+  return { situation, plannedMoves: planMoves(null, moves, { ...observeCluster(releaseModel, state), answers }) }
 }
 
 /**
  * Lets an event happen in the model, and the cluster come to rest. Undefined if the event is not possible. If the real cluster has
  * played it already, the model takes an order of messages that leads to the same result.
  */
-export function enact(
-  setting: Setting,
-  before: Progress,
-  event: OutsideEvent,
-  real: readonly Round[],
-  waiting: Omit<Schedule, "winner"> = {},
-): Progress | undefined {
+export function simulateEvent(
+  releaseModel: ReleaseModel,
+  before: PlanProgress,
+  event: ExternalEvent,
+  real: readonly RecordedRound[],
+  waiting: Omit<SettleSchedule, "winner"> = {},
+): PlanProgress | undefined {
   const begun =
-    event.action === "Produce" ? written(setting, before, event) : happened(setting, before.situation, event)
+    event.action === "Produce"
+      ? startWrite(releaseModel, before, event)
+      : startEvent(releaseModel, before.situation, event)
   if (begun === undefined) return undefined
-  const rest = (schedule: Schedule): Progress =>
-    withCues(setting, before, event, begun, atRest(setting, begun.situation, { ...waiting, ...schedule }))
-  const fair = rest({ winner: real[before.cues.length]?.controller })
-  const round = real[fair.cues.length - 1]
-  const agrees = ({ cues }: Progress): boolean =>
-    deviations(round as Round, expectedRounds(cues).at(-1) as Round).length === 0
+  const rest = (schedule: SettleSchedule): PlanProgress =>
+    appendMoves(
+      releaseModel,
+      before,
+      event,
+      begun,
+      settleWithSchedule(releaseModel, begun.situation, { ...waiting, ...schedule }),
+    )
+  const fair = rest({ winner: real[before.plannedMoves.length]?.controller })
+  const round = real[fair.plannedMoves.length - 1]
+  const agrees = ({ plannedMoves }: PlanProgress): boolean =>
+    findDeviations(round as RecordedRound, expectedRounds(plannedMoves).at(-1) as RecordedRound).length === 0
   if (round === undefined || agrees(fair)) return fair
-  for (const late of delaysIn(fair.situation.trail)) {
+  for (const late of listDelays(fair.situation.trail)) {
     const other = rest({ winner: round.controller, late })
     if (agrees(other)) return other
   }
   return fair
 }
 
-function withCues(
-  setting: Setting,
-  before: Progress,
-  event: OutsideEvent,
-  begun: Begun,
+function appendMoves(
+  releaseModel: ReleaseModel,
+  before: PlanProgress,
+  event: ExternalEvent,
+  begun: StartedEvent,
   situation: DriverState,
-): Progress {
+): PlanProgress {
   const from = before.situation.state
   const { state } = situation
-  const moves = movesOf(event, {
-    before: setting.metadata(from),
-    after: setting.metadata(state),
+  const moves = translateStep(event, {
+    before: releaseModel.metadata(from),
+    after: releaseModel.metadata(state),
     record: from.counters.records + 1,
-    uncleanElection: isUnclean(setting),
+    uncleanElection: isUnclean(releaseModel),
   })
-  const answers = begun.answersAt?.(state) ?? adminAnswers(setting, from, moves.at(-1), state)
-  const isSeen = canBeDescribed(setting.cluster, [...expectedRounds(before.cues), ...moves])
-  const expected = { ...(isSeen && observed(setting, state)), ...(answers && { answers }) }
-  return { situation, cues: [...before.cues, ...cuesOf(event.step, moves, expected)] }
+  const answers = begun.responsesAt?.(state) ?? computeAdminResponses(releaseModel, from, moves.at(-1), state)
+  const isSeen = canBeDescribed(releaseModel.cluster, [...expectedRounds(before.plannedMoves), ...moves])
+  const expected = { ...(isSeen && observeCluster(releaseModel, state)), ...(answers && { answers }) }
+  return { situation, plannedMoves: [...before.plannedMoves, ...planMoves(event.step, moves, expected)] }
 }
 
 /** A request that the model rejects, so that only its response is new. */
-export function withRefusal(setting: Setting, { situation, cues }: Progress, move: Move): Progress {
+export function withRefusal(
+  releaseModel: ReleaseModel,
+  { situation, plannedMoves }: PlanProgress,
+  move: LockstepMove,
+): PlanProgress {
   const { state } = situation
-  const answers = adminAnswers(setting, state, move, state)
+  const answers = computeAdminResponses(releaseModel, state, move, state)
   return {
     situation,
-    cues: [...cues, ...cuesOf(null, [move], { ...observed(setting, state), ...(answers && { answers }) })],
+    plannedMoves: [
+      ...plannedMoves,
+      ...planMoves(null, [move], { ...observeCluster(releaseModel, state), ...(answers && { answers }) }),
+    ],
   }
 }
 
-function adminAnswers(setting: Setting, from: DataPlane, move: Move | undefined, atRest: DataPlane): Round["answers"] {
+function computeAdminResponses(
+  releaseModel: ReleaseModel,
+  from: DataPlane,
+  move: LockstepMove | undefined,
+  atRest: DataPlane,
+): RecordedRound["answers"] {
   const [topic, request] = Object.entries(move?.requests ?? {})[0] ?? []
   if (topic === undefined || request === undefined || request.is === "write") return undefined
-  return { [topic]: finalAnswer(setting.administer(from, topic, request), atRest) }
+  return { [topic]: finalResponse(releaseModel.administer(from, topic, request), atRest) }
 }
 
 /** The real client sends the record to the leader that it saw last. */
-function written(setting: Setting, { situation, cues }: Progress, event: OutsideEvent): Begun | undefined {
-  const metadata = setting.metadata(situation.state)
+function startWrite(
+  releaseModel: ReleaseModel,
+  { situation, plannedMoves }: PlanProgress,
+  event: ExternalEvent,
+): StartedEvent | undefined {
+  const metadata = releaseModel.metadata(situation.state)
   const record = situation.state.counters.records + 1
-  const [move] = movesOf(event, { before: metadata, after: metadata, record, uncleanElection: isUnclean(setting) })
+  const [move] = translateStep(event, {
+    before: metadata,
+    after: metadata,
+    record,
+    uncleanElection: isUnclean(releaseModel),
+  })
   const [topic, write] = Object.entries(move?.requests ?? {})[0] ?? []
   if (topic === undefined || write?.is !== "write") return undefined
   const { partition = 0 } = write
-  const view = expectedRounds(cues).findLast(({ topics }) => topics !== undefined)?.topics?.[topic]?.[partition]
+  const view = expectedRounds(plannedMoves).findLast(({ topics }) => topics !== undefined)?.topics?.[topic]?.[partition]
   if (view === undefined) return undefined
   const numbered = applyEffect(situation.state, ({ counters }) => {
     counters.records = record
   })
-  const { state, answerAt } = sendRecord(numbered, partitionName(topic, partition), view.leader, write)
-  return { situation: { ...situation, state }, answersAt: (atRest) => ({ [topic]: answerAt(atRest) }) }
+  const { state, responseAt } = sendRecord(numbered, partitionName(topic, partition), view.leader, write)
+  return { situation: { ...situation, state }, responsesAt: (atRest) => ({ [topic]: responseAt(atRest) }) }
 }
 
-function happened(setting: Setting, before: DriverState, { action, choice }: OutsideEvent): Begun | undefined {
+function startEvent(
+  releaseModel: ReleaseModel,
+  before: DriverState,
+  { action, choice }: ExternalEvent,
+): StartedEvent | undefined {
   if (action === "Pause" || action === "Resume") return { situation: before }
-  if (hasOneController(setting.config) && action.endsWith("Controller")) {
+  if (hasOneController(releaseModel.config) && action.endsWith("Controller")) {
     const changes = action === "CrashController" ? (["lost"] as const) : (["failover", "back"] as const)
-    return { situation: changes.reduce((now, change) => withQuorum(setting, now, change), before) }
+    return { situation: changes.reduce((now, change) => withQuorum(releaseModel, now, change), before) }
   }
   const { broker: _, ...others } = choice as Readonly<Record<string, unknown>>
   const isRequest = "topic" in others || "partition" in others
   if (isRequest && !before.hasQuorum) return undefined
   // With ZooKeeper, a request names the broker that was the controller in the trace.
-  const wanted = isRequest && setting.hasZooKeeper ? others : (choice as Readonly<Record<string, unknown>>)
-  const situation = applyEvent(setting, before, action, wanted)
+  const wanted = isRequest && releaseModel.hasZooKeeper ? others : (choice as Readonly<Record<string, unknown>>)
+  const situation = applyEvent(releaseModel, before, action, wanted)
   return situation && { situation }
 }
 
@@ -165,13 +202,13 @@ function happened(setting: Setting, before: DriverState, { action, choice }: Out
  * The moves that bring a new cluster into the start state of the model. Kafka gives a new partition to its first replica. So each
  * topic is created with its leaders first, and the replicas are then put into their order, which changes no leader.
  */
-function openingMoves(
+function buildSetupMoves(
   { topics, partitions }: StoredMetadata,
   spares: readonly number[],
   uncleanElection: boolean,
-): readonly Move[] {
-  const stops = spares.map((id): Move => ({ server: { is: "stop", role: "broker", id } }))
-  const creations = Object.entries(topics).map(([topic, { minInsyncReplicas }]): Move => {
+): readonly LockstepMove[] {
+  const stops = spares.map((id): LockstepMove => ({ server: { is: "stop", role: "broker", id } }))
+  const creations = Object.entries(topics).map(([topic, { minInsyncReplicas }]): LockstepMove => {
     const assignment = partitions
       .filter(({ partition }) => topicOf(partition) === topic)
       .toSorted((a, b) => indexOf(a.partition) - indexOf(b.partition))
@@ -181,7 +218,7 @@ function openingMoves(
   const reorderings = partitions
     .filter(({ leader, replicas }) => leader !== null && leader !== replicas[0])
     .map(
-      ({ partition, replicas }): Move => ({
+      ({ partition, replicas }): LockstepMove => ({
         requests: { [topicOf(partition)]: { is: "reassign", partition: indexOf(partition), replicas } },
       }),
     )

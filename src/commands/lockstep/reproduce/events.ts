@@ -5,18 +5,22 @@ import { controllerProcess } from "../../../model/kraft/names.ts"
 import { linkName } from "../../../model/network/state.ts"
 
 /** A fault, a repair or a request. The cluster does all other steps on its own. */
-export interface OutsideEvent extends Step {
+export interface ExternalEvent extends Step {
   /** Its number in the trace. Null for an event that follows the steps of the trace. */
   readonly step: number | null
 }
 
 /** The outside events among some steps of a trace, which count from 1. */
-export function outsideEvents({ model }: Pick<Trace, "model">, steps: readonly Step[]): readonly OutsideEvent[] {
+export function findExternalEvents({ model }: Pick<Trace, "model">, steps: readonly Step[]): readonly ExternalEvent[] {
   const inside = new Set(model.actions.filter(({ kind }) => kind === "protocol").map(({ name }) => name))
   return steps.flatMap(({ action, choice }, index) => (inside.has(action) ? [] : [{ action, choice, step: index + 1 }]))
 }
 
-const ofController = (action: string, { step }: OutsideEvent): OutsideEvent => ({ action, choice: { voter: 1 }, step })
+const ofController = (action: string, { step }: ExternalEvent): ExternalEvent => ({
+  action,
+  choice: { voter: 1 },
+  step,
+})
 
 const controllerEvents: ReadonlyMap<string, string> = new Map([
   ["CutLink", "CrashController"],
@@ -28,9 +32,9 @@ const controllerEvents: ReadonlyMap<string, string> = new Map([
  * down while it is cut off from every broker.
  */
 export function withOneController(
-  events: readonly OutsideEvent[],
+  events: readonly ExternalEvent[],
   brokers: readonly number[],
-): readonly OutsideEvent[] {
+): readonly ExternalEvent[] {
   const [first, ...later] = events
   if (first === undefined) return []
   if (first.action === "ChangeController")

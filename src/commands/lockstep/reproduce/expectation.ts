@@ -1,52 +1,52 @@
 import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
-import { type Mismatch, mismatchOf, type Seen, seenIn } from "../instance/difference.ts"
-import { lockedOutIn, partitionViews } from "../instance/view.ts"
+import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "../instance/difference.ts"
+import { findLockedOut, viewPartitions } from "../instance/view.ts"
 import { ofTopic } from "../recording/changes.ts"
-import type { Round } from "../recording/tape.ts"
-import type { StagedRound } from "./plan.ts"
-import type { Setting } from "./setting.ts"
+import type { RecordedRound } from "../recording/tape.ts"
+import type { ReproductionRound } from "./plan.ts"
+import type { ReleaseModel } from "./setting.ts"
 
 /** What a client would see of the model's cluster. It cannot read the logs of `silent` brokers. */
-export function observed(
-  setting: Setting,
+export function observeCluster(
+  releaseModel: ReleaseModel,
   state: DataPlane,
   silent: readonly BrokerId[] = [],
-): Required<Pick<Round, "topics" | "lockedOut">> {
-  const lockedOut = lockedOutIn(setting, state, silent)
-  const topics = Object.keys(setting.config.kafka.topics).flatMap((topic) => {
-    const views = partitionViews(setting, state, topic, [...lockedOut, ...silent])
+): Required<Pick<RecordedRound, "topics" | "lockedOut">> {
+  const lockedOut = findLockedOut(releaseModel, state, silent)
+  const topics = Object.keys(releaseModel.config.kafka.topics).flatMap((topic) => {
+    const views = viewPartitions(releaseModel, state, topic, [...lockedOut, ...silent])
     return views === undefined ? [] : [[topic, views] as const]
   })
   return { topics: Object.fromEntries(topics), lockedOut }
 }
 
 /** How Kafka differs from the model in one topic. */
-export interface Deviation extends Mismatch {
+export interface TopicDeviation extends ObservationMismatch {
   /** Empty if there is no topic. */
   readonly topic: string
-  readonly real: Seen
-  readonly model: Seen
+  readonly real: TopicObservation
+  readonly model: TopicObservation
 }
 
 /**
  * Compares a real round with the expected one. Leader epochs are left out, because the real cluster reaches the start state by
  * other steps. So is the controller, which a race decides. Without a quorum, only the responses can be compared.
  */
-export function deviations(real: StagedRound, expected: StagedRound): readonly Deviation[] {
+export function findDeviations(real: ReproductionRound, expected: ReproductionRound): readonly TopicDeviation[] {
   const isDescribed = real.topics !== undefined && expected.topics !== undefined
-  const seen = (round: StagedRound, topic: string): Seen =>
+  const seen = (round: ReproductionRound, topic: string): TopicObservation =>
     isDescribed
-      ? { ...seenIn(round, topic), answer: answersIn(round, topic), controller: undefined }
-      : { answer: answersIn(round, topic), lockedOut: [] }
+      ? { ...observeTopic(round, topic), answer: formatResponses(round, topic), controller: undefined }
+      : { answer: formatResponses(round, topic), lockedOut: [] }
   const topics = Object.keys({ ...expected.topics, ...real.topics, ...expected.answers })
   return (topics.length > 0 ? topics : [""]).flatMap((topic) => {
     const sides = { real: seen(real, topic), model: seen(expected, topic) }
-    const mismatch = mismatchOf(sides.real, sides.model)
+    const mismatch = findMismatch(sides.real, sides.model)
     return mismatch === undefined || mismatch.kind === "epoch" ? [] : [{ ...mismatch, topic, ...sides }]
   })
 }
 
-function answersIn({ answers, late = {} }: StagedRound, topic: string): string | undefined {
+function formatResponses({ answers, late = {} }: ReproductionRound, topic: string): string | undefined {
   const earlier = Object.entries(late).map(([record, answer]) => `${answer} for record ${record}`)
   return [ofTopic(answers, topic) ?? [], earlier].flat().join(", ") || undefined
 }

@@ -2,7 +2,7 @@ import type { Step } from "../../../engine/index.ts"
 import { indexOf, type StoredMetadata, topicOf } from "../../../model/broker/index.ts"
 import { invariant } from "../../../support/errors.ts"
 import { brokerOf } from "../pauses/events.ts"
-import type { Move, Request, ServerEvent } from "../recording/tape.ts"
+import type { LockstepMove, ServerEvent, TopicRequest } from "../recording/tape.ts"
 
 /** The fields of the actions that can run on real servers. Each action has only some of them. */
 interface Choice {
@@ -19,7 +19,7 @@ interface Choice {
 }
 
 /** What a move needs to know beside its step. */
-export interface Surroundings {
+export interface MoveContext {
   /** The metadata before the step, and once the cluster has come to rest after it. */
   readonly before: StoredMetadata
   readonly after: StoredMetadata
@@ -28,7 +28,7 @@ export interface Surroundings {
   readonly uncleanElection: boolean
 }
 
-type Translation = (choice: Choice, around: Surroundings) => readonly Move[]
+type Translation = (choice: Choice, context: MoveContext) => readonly LockstepMove[]
 
 const ofBroker =
   (is: ServerEvent["is"]): Translation =>
@@ -41,14 +41,14 @@ const ofQuorum =
   (choice) => [{ server: { is, role: "quorum", id: choice[field] } }]
 
 const ofTopic =
-  (requests: (choice: Choice, around: Surroundings) => readonly Request[]): Translation =>
-  (choice, around) =>
-    requests(choice, around).map((request) => ({ requests: { [choice.topic]: request } }))
+  (requests: (choice: Choice, context: MoveContext) => readonly TopicRequest[]): Translation =>
+  (choice, context) =>
+    requests(choice, context).map((request) => ({ requests: { [choice.topic]: request } }))
 
 const ofPartition =
-  (request: (partition: number, choice: Choice, around: Surroundings) => Request): Translation =>
-  (choice, around) => [
-    { requests: { [topicOf(choice.partition)]: request(indexOf(choice.partition), choice, around) } },
+  (request: (partition: number, choice: Choice, context: MoveContext) => TopicRequest): Translation =>
+  (choice, context) => [
+    { requests: { [topicOf(choice.partition)]: request(indexOf(choice.partition), choice, context) } },
   ]
 
 const reassigning = (change: (target: readonly number[], choice: Choice) => readonly number[]): Translation =>
@@ -116,7 +116,7 @@ const translations: ReadonlyMap<string, Translation> = new Map([
 ])
 
 /** What the other faults need, by the names of their actions. */
-const means: readonly (readonly [RegExp, string])[] = [
+const requiredTools: readonly (readonly [RegExp, string])[] = [
   [/^(LearnerTimesOut|TimeOutEarly)$/, "a server that pauses at the right moment"],
   [/^(CutLink|HealLink|CutSite|HealSite|DelayChannel)$/, "control of the network between the servers"],
   [/^Restart\w+Without|Tail$|Snapshot$|^FailDisk$/, "a change to the files of a server"],
@@ -127,13 +127,13 @@ const means: readonly (readonly [RegExp, string])[] = [
 export function whyNoMove({ action, choice }: Step): string | undefined {
   if (action === "Produce" && (choice as Choice).acks === "0") return "gets no response, so there is nothing to compare"
   if (translations.has(action)) return undefined
-  const needed = means.find(([names]) => names.test(action))?.[1]
+  const needed = requiredTools.find(([names]) => names.test(action))?.[1]
   return needed === undefined ? "is not an event that replay can cause on real servers" : `needs ${needed}`
 }
 
 /** The moves that do a fault or a request to real servers. */
-export function movesOf({ action, choice }: Step, around: Surroundings): readonly Move[] {
+export function translateStep({ action, choice }: Step, context: MoveContext): readonly LockstepMove[] {
   const translation = translations.get(action)
   invariant(translation, `${action} cannot run on real servers`)
-  return translation(choice as Choice, around)
+  return translation(choice as Choice, context)
 }

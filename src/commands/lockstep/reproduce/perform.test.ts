@@ -1,21 +1,24 @@
 import { expect, test } from "vitest"
-import { planned, traceOf, uncleanElection } from "../../../../test/staged-traces.ts"
-import type { PartitionView, Round } from "../recording/tape.ts"
-import { perform, type Staged } from "./perform.ts"
+import { requirePlan, traceOf, uncleanElection } from "../../../../test/staged-traces.ts"
+import type { PartitionView, RecordedRound } from "../recording/tape.ts"
+import { type ReproductionResult, runPlan } from "./perform.ts"
 
-const plan = planned(traceOf("acknowledged-records-survive", uncleanElection, { uncleanElection: "on" }))
+const plan = requirePlan(traceOf("acknowledged-records-survive", uncleanElection, { uncleanElection: "on" }))
 
 /** A cluster that does what the model expects, except after one step. */
-const performed = (step: number, change: (round: Round) => Round): Promise<Staged> =>
-  perform(
+const performed = (step: number, change: (round: RecordedRound) => RecordedRound): Promise<ReproductionResult> =>
+  runPlan(
     plan,
-    async (cue) => (cue.step === step ? change(cue.expected as Round) : (cue.expected as Round)),
+    async (plannedMove) =>
+      plannedMove.step === step
+        ? change(plannedMove.expected as RecordedRound)
+        : (plannedMove.expected as RecordedRound),
     () => undefined,
   )
 
 const withView =
   (values: Partial<PartitionView>) =>
-  (round: Round): Round => ({
+  (round: RecordedRound): RecordedRound => ({
     ...round,
     topics: { orders: round.topics?.orders?.map((view) => ({ ...view, ...values })) ?? [] },
   })
@@ -30,12 +33,12 @@ test("a cluster that loses the record reproduces the trace, whatever its leader 
 test("a cluster that keeps the record, or refuses it, differs at that step", async () => {
   expect(await performed(6, withView({ logs: { 2: [1] } }))).toMatchObject({
     answer: "differs",
-    cue: { step: 6 },
+    plannedMove: { step: 6 },
     deviations: [{ topic: "orders", fields: ["logs"] }],
   })
   expect(await performed(3, (round) => ({ ...round, answers: { orders: "NOT_ENOUGH_REPLICAS" } }))).toMatchObject({
     answer: "differs",
-    cue: { step: 3 },
+    plannedMove: { step: 3 },
     deviations: [{ real: { answer: "NOT_ENOUGH_REPLICAS" }, model: { answer: "NONE" } }],
   })
 })

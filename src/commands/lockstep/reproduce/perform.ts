@@ -1,51 +1,60 @@
 import { sameData } from "../../../engine/data.ts"
-import type { Round } from "../recording/tape.ts"
-import { type Deviation, deviations } from "./expectation.ts"
-import { type Cue, type Obstacle, obstacle, type Plan, type StagedRound } from "./plan.ts"
+import type { RecordedRound } from "../recording/tape.ts"
+import { findDeviations, type TopicDeviation } from "./expectation.ts"
+import {
+  newObstacle,
+  type PlannedMove,
+  type ReproductionObstacle,
+  type ReproductionPlan,
+  type ReproductionRound,
+} from "./plan.ts"
 
 /** The three outcomes of running a trace on real servers. */
-export type Staged =
+export type ReproductionResult =
   | { readonly answer: "reproduced"; readonly shown: string }
-  | { readonly answer: "differs"; readonly cue: Cue; readonly deviations: readonly Deviation[] }
-  | Obstacle
+  | { readonly answer: "differs"; readonly plannedMove: PlannedMove; readonly deviations: readonly TopicDeviation[] }
+  | ReproductionObstacle
 
 /** A cue, and what the real cluster made of it. */
-export interface Played {
-  readonly cue: Cue
-  readonly round: StagedRound
+export interface ExecutedMove {
+  readonly plannedMove: PlannedMove
+  readonly round: ReproductionRound
 }
 
 /** Plays the cues of a plan, and compares after each. `onRound` sees every round, also one that differs. */
-export async function perform(
-  plan: Plan,
-  play: (cue: Cue) => Promise<Round>,
-  onRound: (played: Played) => void,
-): Promise<Staged> {
-  const rounds: Round[] = []
-  let { cues } = plan
-  for (let cue = cues[0]; cue !== undefined; cue = cues[rounds.length]) {
-    const round = await play(cue)
+export async function runPlan(
+  plan: ReproductionPlan,
+  runMove: (plannedMove: PlannedMove) => Promise<RecordedRound>,
+  onRound: (played: ExecutedMove) => void,
+): Promise<ReproductionResult> {
+  const rounds: RecordedRound[] = []
+  let { plannedMoves } = plan
+  for (let plannedMove = plannedMoves[0]; plannedMove !== undefined; plannedMove = plannedMoves[rounds.length]) {
+    const round = await runMove(plannedMove)
     rounds.push(round)
-    onRound({ cue, round })
-    const found = deviationsAt(cue, round)
+    onRound({ plannedMove, round })
+    const found = deviationsAt(plannedMove, round)
     if (found.length === 0) continue
     const others = plan.along?.(rounds)
-    if (others === undefined || !agreeWith(others, rounds)) return { answer: "differs", cue, deviations: found }
-    cues = others
+    if (others === undefined || !agreeWith(others, rounds)) return { answer: "differs", plannedMove, deviations: found }
+    plannedMoves = others
   }
   const shown = plan.symptom(rounds)
   if (shown !== null) return { answer: "reproduced", shown }
-  return obstacle(cues.at(-1)?.step ?? null, "No server could describe the real cluster after the last event.")
+  return newObstacle(
+    plannedMoves.at(-1)?.step ?? null,
+    "No server could describe the real cluster after the last event.",
+  )
 }
 
-const deviationsAt = ({ expected }: Cue, round: Round): readonly Deviation[] =>
-  expected === undefined ? [] : deviations(round, expected)
+const deviationsAt = ({ expected }: PlannedMove, round: RecordedRound): readonly TopicDeviation[] =>
+  expected === undefined ? [] : findDeviations(round, expected)
 
-const isPlayed = ({ move }: Cue, round: Round): boolean =>
+const isSameMove = ({ move }: PlannedMove, round: RecordedRound): boolean =>
   sameData(move.server ?? move.requests, round.server ?? round.requests)
 
-const agreeWith = (cues: readonly Cue[], rounds: readonly Round[]): boolean =>
+const agreeWith = (plannedMoves: readonly PlannedMove[], rounds: readonly RecordedRound[]): boolean =>
   rounds.every((round, index) => {
-    const cue = cues[index]
-    return cue !== undefined && isPlayed(cue, round) && deviationsAt(cue, round).length === 0
+    const plannedMove = plannedMoves[index]
+    return plannedMove !== undefined && isSameMove(plannedMove, round) && deviationsAt(plannedMove, round).length === 0
   })

@@ -1,12 +1,12 @@
-import type { ClusterShape, Move, Round } from "../recording/tape.ts"
+import type { ClusterShape, LockstepMove, RecordedRound } from "../recording/tape.ts"
 
 /** One move on real servers, and the cluster that the model expects after it. */
-export interface Cue {
+export interface PlannedMove {
   /** The step of the trace that the move stands for, counted from 1. Null for a move before or after its steps. */
   readonly step: number | null
-  readonly move: Move
+  readonly move: LockstepMove
   /** Absent where the model has no such state, as while the start state is being built. */
-  readonly expected?: StagedRound
+  readonly expected?: ReproductionRound
   /** A broker is paused within its session, or was until this move. So the cluster does not come to rest. */
   readonly isInPause?: boolean
   /** The move is empty, and the cue waits until a paused broker loses its session or its place in an ISR. */
@@ -17,24 +17,24 @@ export interface Cue {
 export const stillOpen = "OPEN"
 
 /** `late` has the responses that came in this round for open writes, by record. */
-export type StagedRound = Round & { readonly late?: { readonly [record: number]: string } }
+export type ReproductionRound = RecordedRound & { readonly late?: { readonly [record: number]: string } }
 
 /** Describes the violation that some rounds show at their end, such as a lost record. Null if they show none. */
-export type Symptom = (rounds: readonly StagedRound[]) => string | null
+export type SymptomDetector = (rounds: readonly ReproductionRound[]) => string | null
 
 /** All that real servers have to do to show the violation of a trace. */
-export interface Plan {
+export interface ReproductionPlan {
   readonly cluster: ClusterShape
-  readonly cues: readonly Cue[]
-  readonly symptom: Symptom
+  readonly plannedMoves: readonly PlannedMove[]
+  readonly symptom: SymptomDetector
   /** The cues again, with the races in the model decided as in some real rounds. Undefined if that loses the violation. */
-  readonly along?: (rounds: readonly Round[]) => readonly Cue[] | undefined
+  readonly along?: (rounds: readonly RecordedRound[]) => readonly PlannedMove[] | undefined
   /** Where the plan departs from the trace: rules, settings and steps. */
   readonly notes: readonly string[]
 }
 
 /** Why real servers cannot show a trace. */
-export interface Obstacle {
+export interface ReproductionObstacle {
   readonly answer: "cannot-be-staged"
   /** Null if the reason concerns the whole trace. */
   readonly step: number | null
@@ -43,10 +43,10 @@ export interface Obstacle {
   readonly notes?: readonly string[]
 }
 
-export const obstacle = (step: number | null, reason: string): Obstacle => ({
+export const newObstacle = (step: number | null, reason: string): ReproductionObstacle => ({
   answer: "cannot-be-staged",
   step,
   reason,
 })
 
-export const isObstacle = (found: object): found is Obstacle => "reason" in found
+export const isObstacle = (found: object): found is ReproductionObstacle => "reason" in found

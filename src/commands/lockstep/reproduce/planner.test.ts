@@ -1,21 +1,24 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
-import { fails, planned, traceOf, uncleanElection, type Written } from "../../../../test/staged-traces.ts"
+import { fails, requirePlan, traceOf, uncleanElection, type WrittenStep } from "../../../../test/staged-traces.ts"
 import { findTrace } from "../../../formats/trace/find-trace.ts"
 import { readTrace, type Trace } from "../../../formats/trace/read.ts"
 import type { KraftCluster } from "../../../model/kraft/index.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { moveText } from "../instance/words.ts"
-import type { Plan } from "./plan.ts"
-import { planOf } from "./planner.ts"
+import { describeMove } from "../instance/words.ts"
+import type { ReproductionPlan } from "./plan.ts"
+import { createPlan } from "./planner.ts"
 
 const shipped = (bug: string): Trace => readTrace(findTrace(bug, packageRoot).path, systems)
 const survive = "acknowledged-records-survive"
 const unclean = { uncleanElection: "on" }
-const movesIn = ({ cues }: Plan): readonly string[] => cues.map(({ step, move }) => `${step ?? "-"} ${moveText(move)}`)
+const movesIn = ({ plannedMoves }: ReproductionPlan): readonly string[] =>
+  plannedMoves.map(({ step, move }) => `${step ?? "-"} ${describeMove(move)}`)
 
 test("a plan has the faults and requests of a trace, and names what the real cluster lacks", () => {
-  const plan = planned(traceOf(survive, uncleanElection, { ...unclean, producer: "retries", retention: "belowLogEnd" }))
+  const plan = requirePlan(
+    traceOf(survive, uncleanElection, { ...unclean, producer: "retries", retention: "belowLogEnd" }),
+  )
   expect(plan.cluster).toEqual({ release: "kafka-4.4.0", mode: "kraft", brokers: 2, quorum: 1 })
   expect(movesIn(plan)).toEqual([
     "- create assignment=[[1,2]] minInsyncReplicas=1 uncleanElection=true",
@@ -35,7 +38,7 @@ test("a plan builds the leaders of the start state, and tries a write that must 
     orders: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 },
     payments: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 1 },
   }
-  const plan = planned(traceOf("writes-go-on", fails(1), { topics, profile: "kafka-3.9" }, { start: "restarted" }))
+  const plan = requirePlan(traceOf("writes-go-on", fails(1), { topics, profile: "kafka-3.9" }, { start: "restarted" }))
   expect(plan.cluster.release).toBe("kafka-3.9.1")
   expect(movesIn(plan)).toEqual([
     "- create assignment=[[2,1],[2,1]] minInsyncReplicas=1 uncleanElection=false",
@@ -44,20 +47,20 @@ test("a plan builds the leaders of the start state, and tries a write that must 
     "1 kill broker 1",
     "- write partition=0 record=1",
   ])
-  expect(plan.cues.at(-1)?.expected?.answers).toEqual({ payments: "NOT_ENOUGH_REPLICAS" })
+  expect(plan.plannedMoves.at(-1)?.expected?.answers).toEqual({ payments: "NOT_ENOUGH_REPLICAS" })
 })
 
-const cut = (from: string, to: string): Written => ["CutLink", { from, to, inFlight: "kept" }]
+const cut = (from: string, to: string): WrittenStep => ["CutLink", { from, to, inFlight: "kept" }]
 
 test("one real controller plays a failover, and a controller that no broker reaches", () => {
   const cuts = ["broker1", "broker2"].flatMap((broker) => [cut(broker, "controller"), cut("controller", broker)])
   const { metadataLog } = traceOf("writes-go-on", []).model.initial as KraftCluster
-  const steps: readonly Written[] = [
+  const steps: readonly WrittenStep[] = [
     ["ChangeController", { keeps: metadataLog.committed }],
     ...cuts,
     ["CrashBroker", { broker: 1 }],
   ]
-  expect(movesIn(planned(traceOf("writes-go-on", steps))).slice(1)).toEqual([
+  expect(movesIn(requirePlan(traceOf("writes-go-on", steps))).slice(1)).toEqual([
     "1 kill quorum server 1",
     "1 start quorum server 1",
     "2 kill quorum server 1",
@@ -87,5 +90,9 @@ test.each([
   },
   { what: "a race", trace: () => shipped("early-answer"), step: 8, reason: "needs exact timing" },
 ])("$what cannot be staged", ({ trace, step, reason }) => {
-  expect(planOf(trace())).toMatchObject({ answer: "cannot-be-staged", step, reason: expect.stringContaining(reason) })
+  expect(createPlan(trace())).toMatchObject({
+    answer: "cannot-be-staged",
+    step,
+    reason: expect.stringContaining(reason),
+  })
 })

@@ -9,7 +9,7 @@ import { newestBaseline } from "../../../formats/trace/trace.ts"
 import { checkRelease, releaseOf } from "../../../real-servers/releases.ts"
 import { invariant } from "../../../support/errors.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { type Departure, departuresIn, modeOf } from "./setting.ts"
+import { type ConfigDifference, findConfigDifferences, modeOf } from "./setting.ts"
 
 /** The profile that has the rules of a release. */
 export function profileOfRelease({ system }: Trace, release: string): Profile {
@@ -19,7 +19,7 @@ export function profileOfRelease({ system }: Trace, release: string): Profile {
 }
 
 /** The release that reproduces a trace: the one that the user wants, or that of the trace's profile, or else the nearest one. */
-export function releaseFor(trace: Trace, wanted: string | undefined): string {
+export function chooseRelease(trace: Trace, wanted: string | undefined): string {
   const mode = modeOf(trace)
   if (wanted !== undefined) {
     const { product = "kafka", version: number = wanted } = parseReleaseName(wanted) ?? {}
@@ -37,7 +37,7 @@ export function releaseFor(trace: Trace, wanted: string | undefined): string {
   const own = runnable.find(({ name }) => name === profileIn(trace.system, trace.config))
   return (
     own?.release ??
-    nearest(
+    findNearestRelease(
       trace,
       runnable.map(({ release }) => release),
     )
@@ -45,13 +45,14 @@ export function releaseFor(trace: Trace, wanted: string | undefined): string {
 }
 
 /** The newest release that lacks the fewest rules of a trace. Defaults count less, also those of the time when it was written. */
-function nearest(trace: Trace, releases: readonly string[]): string {
+function findNearestRelease(trace: Trace, releases: readonly string[]): string {
   const defaults = new Map(ruleChoices(trace.system).map(({ id, values }) => [id, values[0]]))
   const former = readBaselineValues(newestBaseline, trace.system.name)
-  const isChosen = ({ id, inTrace }: Departure): boolean => inTrace !== defaults.get(id) && inTrace !== former[id]
+  const isChosen = ({ id, inTrace }: ConfigDifference): boolean =>
+    inTrace !== defaults.get(id) && inTrace !== former[id]
   const [best] = releases
     .toReversed()
-    .map((release) => ({ release, lacked: departuresIn(trace, release) }))
+    .map((release) => ({ release, lacked: findConfigDifferences(trace, release) }))
     .map(({ release, lacked }) => ({ release, all: lacked.length, chosen: lacked.filter(isChosen).length }))
     .toSorted((a, b) => a.chosen - b.chosen || a.all - b.all)
   invariant(best, "no release can run")

@@ -7,20 +7,20 @@ import { propertiesByName } from "../../../formats/spec/system.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { partAt } from "../../../support/validate.ts"
-import { type KafkaConfig, type Modelled, modeIn, modelledBy } from "../instance/modelled.ts"
+import { createKafkaModel, type KafkaConfig, type KafkaModel, modeIn } from "../instance/modelled.ts"
 import type { ClusterShape } from "../recording/tape.ts"
 
 /** The cluster of a trace as a real release runs it. */
-export interface Setting extends Modelled {
+export interface ReleaseModel extends KafkaModel {
   readonly cluster: ClusterShape
   readonly config: KafkaConfig
   /** The property of the trace, or its parts. */
   readonly properties: readonly Property<DataPlane>[]
-  readonly departures: readonly Departure[]
+  readonly departures: readonly ConfigDifference[]
 }
 
 /** A rule or a setting of the trace that the real cluster does not have. */
-export interface Departure {
+export interface ConfigDifference {
   readonly id: string
   readonly inTrace: unknown
   readonly inCluster: unknown
@@ -57,9 +57,9 @@ export const modeOf = ({ system }: Pick<Trace, "system">): ClusterShape["mode"] 
 export const hasOneController = (config: KafkaConfig): boolean => "kraft" in config && config.kraft.grain === "log"
 
 /** The model of a trace of Kafka, with the rules of a release and the settings of the real cluster. */
-export function settingFor(trace: Trace, release: string): Setting {
+export function createReleaseModel(trace: Trace, release: string): ReleaseModel {
   const own = trace.config as KafkaConfig
-  const real = configIn(trace, release)
+  const real = buildRealConfig(trace, release)
   const config = hasOneController(real)
     ? ({ ...real, budgets: { ...real.budgets, ...forFailovers } } as KafkaConfig)
     : real
@@ -69,11 +69,11 @@ export function settingFor(trace: Trace, release: string): Setting {
   const all = propertiesByName(trace.system, config) as readonly Property<DataPlane>[]
   const parts = all.filter((one) => one.kind === "afterHealing" && one.partOf?.name === name)
   return {
-    ...modelledBy(config),
+    ...createKafkaModel(config),
     config,
     cluster: { release, mode, brokers, quorum: quorumOf(config) },
     properties: parts.length > 0 ? parts : all.filter((one) => one.name === name),
-    departures: departures(own, real),
+    departures: diffConfigs(own, real),
   }
 }
 
@@ -83,10 +83,10 @@ function quorumOf(config: KafkaConfig): number {
 }
 
 /** The rules and settings of a trace that a real cluster of a release does not have. */
-export const departuresIn = (trace: Trace, release: string): readonly Departure[] =>
-  departures(trace.config, configIn(trace, release))
+export const findConfigDifferences = (trace: Trace, release: string): readonly ConfigDifference[] =>
+  diffConfigs(trace.config, buildRealConfig(trace, release))
 
-function configIn(trace: Trace, release: string): KafkaConfig {
+function buildRealConfig(trace: Trace, release: string): KafkaConfig {
   let written: unknown = {}
   for (const id of kept) {
     const path = id.split(".")
@@ -97,10 +97,10 @@ function configIn(trace: Trace, release: string): KafkaConfig {
   return withReleaseRules({ profiles: { kafka: release }, metadata: { kind: modeIn(config) } }, config)
 }
 
-function departures(inTrace: unknown, inCluster: unknown, id = ""): readonly Departure[] {
+function diffConfigs(inTrace: unknown, inCluster: unknown, id = ""): readonly ConfigDifference[] {
   if (ofSearch.includes(id) || sameData(inTrace, inCluster)) return []
   if (!isObject(inTrace) || !isObject(inCluster)) return [{ id, inTrace, inCluster }]
   return Object.keys({ ...inTrace, ...inCluster }).flatMap((key) =>
-    departures(partAt(inTrace, [key]), partAt(inCluster, [key]), id === "" ? key : `${id}.${key}`),
+    diffConfigs(partAt(inTrace, [key]), partAt(inCluster, [key]), id === "" ? key : `${id}.${key}`),
   )
 }

@@ -2,26 +2,26 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { readTrace, type Trace } from "../../../formats/trace/read.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { isObstacle, type Obstacle, type Plan } from "./plan.ts"
-import { planOf } from "./planner.ts"
+import { isObstacle, type ReproductionObstacle, type ReproductionPlan } from "./plan.ts"
+import { createPlan } from "./planner.ts"
 
 /** A plan or an obstacle, and the trace that it is about. */
-export interface Planned {
+export interface PlannedTrace {
   readonly trace: Trace
-  readonly plan: Plan | Obstacle
+  readonly plan: ReproductionPlan | ReproductionObstacle
 }
 
 /** The plan of a trace. If the shortest trace of a bug cannot run on real servers, `traces/real` may have a longer one of the same bug. */
-export function planOrStandIn(given: Trace, release?: string): Planned {
-  const plan = planOf(given, release)
-  const trace = isObstacle(plan) ? standInFor(given) : undefined
+export function planOrSubstitute(given: Trace, release?: string): PlannedTrace {
+  const plan = createPlan(given, release)
+  const trace = isObstacle(plan) ? findSubstitute(given) : undefined
   if (trace === undefined) return { trace: given, plan }
-  const other = planOf(trace, release)
+  const other = createPlan(trace, release)
   const note = `This trace is used instead of ${given.file}, the shortest trace of the same bug, which cannot run on real servers.`
   return { trace, plan: { ...other, notes: [note, ...(other.notes ?? [])] } }
 }
 
-function standInFor({ file, system, overrides }: Trace): Trace | undefined {
+function findSubstitute({ file, system, overrides }: Trace): Trace | undefined {
   const name = /^traces\/bugs\/([\w-]+\.yaml)$/.exec(file)?.[1]
   const other = `traces/real/${name}`
   if (name === undefined || overrides.length > 0 || !existsSync(join(packageRoot, other))) return undefined

@@ -1,19 +1,19 @@
 import { sameData } from "../../../engine/data.ts"
 import type { Where } from "../../../engine/index.ts"
 import { indexOf, partitionName, topicOf } from "../../../model/broker/index.ts"
-import type { PartitionView, Write } from "../recording/tape.ts"
-import type { StagedRound, Symptom } from "./plan.ts"
+import type { PartitionView, RecordWrite } from "../recording/tape.ts"
+import type { ReproductionRound, SymptomDetector } from "./plan.ts"
 
 /** One partition after the last round, and the writes to it since its topic was created. */
-interface Seen extends PartitionView {
+interface PartitionHistory extends PartitionView {
   readonly name: string
   readonly minInsyncReplicas: number
-  readonly writes: readonly (Write & { readonly answer: string })[]
+  readonly writes: readonly (RecordWrite & { readonly answer: string })[]
 }
 
-type Sign = (partition: Seen) => string | null
+type PartitionCheck = (partition: PartitionHistory) => string | null
 
-function writesTo(rounds: readonly StagedRound[], topic: string, index: number): Seen["writes"] {
+function writesTo(rounds: readonly ReproductionRound[], topic: string, index: number): PartitionHistory["writes"] {
   const created = rounds.findLastIndex(({ requests }) => requests?.[topic]?.is === "create")
   return rounds.slice(created + 1).flatMap(({ requests, answers }) => {
     const request = requests?.[topic]
@@ -24,7 +24,7 @@ function writesTo(rounds: readonly StagedRound[], topic: string, index: number):
 }
 
 /** The last value that Kafka has accepted for a topic. */
-function minIsrOf(rounds: readonly StagedRound[], topic: string): number {
+function minIsrOf(rounds: readonly ReproductionRound[], topic: string): number {
   let minIsr = 1
   for (const { requests, answers } of rounds) {
     const request = answers?.[topic] === "NONE" ? requests?.[topic] : undefined
@@ -35,8 +35,8 @@ function minIsrOf(rounds: readonly StagedRound[], topic: string): number {
 
 /** Looks at the partition that the model names, or at all of them if it names none. */
 const inPartition =
-  (sign: Sign) =>
-  ({ partition }: Where): Symptom =>
+  (sign: PartitionCheck) =>
+  ({ partition }: Where): SymptomDetector =>
   (rounds) =>
     Object.entries(rounds.at(-1)?.topics ?? {})
       .flatMap(([topic, views]) =>
@@ -72,9 +72,9 @@ const noLeader = inPartition(({ name, leader, logs }) =>
 )
 
 const differentLogs = inPartition(({ name, logs }) => {
-  const copies = Object.entries(logs)
-  for (const [broker, log] of copies)
-    for (const [other, otherLog] of copies)
+  const replicas = Object.entries(logs)
+  for (const [broker, log] of replicas)
+    for (const [other, otherLog] of replicas)
       if (log.length <= otherLog.length && !sameData(log, otherLog.slice(0, log.length)))
         return `Brokers ${broker} and ${other} have different records at the same offset of ${name}`
   return null
@@ -106,7 +106,7 @@ const hiddenRecords = inPartition(({ name, leader, isr, logs, end, minInsyncRepl
 })
 
 const notCaughtUp =
-  (where: Where): Symptom =>
+  (where: Where): SymptomDetector =>
   (rounds) =>
     outOfSync(where)(rounds) ?? hiddenRecords(where)(rounds)
 
@@ -121,7 +121,7 @@ const notPreferred = inPartition(({ name, leader, isr, replicas: [first] }) =>
 )
 
 /** Needs no view of the partition, so it also works without a quorum. */
-const refusedWrite = (): Symptom => (rounds) => {
+const refusedWrite = (): SymptomDetector => (rounds) => {
   const { requests = {}, answers = {} } = rounds.at(-1) ?? {}
   for (const [topic, request] of Object.entries(requests))
     if (request.is === "write" && answers[topic] !== "NONE")
@@ -130,7 +130,7 @@ const refusedWrite = (): Symptom => (rounds) => {
 }
 
 const openDeletion =
-  ({ topic }: Where): Symptom =>
+  ({ topic }: Where): SymptomDetector =>
   (rounds) => {
     const { answers, topics } = rounds.at(-1) ?? {}
     const name = String(topic)
@@ -141,7 +141,7 @@ const openDeletion =
 
 /** The last round has ended a reassignment, and the ISR is smaller than before. */
 const shrunkIsr =
-  (where: Where): Symptom =>
+  (where: Where): SymptomDetector =>
   (rounds) =>
     inPartition(({ name, isr, replicas, adding, removing }) => {
       const before = rounds.at(-2)?.topics?.[topicOf(name)]?.[indexOf(name)]
@@ -152,7 +152,7 @@ const shrunkIsr =
     })(where)(rounds)
 
 const noLongerEligible =
-  (where: Where): Symptom =>
+  (where: Where): SymptomDetector =>
   (rounds) =>
     inPartition(({ name, isr, elr }) => {
       const broker = Number(where.broker)
@@ -164,13 +164,13 @@ const noLongerEligible =
         : null
     })(where)(rounds)
 
-const lockedOut = (): Symptom => (rounds) => {
+const lockedOut = (): SymptomDetector => (rounds) => {
   const [broker] = rounds.at(-1)?.lockedOut ?? []
   return broker === undefined ? null : `Broker ${broker} was started, and cannot register`
 }
 
 /** The properties and allowed outcomes whose violation a client can see in a cluster at rest. */
-export const symptoms: ReadonlyMap<string, (where: Where) => Symptom> = new Map([
+export const symptoms: ReadonlyMap<string, (where: Where) => SymptomDetector> = new Map([
   ["acknowledged-records-survive", lostRecord],
   ["an-unclean-election-loses-a-record", lostRecord],
   ["a-lost-disk-costs-an-acknowledged-record", lostRecord],

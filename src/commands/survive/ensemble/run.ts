@@ -15,9 +15,9 @@ import {
 } from "../../../model/zookeeper/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
-import { type Layout, type Server, votersOf } from "../layout.ts"
-import { type Chapter, renumbered, sceneOf } from "../runs/chapter.ts"
-import type { Fate } from "../runs/outcome.ts"
+import { type ClusterLayout, type LayoutServer, votersOf } from "../layout.ts"
+import { drawEvent, renumber, type SurvivalEvent } from "../runs/chapter.ts"
+import type { PartitionOutcome } from "../runs/outcome.ts"
 import type { Incident } from "../runs/run.ts"
 
 /** The model of an ensemble after some steps. Its servers 1, 2, … are the voters, by their seats. */
@@ -29,30 +29,30 @@ interface Run {
 }
 
 /** One way in which a failure happens to an ensemble, and what it leads to. */
-export interface Way {
-  readonly fate: Fate
-  readonly story: readonly Chapter[]
+export interface EnsembleCase {
+  readonly outcome: PartitionOutcome
+  readonly story: readonly SurvivalEvent[]
 }
 
 /** Writes a node, lets the incidents happen one after another, and tries what still works. */
-export function wayOf(layout: Layout, incidents: readonly Incident[]): Way {
-  const start = cached(starts, layout, () => startOf(layout))
-  const story: Chapter[] = []
+export function runIncidents(layout: ClusterLayout, incidents: readonly Incident[]): EnsembleCase {
+  const start = cached(starts, layout, () => startRun(layout))
+  const story: SurvivalEvent[] = []
   let end = start
   for (const incident of incidents) {
-    const next = after(end, stepsFor(end, incident))
-    story.push(chapterOf(layout, end, next, incident.says))
+    const next = runAndSettle(end, stepsFor(end, incident))
+    story.push(createTimelineEvent(layout, end, next, incident.says))
     end = next
   }
-  const written = after(end, [write])
+  const written = runAndSettle(end, [write])
   const writes = versionIn(written) > versionIn(end)
-  const fate = {
+  const outcome = {
     writes,
     copies: writes ? servingIn(layout, written).length : 0,
     reads: end.state.zkClients[client]?.phase === "connected",
-    keepsRecords: versionIn(writes ? end : healed(layout, end)) >= versionIn(start),
+    keepsRecords: versionIn(writes ? end : heal(layout, end)) >= versionIn(start),
   }
-  return { fate, story }
+  return { outcome, story }
 }
 
 const client = "client1"
@@ -61,9 +61,9 @@ const write: Step = { action: "ClientWrites", choice: { client } }
 /** More steps and faults than any run needs. */
 const plenty = 1_000
 
-const starts = new WeakMap<Layout, Run>()
+const starts = new WeakMap<ClusterLayout, Run>()
 
-function startOf({ metadata, servers }: Layout): Run {
+function startRun({ metadata, servers }: ClusterLayout): Run {
   invariant(metadata.kind === "zookeeper", "an ensemble has no controllers")
   const { kind: _, servers: voters, ...votes } = metadata
   const config = zooKeeperConfig.parse({
@@ -73,12 +73,12 @@ function startOf({ metadata, servers }: Layout): Run {
   })
   const model = zooKeeper(config)
   const crashes = servers.filter(({ isDown }) => isDown).map(crash)
-  return after(after({ config, model, state: initialState(model), steps: [] }, crashes), [write])
+  return runAndSettle(runAndSettle({ config, model, state: initialState(model), steps: [] }, crashes), [write])
 }
 
-const crash = ({ seat }: Server): Step => ({ action: "CrashServer", choice: { server: seat } })
+const crash = ({ seat }: LayoutServer): Step => ({ action: "CrashServer", choice: { server: seat } })
 
-const restart = ({ seat, isEphemeral }: Server, losesDisk = isEphemeral): Step => ({
+const restart = ({ seat, isEphemeral }: LayoutServer, losesDisk = isEphemeral): Step => ({
   action: losesDisk ? "RestartServerWithoutDisk" : "RestartServer",
   choice: { server: seat },
 })
@@ -94,22 +94,22 @@ function stepsFor(run: Run, { does, servers, losesDisk }: Incident): readonly St
     .map((link) => ({ action: "CutLink", choice: { ...link, inFlight: run.config.inFlight } }))
 }
 
-const healed = ({ servers }: Layout, run: Run): Run =>
-  after(run, [
+const heal = ({ servers }: ClusterLayout, run: Run): Run =>
+  runAndSettle(run, [
     ...linksIn(run).map((choice) => ({ action: "HealLink", choice })),
     ...servers.filter(({ isDown }) => !isDown).map((one) => restart(one)),
   ])
 
 /** Takes the steps that are possible, and lets the ensemble settle. In the worst case, servers with empty disks vote first. */
-function after(before: Run, wanted: readonly Step[]): Run {
-  const run = wanted.reduce(taking, before)
+function runAndSettle(before: Run, wanted: readonly Step[]): Run {
+  const run = wanted.reduce(takeIfEnabled, before)
   const protocol = run.model.actions.filter(({ kind }) => kind === "protocol")
   const early = runFairly(protocol, run.state, plenty, { mayRun: isElectionWithoutData })
   const { state, steps } = runFairly(protocol, early.state, plenty)
   return { ...run, state, steps: [...run.steps, ...early.steps, ...steps] }
 }
 
-function taking(run: Run, wanted: Step): Run {
+function takeIfEnabled(run: Run, wanted: Step): Run {
   const { model, state, steps } = run
   const step = findStep(model, state, wanted)
   return step && isEnabled(state, step) ? { ...run, state: take(state, step), steps: [...steps, step] } : run
@@ -122,10 +122,10 @@ const isElectionWithoutData = ({ action, choice }: Step, { servers }: ZooKeeperS
 const versionIn = ({ state }: Run): number =>
   state.servers[leaderServer(state) ?? 0]?.tree.nodes[sharedPath]?.version ?? 0
 
-const servingIn = (layout: Layout, { state }: Run): readonly number[] =>
+const servingIn = (layout: ClusterLayout, { state }: Run): readonly number[] =>
   votersOf(layout).flatMap(({ id, seat = 0 }) => (isServing(state.servers[seat]) ? id : []))
 
-function chapterOf(layout: Layout, before: Run, run: Run, event: string): Chapter {
+function createTimelineEvent(layout: ClusterLayout, before: Run, run: Run, event: string): SurvivalEvent {
   const { model, config, state, steps } = run
   const ids = votersOf(layout).map(({ id }) => id)
   const realId = (seat: number): number => ids[seat - 1] ?? seat
@@ -135,12 +135,12 @@ function chapterOf(layout: Layout, before: Run, run: Run, event: string): Chapte
     event,
     leader: leader && realId(leader),
     isr: servingIn(layout, run),
-    draw: () => renumbered(sceneOf(model, before.state, state, trails), realId, "servers?"),
+    draw: () => renumber(drawEvent(model, before.state, state, trails), realId, "servers?"),
     retrace: () => ({
       system: "zookeeper",
       config,
       steps,
-      healing: healed(layout, run).steps.slice(steps.length),
+      healing: heal(layout, run).steps.slice(steps.length),
       ids,
     }),
   }

@@ -3,11 +3,11 @@ import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError } from "../../../support/file.ts"
 
-const deepest = 6
+const depthMax = 6
 const entriesMost = 20_000
 
 /** A file or folder below a folder. `stat` is absent if it cannot be read: a broken link, a pipe, a folder that is too deep. */
-export interface Below {
+export interface FolderEntry {
   readonly path: string
   readonly stat?: BigIntStats
 }
@@ -16,12 +16,12 @@ export interface Below {
 export const identityOf = (path: string, { dev, ino }: BigIntStats): string => (ino === 0n ? path : `${dev} ${ino}`)
 
 /** The files below a folder, the shallowest first. Hidden folders and `node_modules` are skipped, and no folder is entered twice. */
-export function filesBelow(root: string): readonly Below[] {
-  const found: Below[] = []
+export function listFiles(root: string): readonly FolderEntry[] {
+  const found: FolderEntry[] = []
   const entered = new Set([identityOf(root, statSync(root, { bigint: true }))])
   const folders = [{ path: root, depth: 0 }]
   for (const { path: folder, depth } of folders) {
-    const names = depth > deepest ? undefined : namesIn(folder, depth === 0)
+    const names = depth > depthMax ? undefined : readNames(folder, depth === 0)
     if (names === undefined) found.push({ path: folder })
     for (const name of names ?? []) {
       if (found.length + folders.length > entriesMost)
@@ -41,7 +41,7 @@ export function filesBelow(root: string): readonly Below[] {
   return found
 }
 
-function namesIn(folder: string, isNamed: boolean): readonly string[] | undefined {
+function readNames(folder: string, isNamed: boolean): readonly string[] | undefined {
   try {
     return readdirSync(folder).sort()
   } catch (error) {

@@ -1,6 +1,6 @@
 import { basename } from "node:path"
 import { joinTruncated } from "../../../support/nearest.ts"
-import { mistakeAt } from "./mistake.ts"
+import { newInputError } from "./mistake.ts"
 
 /** A kind of file that is not read. A file is of this kind if its name or its text fits. */
 interface Kind {
@@ -14,7 +14,7 @@ const live = "Pass the output of kafka-topics --describe and kafka-broker-api-ve
 const ofBroker = "Pass the server.properties of the brokers, or the output of kafka-topics --describe"
 const rendered = "Pass the output of helm template"
 /** So much of a text is enough to tell its kind. */
-const sampled = 2 ** 16
+const sampleLength = 2 ** 16
 
 /** Programs and other formats, which may have the lines of a `server.properties` in them. */
 const embedding: readonly Kind[] = [
@@ -142,31 +142,31 @@ const others: readonly Kind[] = [
   },
 ]
 
-const kindAmong = (kinds: readonly Kind[], text: string, file: string): Kind | undefined =>
-  kinds.find((kind) => kind.name?.test(basename(file)) || kind.text?.test(text.slice(0, sampled)))
+const detectKind = (kinds: readonly Kind[], text: string, file: string): Kind | undefined =>
+  kinds.find((kind) => kind.name?.test(basename(file)) || kind.text?.test(text.slice(0, sampleLength)))
 
 /** Whether a file is of a kind that may quote a server's settings, and is no server's file itself. */
-export const embedsSettings = (text: string, file: string): boolean => kindAmong(embedding, text, file) !== undefined
+export const embedsSettings = (text: string, file: string): boolean => detectKind(embedding, text, file) !== undefined
 
 /** The error for a file from which nothing was taken. It says what the file seems to be, and what to pass instead. */
-export function refusalOf(text: string, file: string): Error {
+export function newUnsupportedFileError(text: string, file: string): Error {
   const isEmpty = !/^[ \t]*[^\s#]/m.test(text)
   // YAML often has a script in it.
   const isYaml = /\.ya?ml$/.test(file) || /^apiVersion:/m.test(text)
   const kinds = [...embedding.filter(({ title }) => !isYaml || !/script|Dockerfile/.test(title)), ...others]
-  const kind = kindAmong(kinds, text, file)
+  const kind = detectKind(kinds, text, file)
   const refuse = (found: string): Error =>
-    mistakeAt({ file, line: 1 }, `expected the description of a Kafka cluster, found ${found}`)
+    newInputError({ file, line: 1 }, `expected the description of a Kafka cluster, found ${found}`)
   if (isEmpty)
     return refuse(`${text.trim() === "" ? "nothing" : "only comments"}. If a command wrote this, check that it worked`)
   if (kind !== undefined) return refuse(`${kind.title}. ${kind.instead}`)
   return refuse(
-    `${shapeOf(text.slice(0, sampled))}. Pass docker-compose.yml, server.properties, zoo.cfg, Kubernetes resources, values of Bitnami's chart with image.repository, or the output of kafka-topics --describe or kcat -L`,
+    `${describeFormat(text.slice(0, sampleLength))}. Pass docker-compose.yml, server.properties, zoo.cfg, Kubernetes resources, values of Bitnami's chart with image.repository, or the output of kafka-topics --describe or kcat -L`,
   )
 }
 
 /** The format of an unknown text, with its first keys. Values are not shown, because they may be secrets. */
-function shapeOf(text: string): string {
+function describeFormat(text: string): string {
   if (/^\s*(?:\{\s*["}]|\[\s*[\]["{\d])/.test(text)) return "JSON"
   if (/^\s*<[?!\w]/.test(text)) return "XML"
   const lines = text.split("\n").filter((line) => /^[^\s#]/.test(line) && !line.startsWith("-"))
@@ -194,6 +194,6 @@ export function refuseTemplate(text: string, file: string): void {
     if (!/^(?:- +)?(?:[\w./-]+: +)?\{[{%]/.test(rest)) continue
     const isHelm = /\.(?:Values|Release|Chart)\b|\{\{-? *(?:include|template|define) /.test(text)
     const found = isHelm ? `a Helm template. ${rendered}` : "a template. Pass the rendered file"
-    throw mistakeAt({ file, line }, `expected a rendered file, found ${found}`)
+    throw newInputError({ file, line }, `expected a rendered file, found ${found}`)
   }
 }

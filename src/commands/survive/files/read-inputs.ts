@@ -1,13 +1,13 @@
 import { relative } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
-import { embedsSettings, refusalOf } from "./foreign.ts"
-import { mistakeAt } from "./mistake.ts"
-import { type ServerFile, serverFile, serversOf } from "./server-files.ts"
-import type { Described, Note, Unused } from "./setting.ts"
-import { type Source, sourcesOf, textSource } from "./sources.ts"
+import { embedsSettings, newUnsupportedFileError } from "./foreign.ts"
+import { newInputError } from "./mistake.ts"
+import { describeServers, readServerFile, type ServerFile } from "./server-files.ts"
+import type { ClusterInput, InputNote, UnusedInput } from "./setting.ts"
+import { type InputSource, readSources, textSource } from "./sources.ts"
 import { isToolOutput, ToolOutputs } from "./tools/outputs.ts"
-import { type Outcome, readYaml } from "./yaml-inputs.ts"
+import { type InputReadState, readYaml } from "./yaml-inputs.ts"
 
 /** More input, and choices that the files leave open. */
 export interface InputOptions {
@@ -24,73 +24,77 @@ export interface InputOptions {
 export function readInputs(
   paths: readonly string[],
   { texts: given = {}, composeProfiles = [] }: InputOptions = {},
-): readonly Described[] {
-  const sources = [...sourcesOf(paths), ...Object.entries(given).map(textSource)]
-  const outcome: Outcome = { described: [], used: new Set(), mistakes: new Map() }
+): readonly ClusterInput[] {
+  const sources = [...readSources(paths), ...Object.entries(given).map(textSource)]
+  const state: InputReadState = { described: [], used: new Set(), errors: new Map() }
   const outputs = new Set(sources.filter(isOutput))
   const texts = sources.filter((source) => source.text !== undefined && !outputs.has(source))
-  const hasCompose = readYaml(texts.filter(mayBeYaml), composeProfiles, outcome)
-  readServers(texts, hasCompose, outcome)
-  readOutputs([...outputs], outcome)
-  const left = sources.filter(({ identity }) => !outcome.used.has(identity))
-  refuseUnread(left, outcome)
-  const unused: Unused[] = left.map(({ file }) => ({ kind: "file", name: file, file, line: 1 }))
+  const hasCompose = readYaml(texts.filter(mayBeYaml), composeProfiles, state)
+  readServers(texts, hasCompose, state)
+  readOutputs([...outputs], state)
+  const left = sources.filter(({ identity }) => !state.used.has(identity))
+  refuseUnread(left, state)
+  const unused: UnusedInput[] = left.map(({ file }) => ({ kind: "file", name: file, file, line: 1 }))
   if (!hasCompose)
     for (const name of composeProfiles) unused.push({ kind: "profile", name, file: sources[0]?.file ?? "", line: 1 })
   const notes = left
     .filter(({ text = "" }) => /kafka|zookeeper/i.test(text))
-    .flatMap(({ identity, file }): Note[] => {
+    .flatMap(({ identity, file }): InputNote[] => {
       const says = "this file cannot be read, and is skipped. Pass it alone to see why, or name the other files"
-      return outcome.mistakes.has(identity) ? [{ file, line: 1, says, gap: "unseen" }] : []
+      return state.errors.has(identity) ? [{ file, line: 1, says, gap: "unseen" }] : []
     })
-  return unused.length > 0 ? [...outcome.described, { unused, notes }] : outcome.described
+  return unused.length > 0 ? [...state.described, { unused, notes }] : state.described
 }
 
 /** A script or a resource may quote the output of a tool. */
-const isOutput = ({ text }: Source): boolean =>
+const isOutput = ({ text }: InputSource): boolean =>
   text !== undefined && !/^#! ?\//.test(text) && isToolOutput(text) && !/^(?:services|apiVersion):/m.test(text)
 
-function mayBeYaml({ text = "", file }: Source): boolean {
+function mayBeYaml({ text = "", file }: InputSource): boolean {
   const first = /^[ \t]*([^\s#].{0,300})/m.exec(text)?.[1] ?? ""
   return /\.(ya?ml|json)$/i.test(file) || /^(?:---|%YAML|\{|["']?[\w./-]+["']? *:(?:\s|$))/.test(first)
 }
 
 /** Beside a Compose project, the files that it does not use describe no further server, unless they are named properties. */
-function readServers(sources: readonly Source[], hasCompose: boolean, { described, used, mistakes }: Outcome): void {
+function readServers(
+  sources: readonly InputSource[],
+  hasCompose: boolean,
+  { described, used, errors }: InputReadState,
+): void {
   const servers: ServerFile[] = []
   for (const { text = "", file, identity, foundIn } of sources) {
     if (used.has(identity) || (hasCompose && foundIn !== undefined) || embedsSettings(text, file)) continue
     try {
-      const server = serverFile(text, file)
+      const server = readServerFile(text, file)
       if (server === undefined || (server.hasVariables && (hasCompose || foundIn !== undefined))) continue
       servers.push(server)
       used.add(identity)
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
-      mistakes.set(identity, error)
+      errors.set(identity, error)
     }
   }
-  if (servers.length > 0) described.push(serversOf(servers))
+  if (servers.length > 0) described.push(describeServers(servers))
 }
 
-function readOutputs(sources: readonly Source[], { described, used, mistakes }: Outcome): void {
+function readOutputs(sources: readonly InputSource[], { described, used, errors }: InputReadState): void {
   const outputs = new ToolOutputs()
   const read = sources.filter(({ text = "", file }) => outputs.read(text, file))
   const shown = outputs.described()
   const isEmpty = !shown.topics?.length && !shown.observed?.length && !shown.defaults?.length
   const says = "expected a topic, a broker or a controller, found the output of a tool without any"
   for (const { identity, file } of read)
-    if (isEmpty && described.length === 0) mistakes.set(identity, mistakeAt({ file, line: 1 }, says))
+    if (isEmpty && described.length === 0) errors.set(identity, newInputError({ file, line: 1 }, says))
     else used.add(identity)
   if (read.length > 0) described.push(shown)
 }
 
-function refuseUnread(left: readonly Source[], { used, mistakes }: Outcome): void {
+function refuseUnread(left: readonly InputSource[], { used, errors }: InputReadState): void {
   const named = left.find(({ foundIn }) => foundIn === undefined)
-  if (named !== undefined) throw mistakes.get(named.identity) ?? refusalOf(named.text ?? "", named.file)
+  if (named !== undefined) throw errors.get(named.identity) ?? newUnsupportedFileError(named.text ?? "", named.file)
   const folder = left[0]?.foundIn
   if (folder === undefined || used.size > 0) return
-  const [cause] = mistakes.values()
+  const [cause] = errors.values()
   const says = `expected the files of a Kafka cluster, found none among ${joinTruncated(
     left.map(({ file }) => relative(folder, file)),
     5,

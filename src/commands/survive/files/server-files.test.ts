@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
 import { cpuSeconds } from "../../../../test/time.ts"
 import { parseJavaProperties } from "../../../support/java-properties.ts"
-import { serverFile, serversOf } from "./server-files.ts"
+import { describeServers, readServerFile } from "./server-files.ts"
 
 const valuesIn = (text: string) =>
   parseJavaProperties(text, "f").map(({ name, value, line }) => `${line} ${name}|${value}`)
-const read = (text: string, file = "f") => serverFile(text, file)?.process
+const read = (text: string, file = "f") => readServerFile(text, file)?.process
 
 describe("Java's format", () => {
   test("separators, comments, escapes and continued lines", () => {
@@ -77,10 +77,10 @@ test("zoo.cfg gets its servers from the dynamic file that it names", () => {
     "zoo.cfg": "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic.2",
     "zoo.cfg.dynamic.1": "server.1=a:2888:3888",
     "zoo.cfg.dynamic.2": "server.2=b:2888:3888",
-  }).flatMap(([file, text]) => serverFile(text, file) ?? [])
-  expect(serversOf(files)).toMatchObject({
+  }).flatMap(([file, text]) => readServerFile(text, file) ?? [])
+  expect(describeServers(files)).toMatchObject({
     processes: [{ name: "zoo.cfg", settings: [{}, {}, { name: "server.2", file: "zoo.cfg.dynamic.2" }] }],
     unused: [{ name: "zoo.cfg.dynamic.1" }],
   })
-  expect(() => serversOf(files.slice(0, 1))).toThrow("zoo.cfg:2:1: expected the servers of the ensemble")
+  expect(() => describeServers(files.slice(0, 1))).toThrow("zoo.cfg:2:1: expected the servers of the ensemble")
 })

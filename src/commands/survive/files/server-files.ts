@@ -1,13 +1,13 @@
 import { basename } from "node:path"
 import { type PropertiesEntry, parseJavaProperties, splitPropertyEntries } from "../../../support/java-properties.ts"
-import { variablesIn } from "./compose/env-file.ts"
-import { type Draft, propertyOf } from "./containers/environment.ts"
-import { mistakeAt } from "./mistake.ts"
-import { type Configured, type Described, isRelevant, type Note, type Setting } from "./setting.ts"
+import { parseEnvFile } from "./compose/env-file.ts"
+import { type DraftSetting, propertyOf } from "./containers/environment.ts"
+import { newInputError } from "./mistake.ts"
+import { type ClusterInput, type ConfiguredProcess, type InputNote, type InputSetting, isRelevant } from "./setting.ts"
 
 /** The file of one server: `server.properties`, `controller.properties`, `zoo.cfg`, or a list of `KAFKA_*` variables. */
 export interface ServerFile {
-  readonly process: Configured
+  readonly process: ConfiguredProcess
   readonly hasVariables: boolean
 }
 
@@ -25,26 +25,28 @@ const isStatement = ({ text }: PropertiesEntry): boolean =>
   /^(?:\{\{|\{%|<%|%\{|\$\{|[\w.]{1,80}(?:\{\{|<%|\$\{))/.test(text)
 
 /** Reads a text if it configures a server. Fails with BAD_SPEC if it is a template for such a text. */
-export function serverFile(text: string, file: string): ServerFile | undefined {
+export function readServerFile(text: string, file: string): ServerFile | undefined {
   if (text.length > longest || /\.(ya?ml|json)$/i.test(file)) return undefined
   const all = splitPropertyEntries(text)
   const entries = all.filter((entry) => !isStatement(entry))
   const hasVariables =
     entries.every((entry) => /^(?:export\s+)?[\w-]+(?:=|$)/.test(entry.text)) && /^(export )?KAFKA_/m.test(text)
   if (!hasVariables && !areProperties(entries, file)) return undefined
-  const settings: readonly Draft[] = hasVariables ? settingsOfVariables(text, file) : parseJavaProperties(text, file)
-  const kind = kindOf(settings)
+  const settings: readonly DraftSetting[] = hasVariables
+    ? settingsOfVariables(text, file)
+    : parseJavaProperties(text, file)
+  const kind = detectServerKind(settings)
   if (kind === undefined) return undefined
   const open = settings.find(({ name, value, isUnknown }) => isRelevant(name) && (isUnknown || placeholder.test(value)))
   const template = open ?? all.find(isStatement)
   if (template !== undefined)
-    throw mistakeAt(
+    throw newInputError(
       { file, line: template.line },
       `expected ${open ? `a value for ${open.written ?? open.name}` : "a setting"}, found a template. Pass the rendered file, as it is on the server`,
     )
   const quoted = settings.find(({ name, value }) => isRelevant(name) && name !== "broker.rack" && /^["']/.test(value))
   if (quoted !== undefined)
-    throw mistakeAt(
+    throw newInputError(
       quoted,
       `expected a value for ${quoted.name} without quotes, found quotes. Java treats them as part of the value`,
     )
@@ -62,7 +64,7 @@ function refuseJoined(entries: readonly PropertiesEntry[], file: string): void {
   const id = differing(/^node\.id\b/) ?? differing(/^broker\.id[\s=:]/)
   const repeats = entries.filter(({ text }) => /^(process\.roles|zookeeper\.connect)[\s=:]/.test(text)).length
   if (id !== undefined && repeats > 1)
-    throw mistakeAt(
+    throw newInputError(
       { file, line: id.line },
       "expected the settings of one server, found a second id. Pass each server's file separately",
     )
@@ -83,13 +85,13 @@ function areProperties(entries: readonly PropertiesEntry[], file: string): boole
   return withEquals + others >= propertyShareMin * entries.length
 }
 
-function settingsOfVariables(text: string, file: string): readonly Draft[] {
-  const drafts = [...variablesIn(text, file, () => undefined).values()].flatMap((one) => propertyOf(one) ?? [])
-  const settings = new Map<string, Draft>()
+function settingsOfVariables(text: string, file: string): readonly DraftSetting[] {
+  const drafts = [...parseEnvFile(text, file, () => undefined).values()].flatMap((one) => propertyOf(one) ?? [])
+  const settings = new Map<string, DraftSetting>()
   for (const draft of drafts) {
     const other = settings.get(draft.name)
     if (other !== undefined && other.value !== draft.value && isRelevant(draft.name))
-      throw mistakeAt(
+      throw newInputError(
         draft,
         `expected one of ${other.written} and ${draft.written}, found both. Which one applies depends on the image, so pass the Compose file`,
       )
@@ -98,14 +100,14 @@ function settingsOfVariables(text: string, file: string): readonly Draft[] {
   return [...settings.values()]
 }
 
-const isServer = ({ name }: Setting): boolean => /^server\.(?:\d+$|\{\{|<%|\$\{)/.test(name)
+const isServer = ({ name }: InputSetting): boolean => /^server\.(?:\d+$|\{\{|<%|\$\{)/.test(name)
 
-function kindOf(settings: readonly Setting[]): Configured["kind"] | undefined {
+function detectServerKind(settings: readonly InputSetting[]): ConfiguredProcess["kind"] | undefined {
   const count = (pattern: RegExp): number => settings.filter(({ name }) => pattern.test(name)).length
   if (count(ofZooKeeper) >= 2 || settings.some((one) => isServer(one) && /:\S+:/.test(one.value))) return "zookeeper"
   const isMeta = count(/^version$/) > 0 && count(/^(version|(broker|node|cluster|directory)\.id)$/) === settings.length
   if (isMeta || (count(ofOtherPrograms) > 0 && count(ofBrokerOnly) === 0)) return undefined
-  const isOfKafka = ({ name }: Setting): boolean =>
+  const isOfKafka = ({ name }: InputSetting): boolean =>
     isRelevant(name) && !/^(cluster\.id|myid|peerType|\w+\.\d+)$/.test(name)
   return settings.some(isOfKafka) ? "broker" : undefined
 }
@@ -114,19 +116,19 @@ function kindOf(settings: readonly Setting[]): Configured["kind"] | undefined {
  * The servers that some files describe. A `zoo.cfg` with `dynamicConfigFile` and the file that it names describe one server
  * (apache/zookeeper, the guide to dynamic reconfiguration, example 1). ZooKeeper keeps earlier versions of that file beside it.
  */
-export function serversOf(files: readonly ServerFile[]): Described {
+export function describeServers(files: readonly ServerFile[]): ClusterInput {
   const all = files.map(({ process }) => process)
   const dynamic = all.filter(
     ({ kind, settings }) => kind === "zookeeper" && !settings.some(({ name }) => ofZooKeeper.test(name)),
   )
-  const joined = new Set<Configured>()
+  const joined = new Set<ConfiguredProcess>()
   const whole = all.map((process) => {
     const pointer = process.settings.find(({ name }) => name === "dynamicConfigFile")
     if (pointer === undefined || process.settings.some(isServer)) return process
     const named = dynamic.find(({ file }) => basename(file) === basename(pointer.value))
     const servers = named ?? (dynamic.length === 1 ? dynamic[0] : undefined)
     if (servers === undefined)
-      throw mistakeAt(
+      throw newInputError(
         pointer,
         "expected the servers of the ensemble, found dynamicConfigFile. Pass the file that it names too",
       )
@@ -138,7 +140,7 @@ export function serversOf(files: readonly ServerFile[]): Described {
     "these variables do not show their image, so Kafka's defaults are assumed for the rest. Pass the Compose file to be sure"
   return {
     processes: whole.filter((process) => !rest.has(process)),
-    notes: files.flatMap(({ process: { file }, hasVariables }): Note[] =>
+    notes: files.flatMap(({ process: { file }, hasVariables }): InputNote[] =>
       hasVariables ? [{ file, line: 1, says, gap: "unset" }] : [],
     ),
     unused: [...rest]

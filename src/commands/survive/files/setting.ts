@@ -1,16 +1,16 @@
 /** A line of a file, or the URL of a running cluster with line 0. */
-export interface Place {
+export interface InputLocation {
   readonly file: string
   readonly line: number
 }
 
-export const placeText = ({ file, line }: Place): string => (line === 0 ? file : `${file}:${line}`)
+export const formatLocation = ({ file, line }: InputLocation): string => (line === 0 ? file : `${file}:${line}`)
 
 /** The place alone, so that a result does not keep a whole document in memory. */
-export const placeOf = ({ file, line }: Place): Place => ({ file, line })
+export const locationOf = ({ file, line }: InputLocation): InputLocation => ({ file, line })
 
 /** A setting in a file of an operator, by the name that it has in `server.properties` or `zoo.cfg`. */
-export interface Setting extends Place {
+export interface InputSetting extends InputLocation {
   readonly name: string
   readonly value: string
   /** How it is written there, if that is another name: `KAFKA_CFG_BROKER_RACK`. */
@@ -22,7 +22,7 @@ export interface Setting extends Place {
 }
 
 /** A process that a file describes, or several that are configured in the same way. */
-export interface Configured extends Place {
+export interface ConfiguredProcess extends InputLocation {
   /** `broker` is any process of Kafka. Its `process.roles` may make it a controller. */
   readonly kind: "broker" | "zookeeper"
   /** What the file calls it. */
@@ -35,9 +35,9 @@ export interface Configured extends Place {
    * Each name occurs once, with the value that the process gets. A cluster's id is `cluster.id`, and a server's is `myid`.
    * `zone` says where it runs, if Kafka does not get that as `broker.rack`.
    */
-  readonly settings: readonly Setting[]
+  readonly settings: readonly InputSetting[]
   /** The release that it runs, if the file says so. */
-  readonly version?: Setting
+  readonly version?: InputSetting
   /** The name of its cluster, if the file says so. Otherwise the addresses in the settings show which processes belong together. */
   readonly cluster?: string
   /**
@@ -46,15 +46,15 @@ export interface Configured extends Place {
    */
   readonly hosts?: readonly string[]
   /** Absent for the file of a server, and where an operator or a chart connects the servers. */
-  readonly network?: Network
+  readonly network?: ContainerNetwork
   /** The id of each process, if there are several and their ids are known. */
   readonly ids?: readonly number[]
   /** Set if it comes back with an empty disk after each restart. */
-  readonly ephemeral?: Place
+  readonly ephemeral?: InputLocation
 }
 
 /** How a container is connected to others. */
-export interface Network {
+export interface ContainerNetwork {
   /** Containers with the same network stack share `localhost`. That of the machine is `host`. */
   readonly stack: string
   /** Whether a host name or an address leads to the process with this id. */
@@ -68,7 +68,7 @@ export interface Network {
 }
 
 /** A process of a running cluster, as a tool shows it. */
-export interface Observed extends Place {
+export interface ObservedProcess extends InputLocation {
   readonly id: number
   /** A `controller` votes in the KRaft quorum. An `observer` follows that quorum: a broker, or a controller that does not vote. */
   readonly role: "broker" | "controller" | "observer"
@@ -76,7 +76,7 @@ export interface Observed extends Place {
   readonly isUp?: boolean
   readonly rack?: string
   /** The settings that it runs with. */
-  readonly settings?: readonly Setting[]
+  readonly settings?: readonly InputSetting[]
 }
 
 /** A partition of a running cluster. */
@@ -90,15 +90,15 @@ export interface ObservedPartition {
 }
 
 /** A topic that exists. Several files may each say something about the same topic. */
-export interface ConfiguredTopic extends Place {
+export interface ConfiguredTopic extends InputLocation {
   readonly name: string
   /** The name of its cluster, if the file says so. */
   readonly cluster?: string
-  readonly replicationFactor?: Setting
-  readonly minInsyncReplicas?: Setting
-  readonly uncleanElection?: Setting
-  readonly cleanupPolicy?: Setting
-  readonly deleteRetention?: Setting
+  readonly replicationFactor?: InputSetting
+  readonly minInsyncReplicas?: InputSetting
+  readonly uncleanElection?: InputSetting
+  readonly cleanupPolicy?: InputSetting
+  readonly deleteRetention?: InputSetting
   readonly partitions?: readonly ObservedPartition[]
 }
 
@@ -114,7 +114,7 @@ export const topicSettings = Object.values(topicFields)
 
 /** Those of `topicSettings` that an input has, as the fields of a topic. */
 export const topicFieldsFrom = (
-  find: (name: string) => Setting | undefined,
+  find: (name: string) => InputSetting | undefined,
 ): Pick<ConfiguredTopic, keyof typeof topicFields> =>
   Object.fromEntries(
     Object.entries(topicFields)
@@ -123,7 +123,7 @@ export const topicFieldsFrom = (
   )
 
 /** What an input leaves open. A requirement is decided only if it has the same result at best and at worst. */
-export type Gap =
+export type InputGap =
   /** A part of the cluster, such as a topic. It may break a requirement, and cannot repair one. */
   | "unseen"
   | "anything"
@@ -142,45 +142,45 @@ export type Gap =
   | "release"
 
 /** A fact about the input. Notes with the same text are printed as one. */
-export interface Note extends Place {
+export interface InputNote extends InputLocation {
   readonly says: string
   /** Set if something is missing, assumed or not understood. The note can then make a verdict undecided. */
-  readonly gap?: Gap | undefined
+  readonly gap?: InputGap | undefined
 }
 
 /** A part of the input that was not used. */
-export interface Unused extends Place {
+export interface UnusedInput extends InputLocation {
   /** A noun in the singular, such as `service`, `resource` or `file`. Parts with the same noun are printed as one list. */
   readonly kind: string
   readonly name: string
 }
 
 /** What some files say of one cluster, or of several. */
-export interface Described {
-  readonly processes?: readonly Configured[]
+export interface ClusterInput {
+  readonly processes?: readonly ConfiguredProcess[]
   readonly topics?: readonly ConfiguredTopic[]
-  readonly observed?: readonly Observed[]
+  readonly observed?: readonly ObservedProcess[]
   /** Settings of all brokers in a running cluster. They win over those in the brokers' files. */
-  readonly defaults?: readonly Setting[]
+  readonly defaults?: readonly InputSetting[]
   /** Set if the output of a tool shows that the cluster has no ZooKeeper. */
-  readonly kraft?: Place
+  readonly kraft?: InputLocation
   /** Set if the output of a tool shows that some voter lags or is down, but not which. */
-  readonly laggingVoter?: Place
+  readonly laggingVoter?: InputLocation
   /** The release of Kafka that a running cluster shows. It wins over that of files. */
-  readonly release?: Setting
+  readonly release?: InputSetting
   /** The host names of servers that the files describe and do not start. */
   readonly stopped?: readonly string[]
-  readonly notes?: readonly Note[]
-  readonly unused?: readonly Unused[]
+  readonly notes?: readonly InputNote[]
+  readonly unused?: readonly UnusedInput[]
 }
 
 /** Whether a setting of a broker is a default for topics. */
 export const isTopicDefault = (name: string): boolean => ofTopics.some((pattern) => pattern.test(name))
 
 /** The gap that a setting without a known value leaves. The quorum has its own gaps, where it has to be assumed. */
-export function gapOf(name: string): Gap | undefined {
+export function gapOf(name: string): InputGap | undefined {
   if (name === "replication.factor") return "default.replication.factor"
-  return isTopicDefault(name) ? (name as Gap) : undefined
+  return isTopicDefault(name) ? (name as InputGap) : undefined
 }
 
 const ofTopics = [

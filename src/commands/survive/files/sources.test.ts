@@ -6,7 +6,7 @@ import { join, relative } from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
 import { program } from "../../../../test/processes.ts"
 import { fileIn } from "../../../../test/toy-io.ts"
-import { sourcesOf } from "./sources.ts"
+import { readSources } from "./sources.ts"
 
 const root = mkdtempSync(join(tmpdir(), "quorate-"))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -17,18 +17,18 @@ test.each([
   Buffer.from("a=ü\r", "utf16le").swap16(),
 ])("encodings and line ends: %#", (bytes) => {
   fileIn(root, "encoded/a", bytes)
-  expect(sourcesOf([join(root, "encoded")])).toMatchObject([{ text: "a=ü\n" }])
+  expect(readSources([join(root, "encoded")])).toMatchObject([{ text: "a=ü\n" }])
 })
 
 test("files that pass the limit together are refused by their size", () => {
   const paths = ["big/a", "big/b"].map((name) => fileIn(root, name, ""))
   for (const path of paths) truncateSync(path, 65 * 2 ** 20)
-  expect(() => sourcesOf(paths)).toThrow(/b: expected at most 128 MB of input in total/)
+  expect(() => readSources(paths)).toThrow(/b: expected at most 128 MB of input in total/)
 })
 
 test("a missing file and a binary one are refused", () => {
-  expect(() => sourcesOf([join(root, "none")])).toThrow("none: there is no such file")
-  expect(() => sourcesOf([fileIn(root, "a.gz", Buffer.from([31, 139, 8, 0]))])).toThrow("found a binary file")
+  expect(() => readSources([join(root, "none")])).toThrow("none: there is no such file")
+  expect(() => readSources([fileIn(root, "a.gz", Buffer.from([31, 139, 8, 0]))])).toThrow("found a binary file")
 })
 
 describe.skipIf(process.platform === "win32")("links and pipes", () => {
@@ -43,7 +43,7 @@ describe.skipIf(process.platform === "win32")("links and pipes", () => {
     symlinkSync(join(folder, "a"), join(folder, "link"))
     symlinkSync(join(folder, "self"), join(folder, "self"))
     makePipe(join(folder, "pipe"))
-    const sources = sourcesOf([folder, join(folder, "in/b"), folder])
+    const sources = readSources([folder, join(folder, "in/b"), folder])
     expect(sources.map(({ file, text, foundIn }) => [relative(folder, file), text, foundIn === undefined])).toEqual([
       ["README.md", undefined, false],
       ["a", "x", false],
@@ -63,11 +63,11 @@ describe.skipIf(process.platform === "win32")("links and pipes", () => {
   }
 
   test("a slow pipe is read to its end", () => {
-    expect(sourcesOf([piped("slow", "echo a; sleep 0.1; echo b")])).toMatchObject([{ text: "a\nb\n", folder: "." }])
+    expect(readSources([piped("slow", "echo a; sleep 0.1; echo b")])).toMatchObject([{ text: "a\nb\n", folder: "." }])
   })
 
   test("a pipe is refused as soon as it passes the limit", () => {
-    expect(() => sourcesOf([piped("long", "yes | head -c 9000000")], 2 ** 20)).toThrow("expected at most 1 MB")
+    expect(() => readSources([piped("long", "yes | head -c 9000000")], 2 ** 20)).toThrow("expected at most 1 MB")
   })
 
   test("standard input that does not block is waited for", async () => {

@@ -3,19 +3,19 @@ import { basename, dirname } from "node:path"
 import { detectEncoding } from "../../../support/encoding.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError, readSome } from "../../../support/file.ts"
-import { filesBelow, identityOf } from "./folder.ts"
-import { inputText } from "./text.ts"
+import { identityOf, listFiles } from "./folder.ts"
+import { decodeInput } from "./text.ts"
 
 /** The limit for all input together, in MB. */
 const megabytesMost = 128
 const pieceBytes = 2 ** 16
 const standardInput = "standard input"
 /** In a folder, these are not opened. Manuals, code, logs and backups often quote settings and outputs that are not in use. */
-const passedOver =
+const skippedNames =
   /\.(md|markdown|rst|adoc|html?|xml|svg|css|[cm]?[jt]sx?|java|scala|kt|go|py|rb|rs|cs|ipynb|sh|bat|ps1|lock|ba?k|backup|save|orig|old|rpmnew|rpmsave|dpkg-\w+|log(\.[\d-]+)?)$|[._-](sample|example)\b|~$|^readme/i
 
 /** One input. */
-export interface Source {
+export interface InputSource {
   /** Its path, or `standard input`. */
   readonly file: string
   /** Where the files that it names are looked for. */
@@ -28,38 +28,38 @@ export interface Source {
   readonly text?: string
 }
 
-interface Planned extends Source {
+interface Planned extends InputSource {
   /** 0 for a pipe. Absent if it is not to be read. */
   readonly size?: number
 }
 
 /** Reads files, folders, pipes and `-`. Each file counts once, however often it is given. */
-export function sourcesOf(paths: readonly string[], bytesMost = megabytesMost * 2 ** 20): readonly Source[] {
+export function readSources(paths: readonly string[], bytesMost = megabytesMost * 2 ** 20): readonly InputSource[] {
   const planned = new Map<string, Planned>()
-  for (const one of paths.flatMap((path) => failingAs(path, () => plan(path)))) {
+  for (const one of paths.flatMap((path) => withFileErrors(path, () => plan(path)))) {
     const known = planned.get(one.identity)
     if (known === undefined || (known.foundIn !== undefined && one.foundIn === undefined))
       planned.set(one.identity, one)
   }
   let left = bytesMost
-  const spend = (bytes: number, { file }: Source): void => {
+  const spend = (bytes: number, { file }: InputSource): void => {
     left -= bytes
     if (left >= 0) return
     const says = `expected at most ${bytesMost / 2 ** 20} MB of input in total, found more. Pass fewer files, or describe fewer topics at a time`
     throw new QuorateError("BAD_SPEC", `${file}: ${says}`)
   }
   for (const one of planned.values()) spend(one.size ?? 0, one)
-  return [...planned.values()].map(({ size, ...source }): Source => {
+  return [...planned.values()].map(({ size, ...source }): InputSource => {
     if (size === undefined) return source
     const { file, foundIn } = source
-    const bytes = failingAs(file, () => bytesOf(source, size, (more) => spend(more, source)))
+    const bytes = withFileErrors(file, () => readBytes(source, size, (more) => spend(more, source)))
     if (isBinary(bytes))
       throw new QuorateError(
         "BAD_SPEC",
         `${file}: expected text, found a binary file. If it is compressed, unpack it first`,
       )
     try {
-      return { ...source, text: inputText(bytes, file) }
+      return { ...source, text: decodeInput(bytes, file) }
     } catch (error) {
       if (foundIn === undefined || /\.(properties|cfg)$|compose.*\.ya?ml$/.test(basename(file))) throw error
       return source
@@ -68,11 +68,11 @@ export function sourcesOf(paths: readonly string[], bytesMost = megabytesMost * 
 }
 
 /** A text in place of the file of this name. It is decoded as a file is, so a byte order mark does no harm. */
-export const textSource = ([file, text]: readonly [string, string]): Source => ({
+export const textSource = ([file, text]: readonly [string, string]): InputSource => ({
   file,
   folder: dirname(file),
   identity: `text ${file}`,
-  text: inputText(Buffer.from(text), file),
+  text: decodeInput(Buffer.from(text), file),
 })
 
 function plan(path: string): readonly Planned[] {
@@ -82,7 +82,7 @@ function plan(path: string): readonly Planned[] {
     const folder = stat.isFile() && !path.startsWith("/dev/") ? dirname(path) : "."
     return [{ file: path, folder, identity: identityOf(path, stat), size: stat.isFile() ? Number(stat.size) : 0 }]
   }
-  const below = filesBelow(path)
+  const below = listFiles(path)
   if (below.length === 0)
     throw new QuorateError(
       "BAD_SPEC",
@@ -90,13 +90,13 @@ function plan(path: string): readonly Planned[] {
     )
   return below.map(({ path: file, stat }) => {
     const source = { file, folder: dirname(file), foundIn: path, identity: stat ? identityOf(file, stat) : file }
-    const isRead = stat !== undefined && stat.size > 0 && !passedOver.test(basename(file)) && beginsAsText(file)
+    const isRead = stat !== undefined && stat.size > 0 && !skippedNames.test(basename(file)) && beginsAsText(file)
     return isRead ? { ...source, size: Number(stat.size) } : source
   })
 }
 
 /** Reads to the end, and reports each byte beyond the expected size as it comes. */
-function bytesOf({ file, identity }: Source, size: number, spend: (bytes: number) => void): Uint8Array {
+function readBytes({ file, identity }: InputSource, size: number, spend: (bytes: number) => void): Uint8Array {
   const descriptor = identity === "-" ? 0 : openSync(file, "r")
   try {
     let bytes = Buffer.allocUnsafe(size + pieceBytes)
@@ -132,7 +132,7 @@ function isBinary(bytes: Uint8Array): boolean {
   return start.some((byte, at) => at % 2 === 0 && byte === 0 && start[at + 1] === 0)
 }
 
-function failingAs<T>(file: string, read: () => T): T {
+function withFileErrors<T>(file: string, read: () => T): T {
   try {
     return read()
   } catch (error) {

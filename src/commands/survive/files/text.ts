@@ -4,7 +4,7 @@ import { decodeFile } from "../../../support/file.ts"
 const ofServer = /^(?:broker\.id|node\.id|process\.roles|zookeeper\.connect|log\.dirs|tickTime|dataDir) *=/m
 
 /** The text of an input. Properties may also be in Latin-1, which is the encoding that `java.util.Properties` reads. */
-export function inputText(bytes: Uint8Array, file: string): string {
+export function decodeInput(bytes: Uint8Array, file: string): string {
   try {
     return decodeFile(bytes, file)
   } catch (error) {

@@ -1,4 +1,4 @@
-import type { Piece } from "./yaml-pieces.ts"
+import type { YamlPiece } from "./yaml-pieces.ts"
 
 /** The start of a line up to its value: indentation, dashes, a key, an anchor and a tag. */
 const head =
@@ -8,13 +8,13 @@ const head =
  * Indents the later lines of quoted values and of `[…]` and `{…}`. YAML wants them deeper than their key, but the parsers of Go and
  * Python do not, so Compose, kubectl and Helm accept such files. Undefined if nothing changes, or if the text grows beyond `longest`.
  */
-export function indented({ text, offsetOf }: Piece, longest: number): Piece | undefined {
+export function fixIndentation({ text, offsetOf }: YamlPiece, longest: number): YamlPiece | undefined {
   const parts: string[] = []
   /** Where each indented line starts in the old text, and how many spaces were added up to there. */
   const shifts: { readonly at: number; readonly added: number }[] = []
   let copied = 0
   let added = 0
-  for (const { start, end, column } of enclosedIn(text))
+  for (const { start, end, column } of findEnclosedValues(text))
     for (const { index, 1: spaces = "" } of text.slice(start, end).matchAll(/\n( *)(?=[^\n ])/g)) {
       if (spaces.length > column) continue
       const at = start + index + 1
@@ -41,7 +41,7 @@ export function indented({ text, offsetOf }: Piece, longest: number): Piece | un
 }
 
 /** The values in quotes or brackets, each with the column of its key or dash. */
-function* enclosedIn(text: string): Generator<{ start: number; end: number; column: number }> {
+function* findEnclosedValues(text: string): Generator<{ start: number; end: number; column: number }> {
   let column = -1
   let isInText = false
   for (let at = 0; at < text.length; at = text.indexOf("\n", at) + 1 || text.length) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { eachYamlDocument, type YamlPart, yamlDocuments } from "./yaml-part.ts"
+import { eachYamlDocument, parseYamlDocuments, type YamlPart } from "./yaml-part.ts"
 
-const first = (text: string): YamlPart | undefined => yamlDocuments(text, "a.yaml")[0]
+const first = (text: string): YamlPart | undefined => parseYamlDocuments(text, "a.yaml")[0]
 
 test("values stay as they were typed, and the last of two keys wins", () => {
   const root = first(
@@ -20,7 +20,7 @@ test("documents, aliases and block texts keep their lines", () => {
   const text =
     "# top\n---\na: 1\n---\n--- # empty\nbase: &base { x: 1, y: 2 }\nuse:\n  <<: *base\n  y: 3\nsame: *base\nfile: |\n  one\n  two\n"
   for (const ending of ["\n", "\r\n"]) {
-    const [one, two, three] = yamlDocuments(text.replaceAll("\n", ending), "a.yaml")
+    const [one, two, three] = parseYamlDocuments(text.replaceAll("\n", ending), "a.yaml")
     expect([one?.line, three]).toEqual([3, undefined])
     expect([two?.at("use", "x")?.line, two?.at("use", "y")?.text, two?.at("same")?.line]).toEqual([6, "3", 10])
     expect(two?.at("file")?.lineOfText(2)).toBe(13)
@@ -28,7 +28,7 @@ test("documents, aliases and block texts keep their lines", () => {
 })
 
 test("JSON may have a byte order mark, tabs, and several objects", () => {
-  const documents = yamlDocuments('\ufeff{\n\t"a": "}{\\""\n}\n{"a":2}', "a.json")
+  const documents = parseYamlDocuments('\ufeff{\n\t"a": "}{\\""\n}\n{"a":2}', "a.json")
   expect(documents.map((root) => [root.at("a")?.text, root.at("a")?.line])).toEqual([
     ['}{"', 2],
     ["2", 4],

@@ -2,8 +2,8 @@ import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocument
 import { inputError } from "../../../support/problem.ts"
 import { guardYaml, type YamlRejection } from "../../../support/yaml/guard.ts"
 import { explainSyntax } from "../../../support/yaml/syntax.ts"
-import { indented } from "./yaml-indents.ts"
-import { documentsIn, lineFinder, listIn, type Piece } from "./yaml-pieces.ts"
+import { fixIndentation } from "./yaml-indents.ts"
+import { newLineFinder, splitDocuments, splitList, type YamlPiece } from "./yaml-pieces.ts"
 
 /** The parser needs a hundred times the size of its text. Kubernetes accepts no larger resource. */
 const largestPiece = 3 * 2 ** 20
@@ -78,14 +78,14 @@ export class YamlPart {
 }
 
 /** The documents of a YAML or JSON file. Fails with BAD_SPEC, and the line, where it is no YAML. */
-export const yamlDocuments = (text: string, file: string): readonly YamlPart[] => [...eachYamlDocument(text, file)]
+export const parseYamlDocuments = (text: string, file: string): readonly YamlPart[] => [...eachYamlDocument(text, file)]
 
 /** The same documents, each parsed when it is needed. */
 export function* eachYamlDocument(text: string, file: string): Generator<YamlPart> {
-  const source: Source = { text, file, lineAt: lineFinder(text), aliased: 0 }
-  for (const document of documentsIn(text)) {
+  const source: Source = { text, file, lineAt: newLineFinder(text), aliased: 0 }
+  for (const document of splitDocuments(text)) {
     const reader = new Reader(source)
-    const list = listIn(document)
+    const list = splitList(document)
     for (const root of reader.read(list?.rest ?? document)) {
       const place = root.at("items")
       if (list === undefined || place === undefined) yield root
@@ -98,7 +98,7 @@ export function* eachYamlDocument(text: string, file: string): Generator<YamlPar
 }
 
 /** The roots of the documents in a text, or its first mistake. */
-function parsed(text: string): readonly (Node | null)[] | YamlRejection {
+function parseRoots(text: string): readonly (Node | null)[] | YamlRejection {
   // The guard takes many spaces for deep nesting, even on a line that has no value.
   const measured = text.replaceAll(/^ {100,}(?=#|$)/gm, (spaces) => "\n".repeat(spaces.length))
   const refused = guardYaml(measured, { isForeign: true })
@@ -128,30 +128,30 @@ class Reader {
     this.#source = source
   }
 
-  read(piece: Piece): readonly YamlPart[] {
+  read(piece: YamlPiece): readonly YamlPart[] {
     if (piece.text.length > largestPiece)
-      throw this.#mistake(piece, 0, "expected a YAML document, or an item of a List, of at most 3 MB, found more")
-    const strict = parsed(piece.text)
-    const lenient = "says" in strict ? indented(piece, largestPiece) : undefined
-    const roots = lenient === undefined ? strict : parsed(lenient.text)
+      throw this.#errorAt(piece, 0, "expected a YAML document, or an item of a List, of at most 3 MB, found more")
+    const strict = parseRoots(piece.text)
+    const lenient = "says" in strict ? fixIndentation(piece, largestPiece) : undefined
+    const roots = lenient === undefined ? strict : parseRoots(lenient.text)
     if ("says" in roots) {
       // After a quote that is really missing, the first mistake is nearer to the cause.
       const { offset, says } = "says" in strict ? strict : roots
-      throw this.#mistake(piece, offset, says)
+      throw this.#errorAt(piece, offset, says)
     }
     return roots.map((root) => this.#part(root, lenient ?? piece, this.#source.lineAt(piece.offsetOf(0))))
   }
 
-  *itemsOf(batches: readonly Piece[]): Generator<YamlPart> {
+  *itemsOf(batches: readonly YamlPiece[]): Generator<YamlPart> {
     for (const batch of batches) for (const list of this.read(batch)) yield* list.items
   }
 
-  #part(node: Node | null, piece: Piece, outerLine: number): YamlPart {
+  #part(node: Node | null, piece: YamlPiece, outerLine: number): YamlPart {
     const { file, text } = this.#source
     if (node === null) return new YamlPart(file, outerLine, {})
     if (isAlias(node)) {
       const anchor = this.#anchors.get(node.source)
-      const refuse = (says: string): Error => this.#mistake(piece, node.range?.[0] ?? 0, says)
+      const refuse = (says: string): Error => this.#errorAt(piece, node.range?.[0] ?? 0, says)
       if (anchor === undefined)
         throw refuse(`expected an alias of a value that ends above it, found *${node.source.slice(0, 40)}`)
       this.#size += anchor.size
@@ -169,7 +169,7 @@ class Reader {
     return part
   }
 
-  #content(node: Node, piece: Piece, line: number): Content {
+  #content(node: Node, piece: YamlPiece, line: number): Content {
     const { tag } = node
     if (isSeq(node)) return { tag, items: node.items.map((item) => this.#part(item as Node | null, piece, line)) }
     if (isMap(node)) return { tag, entries: this.#entries(node.items as Pair<Node | null, Node | null>[], piece, line) }
@@ -178,7 +178,7 @@ class Reader {
     // Text from a web page has such spaces. They turn a key into a value, or into another key.
     const odd = node.type === "PLAIN" ? /^(?:[\w./-]{1,200}:|-)?[\u00a0\u2000-\u200a\u202f\u3000]/.exec(text) : null
     if (odd !== null)
-      throw this.#mistake(
+      throw this.#errorAt(
         piece,
         (node.range?.[0] ?? 0) + odd[0].length - 1,
         "expected a plain space, found one that only looks like it",
@@ -187,7 +187,7 @@ class Reader {
     return { tag, text: isNull ? undefined : text, blockLine: node.type === "BLOCK_LITERAL" ? line : undefined }
   }
 
-  #entries(pairs: readonly Pair<Node | null, Node | null>[], piece: Piece, line: number): Map<string, YamlPart> {
+  #entries(pairs: readonly Pair<Node | null, Node | null>[], piece: YamlPiece, line: number): Map<string, YamlPart> {
     const own = new Map<string, YamlPart>()
     const merged = new Map<string, YamlPart>()
     for (const { key, value } of pairs) {
@@ -201,11 +201,11 @@ class Reader {
     return merged.size === 0 ? own : new Map([...merged, ...own])
   }
 
-  #lineOf(node: Node, piece: Piece): number {
+  #lineOf(node: Node, piece: YamlPiece): number {
     return this.#source.lineAt(piece.offsetOf(node.range?.[0] ?? 0))
   }
 
-  #mistake(piece: Piece, index: number, says: string): Error {
+  #errorAt(piece: YamlPiece, index: number, says: string): Error {
     const { text, file, lineAt } = this.#source
     const offset = piece.offsetOf(index)
     const column = offset === 0 ? 1 : offset - text.lastIndexOf("\n", offset - 1)

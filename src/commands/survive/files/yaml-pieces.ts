@@ -1,20 +1,20 @@
 /** A part of a YAML or JSON text that can be parsed alone. */
-export interface Piece {
+export interface YamlPiece {
   readonly text: string
   /** Where one of its characters is in the whole text. */
   readonly offsetOf: (index: number) => number
 }
 
 /** A document that is cut into its `items` and the rest. */
-export interface CutList {
-  readonly rest: Piece
+export interface SplitYamlList {
+  readonly rest: YamlPiece
   /** Lists of some items each. */
-  readonly batches: readonly Piece[]
+  readonly batches: readonly YamlPiece[]
 }
 
 const batchSize = 2 ** 15
 
-const slice = ({ text, offsetOf }: Piece, start: number, end: number): Piece => ({
+const slice = ({ text, offsetOf }: YamlPiece, start: number, end: number): YamlPiece => ({
   text: text.slice(start, end),
   offsetOf: (index) => offsetOf(start + index),
 })
@@ -22,21 +22,21 @@ const slice = ({ text, offsetOf }: Piece, start: number, end: number): Piece => 
 const isJson = (text: string): boolean => /^\s*\{\s*"/.test(text)
 
 /** The documents that are not empty. Like kubectl, it accepts JSON objects that follow each other without `---`. */
-export function* documentsIn(text: string): Generator<Piece> {
-  const whole: Piece = { text, offsetOf: (index) => index }
+export function* splitDocuments(text: string): Generator<YamlPiece> {
+  const whole: YamlPiece = { text, offsetOf: (index) => index }
   let start = 0
   for (const { index } of text.matchAll(/(?<=^|\n)---(?=\s|$)|$/g)) {
     const document = slice(whole, start, index)
     start = index
-    if (isJson(document.text)) yield* objectsIn(document)
+    if (isJson(document.text)) yield* splitObjects(document)
     else if (/^(?:---[ \t]|(?!---\s|---$|%))[ \t]*[^\s#]/m.test(document.text)) yield document
   }
 }
 
-function* objectsIn(document: Piece): Generator<Piece> {
+function* splitObjects(document: YamlPiece): Generator<YamlPiece> {
   const next = /\s*\{/y
   let start = 0
-  for (const { index, depth, sign } of signsIn(document.text)) {
+  for (const { index, depth, sign } of scanPunctuation(document.text)) {
     next.lastIndex = index + 1
     if (depth > 0 || sign !== "}" || !next.test(document.text)) continue
     yield slice(document, start, index + 1)
@@ -46,7 +46,9 @@ function* objectsIn(document: Piece): Generator<Piece> {
 }
 
 /** The brackets and commas of JSON outside its strings, each with the number of brackets around it. */
-function* signsIn(text: string): Generator<{ readonly index: number; readonly depth: number; readonly sign: string }> {
+function* scanPunctuation(
+  text: string,
+): Generator<{ readonly index: number; readonly depth: number; readonly sign: string }> {
   let depth = 0
   let isInString = false
   for (let index = 0; index < text.length; index += 1) {
@@ -64,7 +66,7 @@ function* signsIn(text: string): Generator<{ readonly index: number; readonly de
 }
 
 /** Cuts a large document that has a list under its key `items`. Undefined for other documents. */
-export function listIn(document: Piece): CutList | undefined {
+export function splitList(document: YamlPiece): SplitYamlList | undefined {
   const { text, offsetOf } = document
   if (text.length <= batchSize) return undefined
   const isFlow = isJson(text)
@@ -72,7 +74,7 @@ export function listIn(document: Piece): CutList | undefined {
   const first = bounds[0]
   const last = bounds.at(-1)
   if (first === undefined || last === undefined) return undefined
-  const batches: Piece[] = []
+  const batches: YamlPiece[] = []
   let start = first
   for (const end of bounds) {
     if (end - start < batchSize && end !== last) continue
@@ -80,7 +82,7 @@ export function listIn(document: Piece): CutList | undefined {
     batches.push(isFlow ? { text: `[${batch.text}]`, offsetOf: (index) => batch.offsetOf(index - 1) } : batch)
     start = end
   }
-  const rest: Piece = {
+  const rest: YamlPiece = {
     text: text.slice(0, first) + text.slice(last),
     offsetOf: (index) => offsetOf(index < first ? index : index + last - first),
   }
@@ -90,7 +92,7 @@ export function listIn(document: Piece): CutList | undefined {
 /** Where each item begins, and where the last one ends. */
 function jsonBounds(text: string): readonly number[] {
   const bounds: number[] = []
-  for (const { index, depth, sign } of signsIn(text)) {
+  for (const { index, depth, sign } of scanPunctuation(text)) {
     if (bounds.length > 0 && depth === 1) return [...bounds, index]
     const isNext =
       bounds.length > 0
@@ -119,7 +121,7 @@ function blockBounds(text: string): readonly number[] {
 }
 
 /** Finds the line of an offset. It is fast when each offset is near the one before. */
-export function lineFinder(text: string): (offset: number) => number {
+export function newLineFinder(text: string): (offset: number) => number {
   const endOf = (start: number): number => {
     const found = text.indexOf("\n", start)
     return found < 0 ? Number.POSITIVE_INFINITY : found

@@ -1,8 +1,8 @@
-import type { Configured, Setting } from "../files/setting.ts"
-import { type HasSettings, itemsOf, settingOf } from "./values.ts"
+import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"
+import { type HasSettings, settingOf, splitItems } from "./values.ts"
 
 /** Where a process looks for another one. */
-export interface Address {
+export interface PeerAddress {
   readonly host: string
   readonly port: string
   /** The id of a voter, as in `1@host:9093`. */
@@ -11,57 +11,62 @@ export interface Address {
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|)$/
 
-export function addressIn(text: string): Address {
+export function parseAddress(text: string): PeerAddress {
   const [, id, written = "", port = ""] = /^(?:(\d+)@)?(?:\w+:\/\/)?(\[[^\]]*\]|[^:]*):?(\d*)/.exec(text.trim()) ?? []
   const host = written.toLowerCase()
   return { host: loopback.test(host) ? "localhost" : host, port, ...(id !== undefined && { id: Number(id) }) }
 }
 
-const addressesIn = (list = ""): readonly Address[] => itemsOf(list.replaceAll(/["']/g, "")).map(addressIn)
+const parseAddresses = (list = ""): readonly PeerAddress[] => splitItems(list.replaceAll(/["']/g, "")).map(parseAddress)
 
 /** The servers in `zookeeper.connect`, and the path under which the cluster keeps its nodes. */
-export function zooKeeperOf(process: HasSettings): { readonly addresses: readonly Address[]; readonly path: string } {
+export function zooKeeperOf(process: HasSettings): {
+  readonly addresses: readonly PeerAddress[]
+  readonly path: string
+} {
   const value = settingOf(process, "zookeeper.connect")?.value.trim() ?? ""
   const at = value.search(/(?<![:/])\//)
   const path = at < 0 ? "" : value.slice(at).replace(/\/$/, "")
-  return { addresses: addressesIn(at < 0 ? value : value.slice(0, at)), path }
+  return { addresses: parseAddresses(at < 0 ? value : value.slice(0, at)), path }
 }
 
 /** The voters of a static KRaft quorum. */
-export const votersIn = (process: HasSettings): readonly Address[] =>
-  addressesIn(settingOf(process, "controller.quorum.voters")?.value)
+export const votersIn = (process: HasSettings): readonly PeerAddress[] =>
+  parseAddresses(settingOf(process, "controller.quorum.voters")?.value)
 
 /** Where a process finds the KRaft quorum, static or dynamic. */
-export const controllersOf = (process: HasSettings): readonly Address[] => [
+export const controllersOf = (process: HasSettings): readonly PeerAddress[] => [
   ...votersIn(process),
-  ...addressesIn(settingOf(process, "controller.quorum.bootstrap.servers")?.value),
+  ...parseAddresses(settingOf(process, "controller.quorum.bootstrap.servers")?.value),
 ]
 
 /** The lines `server.N` of a ZooKeeper server. */
-export const serverLines = ({ settings }: HasSettings): readonly Setting[] =>
+export const serverLines = ({ settings }: HasSettings): readonly InputSetting[] =>
   settings.filter(({ name }) => /^server\.\d+$/.test(name))
 
 /** The servers that a ZooKeeper server lists as its ensemble. */
-export const peersOf = (server: HasSettings): readonly Address[] =>
-  serverLines(server).map(({ value }) => addressIn(value))
+export const peersOf = (server: HasSettings): readonly PeerAddress[] =>
+  serverLines(server).map(({ value }) => parseAddress(value))
 
 /** Whether an address stays within the container that uses it. */
-export const isOwn = ({ hosts }: Configured, { host }: Address): boolean =>
+export const isOwn = ({ hosts }: ConfiguredProcess, { host }: PeerAddress): boolean =>
   host === "localhost" && hosts !== undefined && !hosts.includes("localhost")
 
 /** The ports of a ZooKeeper server: that for clients, and that in its own line of the list, which may end with the former. */
-function portsOf(server: Configured): readonly string[] {
+function portsOf(server: ConfiguredProcess): readonly string[] {
   const line = settingOf(server, `server.${settingOf(server, "myid")?.value}`)?.value ?? ""
   const ofClients = /;(?:[^;]*:)?(\d+)$/.exec(line.slice(-300))?.[1] ?? settingOf(server, "clientPort")?.value ?? "2181"
-  return [ofClients, addressIn(line).port]
+  return [ofClients, parseAddress(line).port]
 }
 
 /**
  * Finds the processes that an address leads to. An exact name wins. Otherwise the first label that names any process counts, as in
  * `zk-0.zk-headless.svc`. At `localhost`, the port shows which ZooKeeper server is meant.
  */
-export function resolverFor(processes: readonly Configured[]): (address: Address) => readonly Configured[] {
-  const byHost = new Map<string, Configured[]>()
+export function createResolver(
+  processes: readonly ConfiguredProcess[],
+): (address: PeerAddress) => readonly ConfiguredProcess[] {
+  const byHost = new Map<string, ConfiguredProcess[]>()
   for (const process of processes)
     for (const host of new Set(process.hosts?.map((one) => one.toLowerCase())))
       byHost.set(host, [...(byHost.get(host) ?? []), process])

@@ -3,16 +3,16 @@ import {
   combined,
   compose,
   described,
+  interpretAll,
+  interpretOne,
   kraftNodes,
-  meaning,
-  meanings,
   service,
   withZooKeeper,
 } from "../../../../test/operator-files.ts"
 import { nameOf } from "../layout.ts"
 
 const shapes = (...texts: readonly string[]) =>
-  meanings(texts).map(({ cluster: { brokers, metadata } }) => [
+  interpretAll(texts).map(({ cluster: { brokers, metadata } }) => [
     brokers,
     metadata.kind === "kraft" ? metadata.controllers : metadata.servers,
   ])
@@ -58,7 +58,7 @@ describe("processes belong together", () => {
   test("zoo.cfg knows its ensemble better than one address does", () => {
     const servers = [1, 2, 3, 4, 5].map((id) => `server.${id}=z${id}:2888:3888\n`).join("")
     expect(shapes("broker.id=1\nzookeeper.connect=zk:2181\n", servers)).toEqual([[3, 5]])
-    expect(meaning(["broker.id=1\nzookeeper.connect=zk:2181\n"]).reading.assumed.join()).toContain(
+    expect(interpretOne(["broker.id=1\nzookeeper.connect=zk:2181\n"]).reading.assumed.join()).toContain(
       "behind the one address",
     )
   })
@@ -84,7 +84,7 @@ describe("the quorum", () => {
   const withPools = (...roles: readonly string[]) => {
     const pools = roles.map((role) => resource("KafkaNodePool", role, { replicas: 5, roles: [role] }))
     const kafka = resource("Kafka", "shop", { kafka: { version: "3.8.0" }, zookeeper: { replicas: 3 } })
-    return meaning([JSON.stringify({ apiVersion: "v1", kind: "List", items: [kafka, ...pools] })])
+    return interpretOne([JSON.stringify({ apiVersion: "v1", kind: "List", items: [kafka, ...pools] })])
   }
 
   test("pools of brokers may use ZooKeeper", () => {
@@ -104,7 +104,7 @@ describe("the quorum", () => {
       `z${id}`,
       service("confluentinc/cp-zookeeper:7.6.1", { ZOOKEEPER_SERVER_ID: id, ...variables }),
     ])
-    expect(meaning([compose(Object.fromEntries(servers))]).cluster.metadata).toMatchObject({
+    expect(interpretOne([compose(Object.fromEntries(servers))]).cluster.metadata).toMatchObject({
       servers: 4,
       groups: [
         [1, 2],
@@ -116,19 +116,19 @@ describe("the quorum", () => {
   test("a voter that does not start is down, and one that the file lacks runs elsewhere", () => {
     const { n3, ...two } = kraftNodes([combined, combined, combined], () => ({}))
     const serversIn = (services: object) =>
-      meaning([compose(services)]).layout.servers.map((one) => `${nameOf(one)}${one.isDown ? " down" : ""}`)
+      interpretOne([compose(services)]).layout.servers.map((one) => `${nameOf(one)}${one.isDown ? " down" : ""}`)
     expect(serversIn({ ...two, n3: { ...n3, profiles: ["big"] } })).toEqual([
       "broker 1",
       "broker 2",
       "controller 3 down",
     ])
     expect(serversIn(two)).toEqual(["broker 1", "broker 2", "broker 3"])
-    expect(meaning([compose(two)]).reading.assumed).toContain("controller 3 on brokers")
+    expect(interpretOne([compose(two)]).reading.assumed).toContain("controller 3 on brokers")
   })
 
   test("a voter that has copies is a combined node, and the other voters are taken to be so too", () => {
     const status = "ClusterId: x\nLeaderId: 1\nCurrentVoters: [1,2,7]\nCurrentObservers: [3]\n"
-    const { layout } = meaning([status, described("orders", "", "1,2,3")])
+    const { layout } = interpretOne([status, described("orders", "", "1,2,3")])
     expect(layout.servers.map((one) => [nameOf(one), one.seat !== undefined])).toEqual([
       ["broker 1", true],
       ["broker 2", true],
@@ -141,13 +141,13 @@ describe("the quorum", () => {
 test("brokers that let Kafka choose their ids are counted, and get the ids that a tool shows", () => {
   const file = compose(withZooKeeper(3, { KAFKA_BROKER_ID: -1 }))
   const ids = (...more: readonly string[]) =>
-    meaning([file, ...more]).layout.servers.flatMap(({ kind, id }) => (kind === "broker" ? id : []))
+    interpretOne([file, ...more]).layout.servers.flatMap(({ kind, id }) => (kind === "broker" ? id : []))
   expect(ids()).toEqual([1001, 1002, 1003])
   expect(ids(described("orders", "", "1004,1005,1007"))).toEqual([1004, 1005, 1007])
 })
 
 test("the output of another cluster is refused", () => {
-  expect(() => meaning([compose(withZooKeeper(3)), described("orders", "", "7,8,9")])).toThrow(
+  expect(() => interpretOne([compose(withZooKeeper(3)), described("orders", "", "7,8,9")])).toThrow(
     /pass files and output of the same cluster/,
   )
 })
@@ -156,14 +156,14 @@ test("of brokers that differ, the one that stops most counts, also if it has Kaf
   const nodes = kraftNodes([combined, "broker"], (id) =>
     id === 1 ? { KAFKA_DEFAULT_REPLICATION_FACTOR: 2, KAFKA_MIN_INSYNC_REPLICAS: 2 } : {},
   )
-  const { cluster, reading } = meaning([compose(nodes)])
+  const { cluster, reading } = interpretOne([compose(nodes)])
   expect(cluster).toMatchObject({ replicationFactor: 1, minInsyncReplicas: 2 })
   expect(reading.notes.join()).toContain("default.replication.factor is 2 for one broker, and 1 for another")
 })
 
 test("from Kafka 4.1 on, min.insync.replicas of separate controllers wins over the files of the brokers", () => {
   const read = (release: string) =>
-    meaning([
+    interpretOne([
       compose(
         kraftNodes(
           ["controller", "broker", "broker"],

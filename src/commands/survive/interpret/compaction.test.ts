@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { described, meaning } from "../../../../test/operator-files.ts"
+import { described, interpretOne } from "../../../../test/operator-files.ts"
 
 const topic = (configs: string, replicas = "1,2,3") => described("prices", configs, replicas)
 const broker = (more: string, id = 1) => `broker.id=${id}\nzookeeper.connect=zk:2181\n${more}\n`
@@ -42,12 +42,12 @@ test.each([
     "5000 prices",
   ],
 ])("the downtime limits from %s", (_, texts, limits) => {
-  const { downtimeLimits = [] } = meaning(texts).layout
+  const { downtimeLimits = [] } = interpretOne(texts).layout
   expect(downtimeLimits.map(({ ms, topics }) => `${ms} ${topics}`).join("; ")).toBe(limits)
 })
 
 test("an invalid time is named, and so is a topic's key in a broker's file", () => {
-  const { reading } = meaning([broker("log.cleaner.delete.retention.ms=1d\ndelete.retention.ms=1")])
+  const { reading } = interpretOne([broker("log.cleaner.delete.retention.ms=1d\ndelete.retention.ms=1")])
   expect(reading.notes.join()).toContain("expected a number of milliseconds, found 1d")
   expect(reading.ignored).toEqual(["delete.retention.ms"])
 })

@@ -1,9 +1,9 @@
 import { groupBy } from "../../../support/collections.ts"
 import { truncateLine } from "../../../support/text.ts"
-import { type ConfiguredTopic, cleanerDefaults, type Setting } from "../files/setting.ts"
+import { type ConfiguredTopic, cleanerDefaults, type InputSetting } from "../files/setting.ts"
 import { labelsOf } from "../kinds.ts"
-import { canExist, type DowntimeLimit, internalTopicsOf, type Layout, type Topic } from "../layout.ts"
-import type { Findings } from "./findings.ts"
+import { type ClusterLayout, type ClusterTopic, canExist, type DowntimeLimit, internalTopicsOf } from "../layout.ts"
+import type { Interpretation } from "./findings.ts"
 import { type HasSettings, settingOf } from "./values.ts"
 
 const fields = {
@@ -17,31 +17,39 @@ const fields = {
 type Field = keyof typeof fields
 
 /** No verdict depends on these settings, so an invalid one gets a note instead of an error. */
-function valueIn(setting: Setting | undefined, field: Field, findings: Findings, topic?: string): string | undefined {
+function readValue(
+  setting: InputSetting | undefined,
+  field: Field,
+  interpretation: Interpretation,
+  topic?: string,
+): string | undefined {
   if (setting === undefined) return undefined
   const { name, value } = setting
   const { standard, valid, expected } = fields[field]
   if (!valid.test(value)) {
-    findings.note(setting, `${name}: expected ${expected}, found ${truncateLine(value, 80)}. The default is assumed`)
+    interpretation.note(
+      setting,
+      `${name}: expected ${expected}, found ${truncateLine(value, 80)}. The default is assumed`,
+    )
     return undefined
   }
   if (value !== standard || !(topic || setting.suppliedBy))
-    findings.take(setting, value, topic && `${name} of ${topic}`, topic)
+    interpretation.take(setting, value, topic && `${name} of ${topic}`, topic)
   return value
 }
 
 /** The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst one counts. */
-export function downtimeLimitsOf(
-  layout: Layout,
+export function computeDowntimeLimits(
+  layout: ClusterLayout,
   listed: ReadonlyMap<string, ConfiguredTopic>,
   brokers: readonly HasSettings[],
-  findings: Findings,
+  interpretation: Interpretation,
 ): readonly DowntimeLimit[] {
-  function reader(field: Field): (topic: Topic) => readonly string[] {
-    const all = brokers.map((one) => valueIn(settingOf(one, cleanerDefaults[field]), field, findings))
+  function reader(field: Field): (topic: ClusterTopic) => readonly string[] {
+    const all = brokers.map((one) => readValue(settingOf(one, cleanerDefaults[field]), field, interpretation))
     const defaults = [...new Set(all.map((value) => value ?? fields[field].standard))]
     return ({ name }) => {
-      const own = name === null ? undefined : valueIn(listed.get(name)?.[field], field, findings, name)
+      const own = name === null ? undefined : readValue(listed.get(name)?.[field], field, interpretation, name)
       return own === undefined ? defaults : [own]
     }
   }

@@ -1,12 +1,12 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import { type Default, defaultCopies, defaultMinimum } from "./defaults.ts"
-import type { Findings } from "./findings.ts"
+import { type BrokerDefault, defaultMinIsr, defaultReplication } from "./defaults.ts"
+import type { Interpretation } from "./findings.ts"
 import type { KafkaNode } from "./nodes.ts"
-import type { Parts } from "./parts.ts"
+import type { ClusterParts } from "./parts.ts"
 import { rolesOf, settingOf } from "./values.ts"
 
 /** A setting of the brokers, and the value of a separate controller that differs. Both settings have the default 1. */
-function disagreement(nodes: readonly KafkaNode[], { name, read }: Default<number>) {
+function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDefault<number>) {
   const setting = nodes.flatMap((node) => (node.isBroker && settingOf(node, name)) || []).find((one) => !one.suppliedBy)
   if (setting === undefined) return undefined
   const controllers = nodes.filter((node) => !node.isBroker && rolesOf(node).isController)
@@ -16,11 +16,11 @@ function disagreement(nodes: readonly KafkaNode[], { name, read }: Default<numbe
 }
 
 /** The controller fills in the replicas of a topic that an admin client creates (`ReplicationControlManager.createTopic`). */
-export function noteControllerCopies(nodes: readonly KafkaNode[], findings: Findings): void {
-  const found = disagreement(nodes, defaultCopies)
+export function noteControllerReplication(nodes: readonly KafkaNode[], interpretation: Interpretation): void {
+  const found = findDisagreement(nodes, defaultReplication)
   if (found === undefined) return
   const says = `default.replication.factor is ${found.value} on the controllers. That applies if kafka-topics --create sets no replication factor; --replication ${found.value} gives the table for it`
-  findings.note(found.setting, says)
+  interpretation.note(found.setting, says)
 }
 
 /**
@@ -28,14 +28,14 @@ export function noteControllerCopies(nodes: readonly KafkaNode[], findings: Find
  * on, the first controller stores its own value as the dynamic default of all brokers. That wins over their files, as
  * `kafka-configs --describe --all` shows on Kafka 4.4.0.
  */
-export function decidersOfMinimum(
+export function findMinIsrSources(
   nodes: readonly KafkaNode[],
-  { defaults, observed }: Parts,
+  { defaults, observed }: ClusterParts,
   release: string | undefined,
-  findings: Findings,
+  interpretation: Interpretation,
 ): readonly KafkaNode[] {
   const brokers = nodes.filter(({ isBroker }) => isBroker)
-  const found = disagreement(nodes, defaultMinimum)
+  const found = findDisagreement(nodes, defaultMinIsr)
   const isShown = [...defaults, ...observed.flatMap(({ settings = [] }) => settings)].some(
     (one) => one === found?.setting,
   )
@@ -46,6 +46,6 @@ export function decidersOfMinimum(
     release === undefined
       ? `--min-isr ${value} gives the table for that`
       : `For an older one, add --min-isr ${setting.value}`
-  findings.note(setting, `${rule}. ${other}`, release === undefined ? "min.insync.replicas" : undefined)
+  interpretation.note(setting, `${rule}. ${other}`, release === undefined ? "min.insync.replicas" : undefined)
   return release === undefined ? brokers : controllers
 }

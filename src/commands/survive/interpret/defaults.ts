@@ -1,12 +1,12 @@
-import type { Gap, Setting } from "../files/setting.ts"
-import type { Findings } from "./findings.ts"
-import type { Parts } from "./parts.ts"
-import { countOf, type HasSettings, settingOf, switchOf } from "./values.ts"
+import type { InputGap, InputSetting } from "../files/setting.ts"
+import type { Interpretation } from "./findings.ts"
+import type { ClusterParts } from "./parts.ts"
+import { type HasSettings, parseBoolean, parseCount, settingOf } from "./values.ts"
 
 /** A setting of the brokers that topics inherit. */
-export interface Default<T> {
-  readonly name: Gap
-  readonly read: (setting: Setting) => T
+export interface BrokerDefault<T> {
+  readonly name: InputGap
+  readonly read: (setting: InputSetting) => T
   /** If brokers differ, the table is for the value that stops or loses most. */
   readonly isWorse: (value: T, other: T) => boolean
   /** The values that stop least and most, in a cluster of so many brokers. */
@@ -14,39 +14,39 @@ export interface Default<T> {
 }
 
 /** Stands for a minimum that is as high as the replication factor of its topic. */
-export const allCopies = Number.POSITIVE_INFINITY
+export const allReplicas = Number.POSITIVE_INFINITY
 
-const copies = (name: Gap): Default<number> => ({
+const defineReplication = (name: InputGap): BrokerDefault<number> => ({
   name,
-  read: countOf,
+  read: parseCount,
   isWorse: (value, other) => value < other,
   range: (brokers) => ({ best: Math.min(brokers, 5), worst: 1 }),
 })
-const minimum = (name: Gap): Default<number> => ({
+const defineMinIsr = (name: InputGap): BrokerDefault<number> => ({
   name,
-  read: countOf,
+  read: parseCount,
   isWorse: (value, other) => value > other,
-  range: () => ({ best: 1, worst: allCopies }),
+  range: () => ({ best: 1, worst: allReplicas }),
 })
 
-export const defaultCopies = copies("default.replication.factor")
-export const defaultMinimum = minimum("min.insync.replicas")
-export const offsetsCopies = copies("offsets.topic.replication.factor")
-export const transactionCopies = copies("transaction.state.log.replication.factor")
-export const transactionMinimum = minimum("transaction.state.log.min.isr")
+export const defaultReplication = defineReplication("default.replication.factor")
+export const defaultMinIsr = defineMinIsr("min.insync.replicas")
+export const offsetsReplication = defineReplication("offsets.topic.replication.factor")
+export const transactionReplication = defineReplication("transaction.state.log.replication.factor")
+export const transactionMinIsr = defineMinIsr("transaction.state.log.min.isr")
 
-export const defaultUnclean: Default<boolean> = {
+export const defaultUnclean: BrokerDefault<boolean> = {
   name: "unclean.leader.election.enable",
-  read: switchOf,
+  read: parseBoolean,
   isWorse: (value) => value,
 }
 
 /** What some processes have for a setting. A process that does not set it has the standard value. */
-export function agreed<T>(
+export function resolveDefault<T>(
   processes: readonly HasSettings[],
-  { name, read, isWorse }: Default<T>,
+  { name, read, isWorse }: BrokerDefault<T>,
   standard: T,
-  findings: Findings,
+  interpretation: Interpretation,
 ): T {
   const all = processes.map((process) => {
     const setting = settingOf(process, name)
@@ -55,7 +55,7 @@ export function agreed<T>(
   const set = all.filter(({ setting }) => setting !== undefined)
   const [first] = set
   if (first === undefined) {
-    findings.assume(`${name}=${standard}`)
+    interpretation.assume(`${name}=${standard}`)
     return standard
   }
   const worst = all.reduce(
@@ -63,9 +63,9 @@ export function agreed<T>(
     first,
   )
   const other = [...set, ...all].find(({ value }) => value !== worst.value)
-  if (worst.setting !== undefined) findings.take(worst.setting, String(worst.value))
+  if (worst.setting !== undefined) interpretation.take(worst.setting, String(worst.value))
   if (other !== undefined)
-    findings.note(
+    interpretation.note(
       other.setting ?? worst.setting,
       `${name} is ${other.value} for one broker, and ${worst.value} for another. The table is for ${worst.value}`,
     )
@@ -73,16 +73,19 @@ export function agreed<T>(
 }
 
 /** The best or the worst value, if that is asked for and a gap leaves the setting open. What a running cluster shows is certain. */
-export function leaned<T>(
-  { name, range }: Default<T>,
+export function pickExtremeDefault<T>(
+  { name, range }: BrokerDefault<T>,
   processes: readonly HasSettings[],
-  { defaults, observed }: Parts,
-  findings: Findings,
+  { defaults, observed }: ClusterParts,
+  interpretation: Interpretation,
 ): T | undefined {
   const isShown = [{ settings: defaults }, ...observed].some(({ settings = [] }) => settingOf({ settings }, name))
   const isStated = processes
     .map((one) => settingOf(one, name))
     .every((one) => one !== undefined && one.suppliedBy === undefined)
   if (isShown || range === undefined) return undefined
-  return findings.lean(isStated ? [name, "settings"] : [name, "settings", "unset"], range(processes.length))
+  return interpretation.pickExtreme(
+    isStated ? [name, "settings"] : [name, "settings", "unset"],
+    range(processes.length),
+  )
 }

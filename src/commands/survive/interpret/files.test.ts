@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterIn, meaning } from "../../../../test/operator-files.ts"
+import { clusterIn, interpretOne } from "../../../../test/operator-files.ts"
 
 describe("docker-compose.yml", () => {
   test("Confluent's images: a mapping with an anchor, and a tool beside the brokers", () => {
@@ -15,7 +15,7 @@ services:
   setup: { image: "confluentinc/cp-kafka:7.5.0", command: "kafka-topics --create --topic orders" }
   ui: { image: "provectuslabs/kafka-ui", environment: { KAFKA_CLUSTERS_0_NAME: local } }
 `
-    const { cluster, reading } = meaning([text])
+    const { cluster, reading } = interpretOne([text])
     expect(cluster).toEqual({
       brokers: 3,
       replicationFactor: 3,
@@ -73,7 +73,7 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
       KAFKA_MIN_INSYNC_REPLICAS: \${MIN_ISR}
 `
-    const { cluster, reading, layout } = meaning([text])
+    const { cluster, reading, layout } = interpretOne([text])
     expect([cluster.replicationFactor, layout.offsets.replicationFactor]).toEqual([2, 1])
     expect(cluster).toMatchObject({ brokers: 3, metadata: { kind: "zookeeper", servers: 1 } })
     expect(reading.notes.join()).toContain("do not show the value of KAFKA_MIN_INSYNC_REPLICAS")
@@ -92,7 +92,7 @@ log.retention.hours=168
 `
 
   test("are read with the other spellings of Java", () => {
-    const { cluster, reading } = meaning([properties])
+    const { cluster, reading } = interpretOne([properties])
     expect(cluster).toMatchObject({
       brokers: 3,
       replicationFactor: 3,
@@ -116,7 +116,7 @@ log.retention.hours=168
   test("groups, weights and observers of an ensemble", () => {
     const servers = [2, 4, 6, 8].map((id) => `server.${id}=zk${id}:2888:3888`).join("\n")
     const text = `${servers}\nserver.9=zk9:2888:3888:observer\ngroup.1=2:4\ngroup.2=6:8\nweight.8=2\n`
-    const { cluster, reading } = meaning([text])
+    const { cluster, reading } = interpretOne([text])
     const groups = [
       [1, 2],
       [3, 4],
@@ -143,7 +143,7 @@ kind: KafkaTopic
 metadata: { name: orders }
 spec: { partitions: 3, replicas: 4, config: { min.insync.replicas: 1 } }
 `
-  const { cluster, kind } = meaning([text])
+  const { cluster, kind } = interpretOne([text])
   expect(kind.topics.map(({ name }) => name)).toEqual(["orders"])
   expect(cluster).toEqual({
     ...{ brokers: 5, replicationFactor: 4, minInsyncReplicas: 1, uncleanElection: false },
@@ -162,7 +162,7 @@ Topic: payments\tTopicId: x2\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: 
 Topic: audit\tTopicId: x3\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: 
 \tTopic: audit\tPartition: 0\tLeader: 104\tReplicas: 104\tIsr: 104
 `
-    const { cluster, reading, layout } = meaning([text])
+    const { cluster, reading, layout } = interpretOne([text])
     expect(layout.topics.map((one) => [one.name, one.replicationFactor, one.minInsyncReplicas])).toEqual([
       ["orders", 3, 2],
       ["payments", 3, 2],

@@ -1,8 +1,8 @@
 import { escapeControlCharacters } from "../../../support/printable.ts"
-import type { Gap, Note, Place, Setting } from "../files/setting.ts"
+import type { InputGap, InputLocation, InputNote, InputSetting } from "../files/setting.ts"
 
 /** A setting that was taken from a file. */
-export interface Taken extends Place {
+export interface UsedSetting extends InputLocation {
   readonly setting: string
   readonly value: string
   /** Set if it is a setting of one topic. */
@@ -10,42 +10,45 @@ export interface Taken extends Place {
 }
 
 /** Asks for the best or the worst cluster that some gaps allow. */
-export interface Leaning {
+export interface ExtremeCase {
   readonly towards: "best" | "worst"
-  readonly gaps: readonly Gap[]
+  readonly gaps: readonly InputGap[]
   /** The rack that fails, if a requirement names one. */
   readonly rack?: string | undefined
 }
 
 /** Collects the settings that were read, the assumptions and the notes, while files and options are interpreted. */
-export class Findings {
-  readonly #taken = new Map<string, Taken>()
+export class Interpretation {
+  readonly #taken = new Map<string, UsedSetting>()
   readonly #assumed = new Set<string>()
-  readonly notes: (Note | Pick<Note, "says" | "gap">)[] = []
+  readonly notes: (InputNote | Pick<InputNote, "says" | "gap">)[] = []
   /** The gaps behind assumptions, by a text that says what would close each. */
-  readonly guesses = new Map<string, Gap>()
-  readonly #leaning: Leaning | undefined
+  readonly guesses = new Map<string, InputGap>()
+  readonly #extremeCase: ExtremeCase | undefined
 
-  constructor(leaning?: Leaning) {
-    this.#leaning = leaning
+  constructor(extremeCase?: ExtremeCase) {
+    this.#extremeCase = extremeCase
   }
 
   /** The value to take for something that one of these gaps leaves open. Undefined if the usual one applies. */
-  lean<T>(gaps: readonly Gap[], values: { readonly best?: T; readonly worst?: T | undefined }): T | undefined {
-    return gaps.some((gap) => this.#leaning?.gaps.includes(gap)) && this.#leaning
-      ? values[this.#leaning.towards]
+  pickExtreme<T>(
+    gaps: readonly InputGap[],
+    values: { readonly best?: T; readonly worst?: T | undefined },
+  ): T | undefined {
+    return gaps.some((gap) => this.#extremeCase?.gaps.includes(gap)) && this.#extremeCase
+      ? values[this.#extremeCase.towards]
       : undefined
   }
 
   get rack(): string | undefined {
-    return this.#leaning?.rack
+    return this.#extremeCase?.rack
   }
 
-  guess(gap: Gap, says: string): void {
+  guess(gap: InputGap, says: string): void {
     this.guesses.set(escapeControlCharacters(says), gap)
   }
 
-  get taken(): readonly Taken[] {
+  get taken(): readonly UsedSetting[] {
     return [...this.#taken.values()]
   }
 
@@ -57,7 +60,7 @@ export class Findings {
 
   /** A default of an image or a chart is in no file, so its source is named too. */
   take(
-    { written, name, file, line, suppliedBy }: Setting,
+    { written, name, file, line, suppliedBy }: InputSetting,
     value: string,
     setting = written ?? name,
     topic?: string,
@@ -73,7 +76,7 @@ export class Findings {
   }
 
   /** Records a number that no single setting has, such as that of the brokers. */
-  count({ file, line }: Place, what: string, count: number): void {
+  count({ file, line }: InputLocation, what: string, count: number): void {
     this.take({ name: what, value: "", file, line }, String(count))
   }
 
@@ -81,7 +84,7 @@ export class Findings {
     this.#assumed.add(escapeControlCharacters(says))
   }
 
-  note(place: Place | undefined, says: string, gap?: Gap): void {
+  note(place: InputLocation | undefined, says: string, gap?: InputGap): void {
     this.notes.push(place === undefined ? { says, gap } : { file: place.file, line: place.line, says, gap })
   }
 }

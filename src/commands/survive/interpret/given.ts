@@ -1,5 +1,5 @@
 /** Options that describe the cluster. They override the input files. */
-export interface Given {
+export interface ClusterOverrides {
   /** With 0, the ZooKeeper ensemble is judged alone. */
   readonly brokers?: number | undefined
   readonly replicationFactor?: number | undefined

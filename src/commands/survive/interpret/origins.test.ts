@@ -1,10 +1,17 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { compose, described, meaning, meanings, service, withZooKeeper } from "../../../../test/operator-files.ts"
+import {
+  compose,
+  described,
+  interpretAll,
+  interpretOne,
+  service,
+  withZooKeeper,
+} from "../../../../test/operator-files.ts"
 import { toyRoot } from "../../../../test/toy-io.ts"
 import { readInputs } from "../files/read-inputs.ts"
-import { understand } from "./understand.ts"
+import { interpretInputs } from "./understand.ts"
 
 const root = toyRoot()
 let folders = 0
@@ -15,7 +22,7 @@ function inFolder(files: Readonly<Record<string, string>>, ...named: readonly st
   const folder = join(root, `folder-${folders}`)
   mkdirSync(folder, { recursive: true })
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
-  const [first] = understand(readInputs(named.length > 0 ? named.map((name) => join(folder, name)) : [folder]), {})
+  const [first] = interpretInputs(readInputs(named.length > 0 ? named.map((name) => join(folder, name)) : [folder]), {})
   if (first === undefined) throw new Error("no cluster")
   const taken = Object.fromEntries(first.reading.taken.map(({ setting, value }) => [setting, value]))
   return { ...first.reading, taken, metadata: first.layout.metadata, notes: first.reading.notes.join("\n") }
@@ -44,7 +51,7 @@ describe("the output of tools", () => {
 
   test("shows a broker as down that is only in an ISR without a leader", () => {
     const text = `${described("a", "", "1,2/1")}${described("b", "", "2").replace("Leader: 2", "Leader: none")}`
-    expect(meaning([text]).reading.assumed).toContain("broker 2 down (in no ISR with a leader)")
+    expect(interpretOne([text]).reading.assumed).toContain("broker 2 down (in no ISR with a leader)")
   })
 })
 
@@ -53,7 +60,7 @@ describe("ZooKeeper", () => {
     service("confluentinc/cp-kafka:7.6.1", { KAFKA_ZOOKEEPER_CONNECT: connect }, more)
   const three = (image: string, list: string) => {
     const server = (id: number) => service(image, { ZOOKEEPER_SERVER_ID: id, ZOOKEEPER_SERVERS: list })
-    return meaning([compose({ z1: server(1), z2: server(2), z3: server(3), k: broker("z1:2181") })])
+    return interpretOne([compose({ z1: server(1), z2: server(2), z3: server(3), k: broker("z1:2181") })])
   }
 
   test.each([",", " ", ";", ";2181,", ";2181;"])("an unknown image may have '%s' between servers", (separator) => {
@@ -79,7 +86,7 @@ describe("ZooKeeper", () => {
   test("the client port identifies a server that uses the network of its machine", () => {
     const host = { network_mode: "host" }
     const list = "server.1=localhost:2888:3888;2182 server.2=localhost:2889:3889;2183"
-    const found = meanings([
+    const found = interpretAll([
       compose({
         one: service("confluentinc/cp-zookeeper:7.6.1", { ZOOKEEPER_CLIENT_PORT: 2190 }, host),
         z1: service("zookeeper:3.8", { ZOO_MY_ID: 1, ZOO_SERVERS: list }, host),
@@ -97,7 +104,9 @@ describe("ZooKeeper", () => {
   })
 
   test("a host that no server has is named", () => {
-    const { reading } = meaning([compose({ a: service("zookeeper"), b: service("zookeeper"), k: broker("zk:2181") })])
+    const { reading } = interpretOne([
+      compose({ a: service("zookeeper"), b: service("zookeeper"), k: broker("zk:2181") }),
+    ])
     expect(reading.notes.join()).toContain(
       "found no ZooKeeper server at zk, which zookeeper.connect names. The ensemble of a",
     )
@@ -111,7 +120,7 @@ describe("ZooKeeper", () => {
   ])("three pods without a list: %j", (container, servers, note) => {
     const spec = { replicas: 3, template: { spec: { containers: [{ name: "zk", ...container }] } } }
     const set = { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "zk" }, spec }
-    const { cluster, reading } = meaning([JSON.stringify(set)])
+    const { cluster, reading } = interpretOne([JSON.stringify(set)])
     expect(cluster.metadata).toMatchObject({ servers })
     expect(reading.notes.filter((says) => /standalone|ensemble/.test(says)).join()).toMatch(note)
   })
@@ -137,12 +146,14 @@ describe("images", () => {
     ["acme/kafka:2.1.7", "a current Kafka"],
     ["acme/my-kafka:3.5.0", "a current Kafka"],
   ])("%s is treated as %s", (image, release) => {
-    expect(meaning([compose(withZooKeeper(1, {}, image))]).reading.notes.join()).toContain(`treated as ${release} with`)
+    expect(interpretOne([compose(withZooKeeper(1, {}, image))]).reading.notes.join()).toContain(
+      `treated as ${release} with`,
+    )
   })
 
   test("a tag from before KRaft is not that of a Kafka with roles", () => {
     const k = service("acme/kafka:1.0.0", { KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: "broker,controller" })
-    expect(meaning([compose({ k })]).reading.notes.join()).toContain("treated as a current Kafka")
+    expect(interpretOne([compose({ k })]).reading.notes.join()).toContain("treated as a current Kafka")
   })
 })
 

@@ -1,28 +1,36 @@
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { formatSuggestion, joinTruncated } from "../../../support/nearest.ts"
-import { mistakeAt } from "../files/mistake.ts"
-import type { Configured, ConfiguredTopic, Described, Observed, Place, Setting, Unused } from "../files/setting.ts"
-import { clustersOf, type Processes } from "./clusters.ts"
-import { idIn, rolesOf, settingOf } from "./values.ts"
+import { newInputError } from "../files/mistake.ts"
+import type {
+  ClusterInput,
+  ConfiguredProcess,
+  ConfiguredTopic,
+  InputLocation,
+  InputSetting,
+  ObservedProcess,
+  UnusedInput,
+} from "../files/setting.ts"
+import { type ClusterProcesses, groupClusters } from "./clusters.ts"
+import { parseId, rolesOf, settingOf } from "./values.ts"
 
 /** All that the input says of one cluster. */
-export interface Parts extends Processes {
+export interface ClusterParts extends ClusterProcesses {
   readonly name: string
   readonly topics: readonly ConfiguredTopic[]
-  readonly observed: readonly Observed[]
-  readonly defaults: readonly Setting[]
-  readonly kraft: Place | undefined
-  readonly release: Setting | undefined
+  readonly observed: readonly ObservedProcess[]
+  readonly defaults: readonly InputSetting[]
+  readonly kraft: InputLocation | undefined
+  readonly release: InputSetting | undefined
   /** The host names of servers that do not start. */
   readonly stopped: readonly string[]
 }
 
-type Named = Processes & { readonly name: string; readonly label: string | undefined }
+type Named = ClusterProcesses & { readonly name: string; readonly label: string | undefined }
 
 /** The ids that a file gives to a process. */
-export const idsOf = (process: Configured): readonly number[] => {
-  const id = idIn(settingOf(process, "node.id")) ?? idIn(settingOf(process, "broker.id"))
+export const idsOf = (process: ConfiguredProcess): readonly number[] => {
+  const id = parseId(settingOf(process, "node.id")) ?? parseId(settingOf(process, "broker.id"))
   return process.ids ?? (id === undefined || process.count > 1 ? [] : [id])
 }
 
@@ -35,10 +43,10 @@ export function replicaIds(topics: readonly ConfiguredTopic[]): ReadonlySet<numb
 }
 
 /** Whether a tool has shown the cluster. Its quorum has then formed, whatever the files say. */
-export const isRunning = ({ observed, topics }: Parts): boolean =>
+export const isRunning = ({ observed, topics }: ClusterParts): boolean =>
   observed.length > 0 || topics.some(({ partitions }) => partitions !== undefined)
 
-function named(processes: Processes): Named {
+function nameCluster(processes: ClusterProcesses): Named {
   const all = [...processes.kafka, ...processes.ensembles.flat()]
   const label = processes.kafka[0]?.cluster
   const first = processes.kafka.find((one) => rolesOf(one).isBroker) ?? all[0]
@@ -46,28 +54,28 @@ function named(processes: Processes): Named {
 }
 
 /** Sorts the input into clusters, and names the parts that belong to none. With `wanted`, only that cluster is left. */
-export function partsOf(
-  described: readonly Described[],
+export function splitIntoClusters(
+  described: readonly ClusterInput[],
   wanted: string | undefined,
-): { readonly clusters: readonly Parts[]; readonly unused: readonly Unused[] } {
+): { readonly clusters: readonly ClusterParts[]; readonly unused: readonly UnusedInput[] } {
   const processes = described.flatMap((one) => one.processes ?? [])
   const topics = described.flatMap((one) => one.topics ?? [])
   const observed = described.flatMap((one) => one.observed ?? [])
   const defaults = described.flatMap((one) => one.defaults ?? [])
   const kraft = described.find((one) => one.kraft !== undefined)?.kraft
   const all = allClusters(processes, topics)
-  const clusters = wanted === undefined ? all : [chosen(all, wanted)]
+  const clusters = wanted === undefined ? all : [chooseCluster(all, wanted)]
   const shown = [...topics.filter(({ cluster }) => cluster === undefined), ...observed, ...defaults]
   const ids = [...replicaIds(topics), ...observed.map(({ id }) => id)]
   const fitting = clusters.filter(({ kafka }) => ids.length > 0 && ids.every((id) => kafka.flatMap(idsOf).includes(id)))
-  const ownerOf = (place: Place): Named | undefined => {
+  const ownerOf = (place: InputLocation): Named | undefined => {
     // A service of a Compose file may create topics.
     const creator = processes.findLast(({ file, line }) => file === place.file && line <= place.line)
     if (creator !== undefined && all.length > 1) return all.find(({ kafka }) => kafka.includes(creator))
     const [only, other] = clusters.length === 1 ? clusters : fitting
     if (only !== undefined && other === undefined) return only
     const names = joinTruncated(clusters.map(({ name }) => name))
-    throw mistakeAt(
+    throw newInputError(
       place,
       `expected one cluster for this, found ${clusters.length}; choose it with --cluster: ${names}`,
     )
@@ -107,8 +115,8 @@ export function partsOf(
 }
 
 /** Without processes, the topics say which clusters there are. */
-function allClusters(processes: readonly Configured[], topics: readonly ConfiguredTopic[]): readonly Named[] {
-  if (processes.length > 0) return clustersOf(processes).map(named)
+function allClusters(processes: readonly ConfiguredProcess[], topics: readonly ConfiguredTopic[]): readonly Named[] {
+  if (processes.length > 0) return groupClusters(processes).map(nameCluster)
   const labels = [...new Set(topics.flatMap(({ cluster }) => cluster ?? []))]
   return (labels.length === 0 ? [undefined] : labels).map((label) => ({
     kafka: [],
@@ -118,7 +126,7 @@ function allClusters(processes: readonly Configured[], topics: readonly Configur
   }))
 }
 
-function chosen(clusters: readonly Named[], wanted: string): Named {
+function chooseCluster(clusters: readonly Named[], wanted: string): Named {
   const found =
     clusters.find(({ name }) => name === wanted) ??
     clusters.find(({ kafka, ensembles }) => [...kafka, ...ensembles.flat()].some(({ name }) => name === wanted))

@@ -5,37 +5,37 @@ import { QuorateError } from "../../../support/errors.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
 import { formatCount } from "../../../support/text.ts"
-import { modelledMost } from "../cluster.ts"
-import type { ConfiguredTopic, Setting } from "../files/setting.ts"
+import { modelSizeMax } from "../cluster.ts"
+import type { ConfiguredTopic, InputSetting } from "../files/setting.ts"
 import { labelsOf } from "../kinds.ts"
-import type { Layout, Topic } from "../layout.ts"
-import { decidersOfMinimum, noteControllerCopies } from "./controller-defaults.ts"
+import type { ClusterLayout, ClusterTopic } from "../layout.ts"
+import { findMinIsrSources, noteControllerReplication } from "./controller-defaults.ts"
 import {
-  agreed,
-  allCopies,
-  type Default,
-  defaultCopies,
-  defaultMinimum,
+  allReplicas,
+  type BrokerDefault,
+  defaultMinIsr,
+  defaultReplication,
   defaultUnclean,
-  leaned,
-  offsetsCopies,
-  transactionCopies,
-  transactionMinimum,
+  offsetsReplication,
+  pickExtremeDefault,
+  resolveDefault,
+  transactionMinIsr,
+  transactionReplication,
 } from "./defaults.ts"
-import type { Findings } from "./findings.ts"
-import type { Given } from "./given.ts"
+import type { Interpretation } from "./findings.ts"
+import type { ClusterOverrides } from "./given.ts"
 import type { KafkaNode } from "./nodes.ts"
-import { type Parts, replicaIds } from "./parts.ts"
-import type { Servers } from "./servers.ts"
-import { countOf, settingOf, switchOf } from "./values.ts"
+import { type ClusterParts, replicaIds } from "./parts.ts"
+import type { ClusterServers } from "./servers.ts"
+import { parseBoolean, parseCount, settingOf } from "./values.ts"
 
 const offsetsName = "__consumer_offsets"
 const transactionsName = "__transaction_state"
 
 /** A cluster whose topics are to be found. */
-export interface Around extends Servers {
-  readonly parts: Parts
-  readonly given: Given
+export interface TopicContext extends ClusterServers {
+  readonly parts: ClusterParts
+  readonly overrides: ClusterOverrides
   readonly profiles: ReleaseProfiles | undefined
   /** Without files it is the default cluster, whose topics have as many replicas as fit, up to three. */
   readonly hasFiles: boolean
@@ -45,97 +45,103 @@ export interface Around extends Servers {
  * The topics of a cluster with their settings: those of an option, of the topic, of the brokers, or of Kafka. Kafka's are in
  * `ReplicationConfigs`, `ServerLogConfigs`, `GroupCoordinatorConfig` and `TransactionLogConfig`.
  */
-export function topicsOf(
-  around: Around,
-  findings: Findings,
-): Pick<Layout, "topics" | "offsets" | "transactions" | "usesTransactions"> {
-  const { parts, given, nodes, metadata, profiles, hasFiles } = around
+export function buildTopics(
+  context: TopicContext,
+  interpretation: Interpretation,
+): Pick<ClusterLayout, "topics" | "offsets" | "transactions" | "usesTransactions"> {
+  const { parts, overrides, nodes, metadata, profiles, hasFiles } = context
   const release = profiles?.kafka?.replace("kafka-", "")
   const brokers = nodes.filter(({ isBroker }) => isBroker)
-  if ((given.replicationFactor ?? 0) > brokers.length) {
+  if ((overrides.replicationFactor ?? 0) > brokers.length) {
     const expected = `at most ${brokers.length}, the number of brokers, because each replica needs a broker of its own`
-    throw new QuorateError("USAGE", `--replication: expected ${expected}, found ${given.replicationFactor}`)
+    throw new QuorateError("USAGE", `--replication: expected ${expected}, found ${overrides.replicationFactor}`)
   }
   // A default is looked up when a topic needs it, so that only those are named that matter.
   const known = new Map<string, unknown>()
-  const ofBrokers = <T>(setting: Default<T>, standard: T, among: readonly KafkaNode[] = brokers): T =>
+  const ofBrokers = <T>(setting: BrokerDefault<T>, standard: T, among: readonly KafkaNode[] = brokers): T =>
     cached(
       known,
       setting.name,
-      () => leaned(setting, among, parts, findings) ?? agreed(among, setting, standard, findings),
+      () =>
+        pickExtremeDefault(setting, among, parts, interpretation) ??
+        resolveDefault(among, setting, standard, interpretation),
     ) as T
-  const isDescribed = parts.kafka.length > 0 || brokers.some((broker) => settingOf(broker, defaultCopies.name))
+  const isDescribed = parts.kafka.length > 0 || brokers.some((broker) => settingOf(broker, defaultReplication.name))
   if (!isDescribed && parts.topics.every(({ partitions }) => partitions === undefined))
-    findings.guess(
+    interpretation.guess(
       "unset",
       "the input has no broker settings. Add the brokers' configuration files, or the output of kafka-topics --describe",
     )
   const usual = Math.min(3, brokers.length)
-  const copies = (): number => {
-    if (!known.has(defaultCopies.name)) noteControllerCopies(nodes, findings)
-    return ofBrokers(defaultCopies, hasFiles ? 1 : usual)
+  const replicas = (): number => {
+    if (!known.has(defaultReplication.name)) noteControllerReplication(nodes, interpretation)
+    return ofBrokers(defaultReplication, hasFiles ? 1 : usual)
   }
-  const deciders = given.minInsyncReplicas === undefined ? decidersOfMinimum(nodes, parts, release, findings) : brokers
+  const deciders =
+    overrides.minInsyncReplicas === undefined ? findMinIsrSources(nodes, parts, release, interpretation) : brokers
   const minimum = (): number =>
-    ofBrokers(defaultMinimum, hasFiles ? 1 : Math.min(2, given.replicationFactor ?? usual), deciders)
+    ofBrokers(defaultMinIsr, hasFiles ? 1 : Math.min(2, overrides.replicationFactor ?? usual), deciders)
   // With KRaft, the controller elects leaders by its own setting.
   const unclean = (): boolean => ofBrokers(defaultUnclean, isUncleanByDefault(profiles ?? {}, metadata), nodes)
-  const listed = merged(parts.topics)
-  const isPlaced = fitsPlacement(around, findings)
-  const topicOf = (topic: Listed, standard: Standards, options: Given): Topic => {
-    const own = <T>(setting: Setting | undefined, read: (setting: Setting) => T): T | undefined => {
+  const listed = mergeTopics(parts.topics)
+  const isPlaced = fitsPlacement(context, interpretation)
+  const buildTopic = (topic: Listed, standard: TopicDefaults, options: ClusterOverrides): ClusterTopic => {
+    const own = <T>(setting: InputSetting | undefined, read: (setting: InputSetting) => T): T | undefined => {
       if (setting !== undefined)
-        findings.take(setting, setting.value, `${setting.name} of ${topic.name}`, topic.name ?? "")
+        interpretation.take(setting, setting.value, `${setting.name} of ${topic.name}`, topic.name ?? "")
       return setting && read(setting)
     }
     const { name, partitions = [] } = topic
-    const present = own(topic.replicationFactor, countOf) ?? partitions[0]?.replicas.length
-    const replicationFactor = options.replicationFactor ?? present ?? standard.copies()
+    const present = own(topic.replicationFactor, parseCount) ?? partitions[0]?.replicas.length
+    const replicationFactor = options.replicationFactor ?? present ?? standard.replicas()
     const hidden =
-      topic.file === undefined ? undefined : findings.lean(["topic settings"], { best: 1, worst: allCopies })
-    const minimum = options.minInsyncReplicas ?? own(topic.minInsyncReplicas, countOf) ?? hidden ?? standard.minimum()
+      topic.file === undefined
+        ? undefined
+        : interpretation.pickExtreme(["topic settings"], { best: 1, worst: allReplicas })
+    const minimum =
+      options.minInsyncReplicas ?? own(topic.minInsyncReplicas, parseCount) ?? hidden ?? standard.minimum()
     return {
       name: name === null ? null : escapeControlCharacters(name),
       replicationFactor,
-      minInsyncReplicas: minimum === allCopies ? replicationFactor : minimum,
-      uncleanElection: options.uncleanElection ?? own(topic.uncleanElection, switchOf) ?? standard.unclean(),
+      minInsyncReplicas: minimum === allReplicas ? replicationFactor : minimum,
+      uncleanElection: options.uncleanElection ?? own(topic.uncleanElection, parseBoolean) ?? standard.unclean(),
       partitions: isPlaced && partitions.length > 0 && replicationFactor === present ? partitions : undefined,
     }
   }
-  const internal = (name: string, standard: Standards, options: Given): Topic =>
-    topicOf(listed.get(name) ?? { name }, standard, options)
+  const internal = (name: string, standard: TopicDefaults, options: ClusterOverrides): ClusterTopic =>
+    buildTopic(listed.get(name) ?? { name }, standard, options)
   // Kafka 0.10 has no transactions, and creates its topic for offsets on the brokers that there are (KIP-115).
   const isEarly = profiles?.kafka === "kafka-0.10"
-  const ofOffsets = (): number => ofBrokers(offsetsCopies, hasFiles ? 3 : usual)
+  const ofOffsets = (): number => ofBrokers(offsetsReplication, hasFiles ? 3 : usual)
   const offsets = internal(
     offsetsName,
-    { copies: () => (isEarly ? Math.min(ofOffsets(), brokers.length) : ofOffsets()), minimum, unclean },
-    { ...given, replicationFactor: undefined },
+    { replicas: () => (isEarly ? Math.min(ofOffsets(), brokers.length) : ofOffsets()), minimum, unclean },
+    { ...overrides, replicationFactor: undefined },
   )
   const ofTransactions = {
-    copies: () => ofBrokers(transactionCopies, hasFiles ? 3 : usual),
-    minimum: () => ofBrokers(transactionMinimum, hasFiles ? 2 : Math.min(2, usual)),
+    replicas: () => ofBrokers(transactionReplication, hasFiles ? 3 : usual),
+    minimum: () => ofBrokers(transactionMinIsr, hasFiles ? 2 : Math.min(2, usual)),
     unclean: () => false,
   }
   const transactions = isEarly ? null : internal(transactionsName, ofTransactions, {})
   const ofListed = (): number => {
-    if (isDescribed) return copies()
-    findings.assume(`replication factor ${usual} where none is given`)
-    return leaned(defaultCopies, brokers, parts, findings) ?? usual
+    if (isDescribed) return replicas()
+    interpretation.assume(`replication factor ${usual} where none is given`)
+    return pickExtremeDefault(defaultReplication, brokers, parts, interpretation) ?? usual
   }
   const own = [...listed.values()]
     .filter(({ name }) => name !== offsetsName && name !== transactionsName)
-    .map((topic) => topicOf(topic, { copies: ofListed, minimum, unclean }, given))
+    .map((topic) => buildTopic(topic, { replicas: ofListed, minimum, unclean }, overrides))
   // The output of a tool may have Kafka's own topics only, and then nothing is known of others.
   const shown = isDescribed ? [] : [offsets, transactions ?? []].flat().filter(({ name }) => listed.has(name ?? ""))
   const named = own.length > 0 ? own : shown
-  const all = named.length > 0 ? named : [topicOf({ name: null }, { copies, minimum, unclean }, given)]
-  const topics = withinModel(all, [offsets, transactions ?? offsets], brokers.length, findings)
-  noteOptions([...listed.values()], given, findings)
-  noteMinimum([...topics, offsets], release, findings)
+  const all = named.length > 0 ? named : [buildTopic({ name: null }, { replicas, minimum, unclean }, overrides)]
+  const topics = dropOversized(all, [offsets, transactions ?? offsets], brokers.length, interpretation)
+  noteOptions([...listed.values()], overrides, interpretation)
+  noteMinimum([...topics, offsets], release, interpretation)
   const constraint = brokers.map((one) => settingOf(one, "confluent.log.placement.constraints")).find(Boolean)
   if (constraint !== undefined)
-    findings.note(
+    interpretation.note(
       constraint,
       "Confluent's placement constraints are not read. Add the output of kafka-topics --describe for the actual replicas",
       "settings",
@@ -149,21 +155,21 @@ export function topicsOf(
     transactions,
     usesTransactions:
       isConfigured ||
-      findings.lean([transactionCopies.name, transactionMinimum.name], { worst: true }) ||
+      interpretation.pickExtreme([transactionReplication.name, transactionMinIsr.name], { worst: true }) ||
       listed.has(transactionsName),
   }
 }
 
 type Listed = Omit<Partial<ConfiguredTopic>, "name"> & { readonly name: string | null }
 
-interface Standards {
-  readonly copies: () => number
+interface TopicDefaults {
+  readonly replicas: () => number
   readonly minimum: () => number
   readonly unclean: () => boolean
 }
 
 /** What several files say of one topic. A running cluster knows better than a resource. */
-export function merged(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, ConfiguredTopic> {
+export function mergeTopics(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, ConfiguredTopic> {
   const entries = [...groupBy(topics, ({ name }) => name)].map(([name, same]) => {
     const shownLast = same.toSorted((a, b) => Number(a.partitions !== undefined) - Number(b.partitions !== undefined))
     const fields = shownLast.flatMap((one) => Object.entries(one).filter(([, value]) => value !== undefined))
@@ -173,18 +179,25 @@ export function merged(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, 
 }
 
 /** With fewer brokers than the input has, the partitions must be elsewhere. */
-function fitsPlacement({ parts, nodes, given }: Around, findings: Findings): boolean {
+function fitsPlacement({ parts, nodes, overrides }: TopicContext, interpretation: Interpretation): boolean {
   const brokers = new Set(nodes.flatMap(({ id, isBroker }) => (isBroker ? id : [])))
   if ([...replicaIds(parts.topics)].every((id) => brokers.has(id))) return true
-  findings.note(undefined, `with --brokers ${given.brokers}, the replicas and the ISR of the input are not used`)
+  interpretation.note(
+    undefined,
+    `with --brokers ${overrides.brokers}, the replicas and the ISR of the input are not used`,
+  )
   return false
 }
 
-function noteOptions(topics: readonly ConfiguredTopic[], given: Given, findings: Findings): void {
-  const { replicationFactor, minInsyncReplicas, uncleanElection } = given
+function noteOptions(
+  topics: readonly ConfiguredTopic[],
+  overrides: ClusterOverrides,
+  interpretation: Interpretation,
+): void {
+  const { replicationFactor, minInsyncReplicas, uncleanElection } = overrides
   const note = (option: string, what: string, isReplaced: (topic: ConfiguredTopic) => boolean): void => {
     const count = topics.filter((topic) => topic.name !== transactionsName && isReplaced(topic)).length
-    if (count > 0) findings.note(undefined, `${option} replaces ${what} of ${formatCount(count, "topic")}`)
+    if (count > 0) interpretation.note(undefined, `${option} replaces ${what} of ${formatCount(count, "topic")}`)
   }
   if (replicationFactor !== undefined)
     note(`--replication ${replicationFactor}`, "the replication factor and assignment", (topic) => {
@@ -198,38 +211,42 @@ function noteOptions(topics: readonly ConfiguredTopic[], given: Given, findings:
   if (uncleanElection !== undefined) note("--unclean", "the setting", (topic) => topic.uncleanElection !== undefined)
 }
 
-const namesOf = (topics: readonly Topic[]): string => joinTruncated(labelsOf(topics), 3)
+const namesOf = (topics: readonly ClusterTopic[]): string => joinTruncated(labelsOf(topics), 3)
 
 /** Leaves out the topics with more replicas than the model has. If Kafka's own are among them, or all others, nothing can be said. */
-function withinModel(
-  all: readonly Topic[],
-  internal: readonly Topic[],
+function dropOversized(
+  all: readonly ClusterTopic[],
+  internal: readonly ClusterTopic[],
   brokers: number,
-  findings: Findings,
-): readonly Topic[] {
-  const isLarge = ({ replicationFactor, partitions }: Topic): boolean =>
-    partitions?.some(({ isr }) => isr.length > modelledMost) ??
-    (replicationFactor > modelledMost && replicationFactor <= brokers)
+  interpretation: Interpretation,
+): readonly ClusterTopic[] {
+  const isLarge = ({ replicationFactor, partitions }: ClusterTopic): boolean =>
+    partitions?.some(({ isr }) => isr.length > modelSizeMax) ??
+    (replicationFactor > modelSizeMax && replicationFactor <= brokers)
   const topics = all.filter((topic) => !isLarge(topic))
   const large = [...all, ...internal].filter(isLarge)
   if (topics.length === 0 || internal.some(isLarge))
     throw new QuorateError(
       "BAD_SPEC",
-      `${namesOf(large)}: expected at most ${modelledMost} replicas, the model's limit`,
+      `${namesOf(large)}: expected at most ${modelSizeMax} replicas, the model's limit`,
     )
   if (large.length > 0)
-    findings.note(
+    interpretation.note(
       undefined,
-      `the model supports at most ${modelledMost} replicas, so it skips ${namesOf(large)}`,
+      `the model supports at most ${modelSizeMax} replicas, so it skips ${namesOf(large)}`,
       "unseen",
     )
   return topics
 }
 
-function noteMinimum(topics: readonly Topic[], release: string | undefined, findings: Findings): void {
+function noteMinimum(
+  topics: readonly ClusterTopic[],
+  release: string | undefined,
+  interpretation: Interpretation,
+): void {
   const short = topics.filter(({ replicationFactor, minInsyncReplicas }) => minInsyncReplicas > replicationFactor)
   if (short.length === 0 || compareVersions(release ?? "0", "3.7") >= 0) return
   const version = release === undefined ? ". The latest behaviour is assumed; set the version with --kafka VERSION" : ""
   const says = `min.insync.replicas exceeds the replication factor for ${namesOf(short)}. Before Kafka 3.7, acks=all writes then always fail`
-  findings.note(undefined, says + version, release === undefined ? "release" : undefined)
+  interpretation.note(undefined, says + version, release === undefined ? "release" : undefined)
 }

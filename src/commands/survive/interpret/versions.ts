@@ -3,43 +3,46 @@ import { findReleaseProfile } from "../../../driver/release.ts"
 import { parseReleaseName } from "../../../formats/spec/release-names.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import type { Metadata } from "../cluster.ts"
-import type { Configured, Setting } from "../files/setting.ts"
-import type { Findings } from "./findings.ts"
-import type { Given } from "./given.ts"
-import type { Parts } from "./parts.ts"
+import type { MetadataQuorum } from "../cluster.ts"
+import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"
+import type { Interpretation } from "./findings.ts"
+import type { ClusterOverrides } from "./given.ts"
+import type { ClusterParts } from "./parts.ts"
 
-type Versioned = Pick<Configured, "version">
+type Versioned = Pick<ConfiguredProcess, "version">
 
-const versionsOf = (processes: readonly Versioned[]): readonly Setting[] =>
+const versionsOf = (processes: readonly Versioned[]): readonly InputSetting[] =>
   processes.flatMap(({ version }) => version ?? []).sort((a, b) => compareVersions(a.value, b.value))
 
-const kafkaOf = ({ kafka, release }: Parts): readonly Versioned[] => (release ? [{ version: release }] : kafka)
+const kafkaOf = ({ kafka, release }: ClusterParts): readonly Versioned[] => (release ? [{ version: release }] : kafka)
 
 /** The release of Kafka. During an upgrade there are two, and the old one has more of the bugs. */
-export const releaseOf = (parts: Parts, given: Given): string | undefined =>
-  parseReleaseName(given.kafka ?? "")?.version ?? versionsOf(kafkaOf(parts))[0]?.value
+export const releaseOf = (parts: ClusterParts, overrides: ClusterOverrides): string | undefined =>
+  parseReleaseName(overrides.kafka ?? "")?.version ?? versionsOf(kafkaOf(parts))[0]?.value
 
 /** The oldest release of ZooKeeper that a server runs. */
-export const zooKeeperReleaseOf = ({ ensembles }: Parts): string | undefined => versionsOf(ensembles.flat())[0]?.value
+export const zooKeeperReleaseOf = ({ ensembles }: ClusterParts): string | undefined =>
+  versionsOf(ensembles.flat())[0]?.value
 
 /** The versions whose rules apply, with what there is to say of them. */
-export function profilesFrom(
-  parts: Parts,
-  given: Given,
-  { kind }: Metadata,
-  findings: Findings,
+export function chooseProfiles(
+  parts: ClusterParts,
+  overrides: ClusterOverrides,
+  { kind }: MetadataQuorum,
+  interpretation: Interpretation,
 ): ReleaseProfiles | undefined {
   const system = kind === "kraft" ? "kraft" : "cluster"
   // The last release that refuses all writes if the minimum is above the copies.
-  const release = given.kafka ?? findings.lean(["release"], { worst: "3.6" })
-  const kafka = release === undefined ? oldest(kafkaOf(parts), system, findings) : ofOption(release, system)
-  const zookeeper = kind === "kraft" ? undefined : oldest(parts.ensembles.flat(), "zookeeper", findings)
+  const release = overrides.kafka ?? interpretation.pickExtreme(["release"], { worst: "3.6" })
+  const kafka =
+    release === undefined ? findOldestProfile(kafkaOf(parts), system, interpretation) : findProfile(release, system)
+  const zookeeper =
+    kind === "kraft" ? undefined : findOldestProfile(parts.ensembles.flat(), "zookeeper", interpretation)
   if (kafka === undefined && zookeeper === undefined) return undefined
   return { ...(kafka !== undefined && { kafka }), ...(zookeeper !== undefined && { zookeeper }) }
 }
 
-function ofOption(release: string, system: "cluster" | "kraft"): string {
+function findProfile(release: string, system: "cluster" | "kraft"): string {
   const found = findReleaseProfile(system, release)
   if (typeof found === "string") throw new QuorateError("USAGE", `--kafka: ${found}`)
   return found.profile.name
@@ -48,16 +51,16 @@ function ofOption(release: string, system: "cluster" | "kraft"): string {
 /** The first release that each model has rules for. They are closer to an older release than the current ones are. */
 const earliest = { cluster: "0.10.2", kraft: "3.3", zookeeper: "3.4.14" } as const
 
-function oldest(
+function findOldestProfile(
   processes: readonly Versioned[],
   system: keyof typeof earliest,
-  findings: Findings,
+  interpretation: Interpretation,
 ): string | undefined {
   const [version, ...others] = versionsOf(processes)
   if (version === undefined) return undefined
   const { value } = version
   const name = system === "zookeeper" ? "ZooKeeper" : "Kafka"
-  const note = (says: string): void => findings.note(version, `${name} ${value}: ${says}`)
+  const note = (says: string): void => interpretation.note(version, `${name} ${value}: ${says}`)
   const own = findReleaseProfile(system, version.behavesAs ?? value)
   const isOlder = typeof own === "string" && compareVersions(value, earliest[system]) < 0
   const found = isOlder ? findReleaseProfile(system, earliest[system]) : own
@@ -67,7 +70,7 @@ function oldest(
     )
     return undefined
   }
-  findings.take(version, value, name)
+  interpretation.take(version, value, name)
   if (isOlder) note(`modelled as ${found.profile.name}, the oldest supported version`)
   const newer = others.find((one) => one.value !== value)
   if (newer !== undefined) note(`other servers run ${newer.value}. All are modelled as ${value}`)

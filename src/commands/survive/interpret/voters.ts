@@ -1,13 +1,13 @@
 import { joinTruncated } from "../../../support/nearest.ts"
 import { formatCount } from "../../../support/text.ts"
 import { controllersOf, votersIn } from "./addresses.ts"
-import type { Findings } from "./findings.ts"
-import { freeIds, type KafkaNode, nodeLike } from "./nodes.ts"
-import type { Parts } from "./parts.ts"
+import type { Interpretation } from "./findings.ts"
+import { findFreeIds, type KafkaNode, nodeLike } from "./nodes.ts"
+import type { ClusterParts } from "./parts.ts"
 import { type HasSettings, settingOf } from "./values.ts"
 
 /** Whether the input shows controllers, or brokers that need them. `process.roles=broker` alone does not: Strimzi has it with ZooKeeper. */
-export const showsKraft = (nodes: readonly KafkaNode[], { observed, kraft }: Parts): boolean =>
+export const showsKraft = (nodes: readonly KafkaNode[], { observed, kraft }: ClusterParts): boolean =>
   kraft !== undefined ||
   observed.some(({ role }) => role !== "broker") ||
   nodes.some(
@@ -22,12 +22,16 @@ export const hasRoles = (process: HasSettings): boolean => settingOf(process, "p
  * The processes of a cluster with KRaft, in which exactly the voters are controllers. The quorum itself knows best who votes, and
  * then the static list. `controller.quorum.bootstrap.servers` says only where to ask.
  */
-export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: Findings): readonly KafkaNode[] {
-  const ids = voterIds(nodes, parts, findings)
+export function withVoters(
+  nodes: readonly KafkaNode[],
+  parts: ClusterParts,
+  interpretation: Interpretation,
+): readonly KafkaNode[] {
+  const ids = inferVoterIds(nodes, parts, interpretation)
   const described = nodes.filter(({ isController }) => isController)
   const idle = described.filter(({ id }) => !ids.includes(id))
   if (idle[0] !== undefined)
-    findings.note(
+    interpretation.note(
       settingOf(idle[0], "process.roles"),
       `${formatCount(idle.length, "controller")} not among the voters (${joinTruncated(
         idle.map(({ id }) => String(id)),
@@ -43,7 +47,7 @@ export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: 
   const isBroker = known.length > 0 ? known.every((one) => one.isBroker) : isOnlyQuorum && nodes.length < 3
   if (missing.length > 0 && (known.length > 0 || parts.observed.some(({ role }) => role === "controller"))) {
     const which = `${missing.length === 1 ? "controller" : "controllers"} ${joinTruncated(missing.map(String), 8)}`
-    findings.assume(`${which} ${isBroker ? "on brokers" : "on dedicated nodes"}`)
+    interpretation.assume(`${which} ${isBroker ? "on brokers" : "on dedicated nodes"}`)
   }
   return [
     ...nodes
@@ -57,7 +61,7 @@ export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: 
 }
 
 /** The voters whose services the files do not start. */
-export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: Parts): readonly number[] => [
+export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: ClusterParts): readonly number[] => [
   ...new Set(
     nodes
       .flatMap(votersIn)
@@ -67,11 +71,15 @@ export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: Parts): 
 
 const toListVoters = "Add the output of kafka-metadata-quorum describe --status, or --controllers N"
 
-function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findings: Findings): readonly number[] {
+function inferVoterIds(
+  nodes: readonly KafkaNode[],
+  { observed, kafka }: ClusterParts,
+  interpretation: Interpretation,
+): readonly number[] {
   const seen = observed.filter(({ role }) => role === "controller")
   const shown = [...new Set(seen.map(({ id }) => id))]
   if (seen[0] !== undefined) {
-    findings.count(seen[0], "controllers", shown.length)
+    interpretation.count(seen[0], "controllers", shown.length)
     return shown
   }
   const [longest] = nodes.toSorted((a, b) => controllersOf(b).length - controllersOf(a).length)
@@ -80,12 +88,12 @@ function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findi
   const listed = [...new Set(voters.flatMap(({ id }) => id ?? []))]
   if (setting !== undefined && listed.length === voters.length && listed.length > 0) {
     if (nodes.map(votersIn).some(({ length }) => length > 0 && length < voters.length))
-      findings.note(
+      interpretation.note(
         setting,
         `the processes have different lists of voters. The longest is used. ${toListVoters}`,
         "voters",
       )
-    findings.take(setting, String(listed.length), "controllers")
+    interpretation.take(setting, String(listed.length), "controllers")
     return listed
   }
   const described = nodes.filter(({ isController }) => isController)
@@ -93,14 +101,14 @@ function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findi
   const addresses = longest === undefined ? 0 : Math.max(voters.length, controllersOf(longest).length - voters.length)
   const count = Math.max(described.length, isWhole && addresses < 2 ? 0 : addresses) || 3
   const place = described[0] && settingOf(described[0], "process.roles")
-  if (isWhole && place !== undefined) findings.count(place, "controllers", count)
+  if (isWhole && place !== undefined) interpretation.count(place, "controllers", count)
   const where = described.length === 0 ? " on dedicated nodes" : ""
-  if (!isWhole || count > described.length) findings.assume(formatCount(count, "controller") + where)
-  if (!isWhole && addresses < 2) findings.guess("voters", `the input does not list the voters. ${toListVoters}`)
+  if (!isWhole || count > described.length) interpretation.assume(formatCount(count, "controller") + where)
+  if (!isWhole && addresses < 2) interpretation.guess("voters", `the input does not list the voters. ${toListVoters}`)
   const ids = described.map(({ id }) => id)
   return [
     ...ids,
-    ...freeIds(
+    ...findFreeIds(
       nodes.map(({ id }) => id),
       count - ids.length,
     ),
@@ -112,7 +120,7 @@ export function withVoterCount(nodes: readonly KafkaNode[], count: number): read
   const model = nodes.find(({ isController }) => isController)
   const candidates = model?.isBroker ? nodes : nodes.filter(({ isController }) => isController)
   const voters = candidates.toSorted((a, b) => Number(b.isController) - Number(a.isController)).slice(0, count)
-  const more = freeIds(
+  const more = findFreeIds(
     nodes.map(({ id }) => id),
     count - voters.length,
   )

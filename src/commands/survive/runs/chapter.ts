@@ -10,20 +10,20 @@ import { partition } from "./one-partition.ts"
 import { storedPartition } from "./records.ts"
 
 /** One event of a timeline, and the partition's state once the cluster has settled. */
-export interface Chapter {
+export interface SurvivalEvent {
   readonly event: string
   /** Null if the partition has no live leader. */
   readonly leader: number | null
   /** In an ensemble without Kafka, the leader and its followers. */
   readonly isr: readonly number[]
   /** What a diagram shows of it. Only a page needs that. */
-  readonly draw: () => Scene
+  readonly draw: () => EventDiagram
   /** The run of the model up to here. Only a trace needs that. */
-  readonly retrace: () => Retraced
+  readonly retrace: () => RetracedRun
 }
 
 /** The steps of a model from its start state on. */
-export interface Retraced {
+export interface RetracedRun {
   readonly system: "cluster" | "kraft" | "zookeeper"
   readonly config: unknown
   readonly steps: readonly Step[]
@@ -34,7 +34,7 @@ export interface Retraced {
 }
 
 /** An event as a diagram shows it. */
-export interface Scene {
+export interface EventDiagram {
   readonly kind: ActionKind
   /** Each process before the event, and after it. */
   readonly before: Summary
@@ -51,7 +51,11 @@ interface Before {
   readonly situation: DriverState
 }
 
-export function chapterOf({ replicas, driver, situation }: Before, after: DriverState, event: string): Chapter {
+export function createTimelineEvent(
+  { replicas, driver, situation }: Before,
+  after: DriverState,
+  event: string,
+): SurvivalEvent {
   const { leader, isr = [] } = storedPartition(driver, after.state) ?? {}
   const realId = (broker: number): number => replicas[broker - 1]?.id ?? broker
   return {
@@ -59,8 +63,8 @@ export function chapterOf({ replicas, driver, situation }: Before, after: Driver
     leader: leader != null && isUp(after.state, leader) ? realId(leader) : null,
     isr: isr.map(realId),
     draw: () =>
-      renumbered(
-        sceneOf(driver.model, situation.state, after.state, trailsBetween(situation.trail, after.trail)),
+      renumber(
+        drawEvent(driver.model, situation.state, after.state, trailsBetween(situation.trail, after.trail)),
         realId,
         brokerWords,
       ),
@@ -81,7 +85,7 @@ const idFacts = ["leader", "ISR", "ELR", "controller"]
 const brokerWords = "brokers?|controller|leader|ISR|replicas|target"
 
 /** A scene with the real ids of its servers. `words` is a pattern for what comes before such ids. */
-export function renumbered(scene: Scene, realId: (id: number) => number, words: string): Scene {
+export function renumber(diagram: EventDiagram, realId: (id: number) => number, words: string): EventDiagram {
   const idsInText = new RegExp(String.raw`\b(?:${words}) \d+(?:(?:, ?| and )\d+)*`, "g")
   const ids = (text: string): string => text.replaceAll(/\d+/g, (id) => String(realId(Number(id))))
   const named = (text: string): string => text.replaceAll(idsInText, ids)
@@ -90,23 +94,23 @@ export function renumbered(scene: Scene, realId: (id: number) => number, words: 
       Object.entries(columns).map(([name, value]) => [named(name), idFacts.includes(name) ? ids(value) : value]),
     )
   return {
-    kind: scene.kind,
-    before: summary(scene.before),
-    after: summary(scene.after),
-    arrows: scene.arrows.map((arrow) => ({ ...arrow, from: named(arrow.from), to: named(arrow.to) })),
-    happened: scene.happened.map(named),
+    kind: diagram.kind,
+    before: summary(diagram.before),
+    after: summary(diagram.after),
+    arrows: diagram.arrows.map((arrow) => ({ ...arrow, from: named(arrow.from), to: named(arrow.to) })),
+    happened: diagram.happened.map(named),
   }
 }
 
 const where = { partition }
 
 /** Draws the steps between two states as one event. */
-export function sceneOf<S extends object>(
+export function drawEvent<S extends object>(
   model: Model<S>,
   before: S,
   after: S,
   trails: readonly { readonly from: S; readonly steps: readonly EnabledStep<S>[] }[],
-): Scene {
+): EventDiagram {
   const steps = trails.flatMap(({ from, steps }) => {
     let state = from
     return steps.map((step) => {

@@ -5,13 +5,13 @@ import { type DataPlane, partitionName } from "../../../model/broker/index.ts"
 import { newTopic, partition } from "./one-partition.ts"
 
 /** What became of a record that a client has sent. */
-export interface Written {
+export interface WriteAttempt {
   readonly situation: DriverState
   readonly isAcknowledged: boolean
 }
 
 /** A client sends a record with acks=all, and the cluster settles. */
-export function write(driver: ClusterDriver, situation: DriverState): Written {
+export function write(driver: ClusterDriver, situation: DriverState): WriteAttempt {
   const sent = applyEvent(driver, situation, "Produce", { partition, acks: "all" })
   if (sent === undefined) return { situation, isAcknowledged: false }
   const after = settle(driver, sent)

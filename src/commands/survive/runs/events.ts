@@ -9,8 +9,8 @@ import { write } from "./clients.ts"
 import { partition } from "./one-partition.ts"
 
 /** Something that happens to the processes of the model, after which the cluster settles. */
-export interface Event {
-  readonly does: Deed
+export interface PartitionEvent {
+  readonly does: IncidentKind
   readonly brokers?: readonly BrokerId[]
   /** Of the brokers that come back, these have an empty disk. */
   readonly emptied?: readonly BrokerId[]
@@ -20,20 +20,27 @@ export interface Event {
   readonly quorum?: QuorumChange | "inside"
 }
 
-export type Deed = keyof typeof deeds
+export type IncidentKind = keyof typeof effects
 
-type Effect = (driver: ClusterDriver, situation: DriverState, event: Required<Event>) => DriverState | undefined
+type Effect = (
+  driver: ClusterDriver,
+  situation: DriverState,
+  event: Required<PartitionEvent>,
+) => DriverState | undefined
 
 /** How followers get records. */
-const copying = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
+const replicationActions = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
 
-const quorumAfter = (driver: ClusterDriver, situation: DriverState, { quorum }: Required<Event>): DriverState =>
-  withQuorum(driver, situation, quorum === "inside" ? "none" : quorum)
+const quorumAfter = (
+  driver: ClusterDriver,
+  situation: DriverState,
+  { quorum }: Required<PartitionEvent>,
+): DriverState => withQuorum(driver, situation, quorum === "inside" ? "none" : quorum)
 
 function comeBack(
   driver: ClusterDriver,
   situation: DriverState,
-  event: Required<Event>,
+  event: Required<PartitionEvent>,
   lagging: readonly BrokerId[],
 ): DriverState {
   const started = restartBrokers(driver, restartBrokers(driver, situation, event.emptied, "withoutDisk"), event.brokers)
@@ -44,10 +51,10 @@ function comeBack(
 function writeToLeader(driver: ClusterDriver, situation: DriverState): DriverState | undefined {
   const sent = applyEvent(driver, situation, "Produce", { partition, acks: "1" })
   const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
-  return sent && settle(driver, sent, { without: copying, until: isAnswered })
+  return sent && settle(driver, sent, { without: replicationActions, until: isAnswered })
 }
 
-const deeds = {
+const effects = {
   fail: (driver, situation, event) =>
     settle(driver, quorumAfter(driver, crash(driver, situation, event.brokers, event.servers), event)),
 
@@ -125,11 +132,15 @@ const known = new WeakMap<DriverState, Map<string, DriverState | undefined>>()
  * The cluster at rest after an event. Undefined if it cannot happen. Rows, timelines and partitions share many events, and each is
  * computed once.
  */
-export function following(driver: ClusterDriver, situation: DriverState, event: Event): DriverState | undefined {
+export function runEvent(
+  driver: ClusterDriver,
+  situation: DriverState,
+  event: PartitionEvent,
+): DriverState | undefined {
   const { does, brokers = [], emptied = [], servers = [], quorum = "none" } = event
   if (!does.startsWith("write") && brokers.length + servers.length === 0 && quorum === "none") return situation
   const events = cached(known, situation, () => new Map<string, DriverState | undefined>())
-  const effect: Effect = deeds[does]
+  const effect: Effect = effects[does]
   return cached(events, `${does} ${brokers} ${emptied} ${servers} ${quorum}`, () =>
     effect(driver, situation, { does, brokers, emptied, servers, quorum }),
   )

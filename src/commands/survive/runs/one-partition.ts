@@ -3,14 +3,14 @@ import { withReleaseRules } from "../../../driver/release.ts"
 import { kraftCluster, kraftClusterConfig, metadataInLog, noKraftBudgets } from "../../../model/kraft/index.ts"
 import { clusterConfig, cluster as clusterModel, metadataInZooKeeper, noBudgets } from "../../../model/zk-mode/index.ts"
 import { cached } from "../../../support/collections.ts"
-import { type Cluster, modelledMost } from "../cluster.ts"
+import { type ClusterSummary, modelSizeMax } from "../cluster.ts"
 
 /** The partition that is written and read, and the topic that is created, to see whether that still works. */
 export const partition = "orders-0"
 export const newTopic = "created"
 
 /** What a model is made of. Brokers without a replica change nothing for a partition, so the model has one broker for each replica. */
-export type Modelled = Omit<Cluster, "brokers" | "racks">
+export type PartitionModelConfig = Omit<ClusterSummary, "brokers" | "racks">
 
 /** More than any run here needs, so that no event is rejected because its budget is spent. */
 const plenty = 100
@@ -28,17 +28,20 @@ const anything = {
 const drivers = new Map<string, ClusterDriver>()
 
 /** The model of one partition at rest, in which broker 1 leads and anything may happen. Equal settings share one. */
-export function driverOf(modelled: Modelled): ClusterDriver {
-  const { replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = modelled
+export function getDriver(settings: PartitionModelConfig): ClusterDriver {
+  const { replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = settings
   const quorum = metadata.kind === "kraft" ? null : metadata
   const key = JSON.stringify([replicationFactor, minInsyncReplicas, uncleanElection, quorum, profiles])
-  return cached(drivers, key, () => driverWith(modelled))
+  return cached(drivers, key, () => createDriver(settings))
 }
 
 /** The same with a list of what may happen, and how often. */
-export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string, number>>): ClusterDriver {
-  const { metadata, uncleanElection, replicationFactor } = modelled
-  const minInsyncReplicas = Math.min(modelled.minInsyncReplicas, modelledMost)
+export function createDriver(
+  settings: PartitionModelConfig,
+  allowed?: Readonly<Record<string, number>>,
+): ClusterDriver {
+  const { metadata, uncleanElection, replicationFactor } = settings
+  const minInsyncReplicas = Math.min(settings.minInsyncReplicas, modelSizeMax)
   const topic = { partitions: 1, replicationFactor, minInsyncReplicas }
   const kafka = {
     brokers: replicationFactor,
@@ -50,7 +53,7 @@ export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string,
   if (metadata.kind === "kraft") {
     const ofKraft = { ...noKraftBudgets, ...(allowed ?? { ...anything, controllerFailovers: plenty }) }
     const config = kraftClusterConfig.parse({ ...common, budgets: ofKraft, prompt: ["clients", "checkpoints"] })
-    return newDriver(modelled, withReleaseRules(modelled, config), kraftCluster, metadataInLog)
+    return newDriver(settings, withReleaseRules(settings, config), kraftCluster, metadataInLog)
   }
   const { kind: _, ...zookeeper } = metadata
   const ofZooKeeper = { ...noBudgets, ...(allowed ?? { ...anything, serverCrashes: plenty }) }
@@ -60,5 +63,5 @@ export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string,
     budgets: ofZooKeeper,
     prompt: ["clients", "zookeeper", "control", "checkpoints"],
   })
-  return newDriver(modelled, withReleaseRules(modelled, config), clusterModel, metadataInZooKeeper)
+  return newDriver(settings, withReleaseRules(settings, config), clusterModel, metadataInZooKeeper)
 }

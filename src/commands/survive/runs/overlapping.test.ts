@@ -1,28 +1,28 @@
 import { expect, test } from "vitest"
-import { meaning } from "../../../../test/operator-files.ts"
+import { interpretOne } from "../../../../test/operator-files.ts"
 import { runs } from "../../../../test/thorough.ts"
 import { type AfterHealing, explore } from "../../../engine/index.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { upTo } from "../../../model/up-to.ts"
-import { someFail } from "../failures.ts"
-import type { Given } from "../interpret/given.ts"
-import { rowOf } from "../rows.ts"
+import { failAny } from "../failures.ts"
+import type { ClusterOverrides } from "../interpret/given.ts"
+import { computeRow } from "../rows.ts"
 import { canCreateTopic } from "./clients.ts"
-import { driverOf, driverWith, partition } from "./one-partition.ts"
-import { fateIn } from "./outcome.ts"
+import { createDriver, getDriver, partition } from "./one-partition.ts"
+import { probePartition } from "./outcome.ts"
 
 const crashes = 2
 
 /** Every broker has a replica, so it does not matter which one fails. */
-const clusters: readonly Given[] = [{ zookeeper: 1 }, { controllers: 1 }].flatMap((quorum) =>
+const clusters: readonly ClusterOverrides[] = [{ zookeeper: 1 }, { controllers: 1 }].flatMap((quorum) =>
   [2, 3].flatMap((brokers) => [1, 2].map((minInsyncReplicas) => ({ ...quorum, brokers, minInsyncReplicas }))),
 )
 
 /** What still works in a state at rest, in the words of a row with as many brokers down. */
-function asRowsSay(given: Given): AfterHealing<DataPlane> {
-  const { layout, kind, cluster } = meaning([], given)
-  const driver = driverOf(cluster)
-  const rows = upTo(cluster.brokers - 1).map((count) => rowOf(layout, kind, someFail("broker", count)))
+function asRowsSay(given: ClusterOverrides): AfterHealing<DataPlane> {
+  const { layout, kind, cluster } = interpretOne([], given)
+  const driver = getDriver(cluster)
+  const rows = upTo(cluster.brokers - 1).map((count) => computeRow(layout, kind, failAny("broker", count)))
   const { budgets } = driver.atRest.state
   return {
     kind: "afterHealing",
@@ -36,7 +36,7 @@ function asRowsSay(given: Given): AfterHealing<DataPlane> {
       const row = rows.find(({ fails }) => fails === `${down} broker${down === 1 ? "" : "s"}`)
       if (row === undefined || hasReturned) return null
       const situation = { ...driver.atRest, state: { ...state, budgets } }
-      const found = { ...fateIn(driver, situation), newTopics: canCreateTopic(driver, situation) }
+      const found = { ...probePartition(driver, situation), newTopics: canCreateTopic(driver, situation) }
       // Without an acknowledged record there may be nothing to read.
       const isEmpty = (state.history.acknowledged[partition] ?? []).length === 0
       const { writes, reads, newTopics, keepsRecords } = row.outcome
@@ -49,7 +49,7 @@ function asRowsSay(given: Given): AfterHealing<DataPlane> {
 }
 
 test.each(clusters)("failures that overlap leave the same: %j", (given) => {
-  const { model } = driverWith(meaning([], given).cluster, { brokerCrashes: crashes, records: 1 })
+  const { model } = createDriver(interpretOne([], given).cluster, { brokerCrashes: crashes, records: 1 })
   const { verdict, violation } = explore(model, [asRowsSay(given)], {
     ...{ seed: 1, runs: runs(80), depth: 40, healEvery: 1, strategy: "uniform" },
   })

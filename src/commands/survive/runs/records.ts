@@ -24,7 +24,7 @@ export const acknowledgedRecords = ({ state, early }: DriverState): readonly num
  * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided: the record
  * may come back with a broker.
  */
-export function lostRecord(driver: ClusterDriver, situation: DriverState): number | undefined {
+export function findLostRecord(driver: ClusterDriver, situation: DriverState): number | undefined {
   const { state } = situation
   const leader = storedPartition(driver, state)?.leader ?? null
   if (leader === null || !isUp(state, leader)) return undefined

@@ -1,50 +1,54 @@
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
-import { isQuorumIn, type Layout, type Server, votersOf } from "../layout.ts"
-import type { Placement } from "../placements.ts"
-import { type Chapter, chapterOf } from "./chapter.ts"
-import { type Deed, type Event, following } from "./events.ts"
-import { driverOf } from "./one-partition.ts"
+import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../layout.ts"
+import type { PartitionPlacement } from "../placements.ts"
+import { createTimelineEvent, type SurvivalEvent } from "./chapter.ts"
+import { type IncidentKind, type PartitionEvent, runEvent } from "./events.ts"
+import { getDriver } from "./one-partition.ts"
 
 /** Something that happens to some processes of the real cluster. */
 export interface Incident {
   readonly says: string
-  readonly does: Deed
-  readonly servers: readonly Server[]
+  readonly does: IncidentKind
+  readonly servers: readonly LayoutServer[]
   /** Whether they come back with an empty disk, even if their storage is persistent. */
   readonly losesDisk?: true
 }
 
 /** One partition of a real cluster after some incidents. The model's brokers 1, 2, … have its replicas. */
-export interface Run {
-  readonly layout: Layout
-  readonly replicas: readonly Server[]
+export interface PartitionRun {
+  readonly layout: ClusterLayout
+  readonly replicas: readonly LayoutServer[]
   /** Where the partition was before the first incident. */
-  readonly placement: Placement
+  readonly placement: PartitionPlacement
   readonly driver: ClusterDriver
   readonly situation: DriverState
-  readonly down: readonly Server[]
+  readonly down: readonly LayoutServer[]
   /** They run, and reach only each other. */
-  readonly cutOff: readonly Server[]
+  readonly cutOff: readonly LayoutServer[]
   /** Whether a quorum of voters has come back with empty disks. They then agree that there are no topics. */
   readonly hasLostMetadata: boolean
-  readonly story: readonly Chapter[]
+  readonly story: readonly SurvivalEvent[]
 }
 
 /** While no ZooKeeper server fails, one of them does what they all do together, and is much faster. */
-const quorumFor = ({ metadata, servers }: Layout, needsEnsemble: boolean): Layout["metadata"] =>
+const quorumFor = ({ metadata, servers }: ClusterLayout, needsEnsemble: boolean): ClusterLayout["metadata"] =>
   metadata.kind === "kraft" || needsEnsemble || servers.some(({ kind, isDown }) => kind === "zookeeper" && isDown)
     ? metadata
     : { kind: "zookeeper", servers: 1 }
 
-const zooKeeperSeats = (servers: readonly Server[]): readonly number[] =>
+const zooKeeperSeats = (servers: readonly LayoutServer[]): readonly number[] =>
   servers.flatMap(({ kind, seat }) => (kind === "zookeeper" ? (seat ?? []) : []))
 
 /** A partition with all its replicas in sync, before any record. */
-export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = false): Run {
+export function startEmptyRun(
+  layout: ClusterLayout,
+  placement: PartitionPlacement,
+  needsEnsemble = false,
+): PartitionRun {
   const { copies, minInsyncReplicas, uncleanElection } = placement
   const metadata = quorumFor(layout, needsEnsemble)
-  const driver = driverOf({
+  const driver = getDriver({
     replicationFactor: copies.length,
     minInsyncReplicas,
     uncleanElection,
@@ -56,7 +60,7 @@ export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = f
   if (metadata === layout.metadata) {
     for (const [index, { unknownSeats: servers }] of replicas.entries()) {
       if (servers === undefined) continue
-      situation = following(driver, situation, { does: "forget", brokers: [index + 1], servers }) ?? situation
+      situation = runEvent(driver, situation, { does: "forget", brokers: [index + 1], servers }) ?? situation
     }
   }
   return { layout, replicas, placement, driver, situation, down: [], cutOff: [], hasLostMetadata: false, story: [] }
@@ -66,32 +70,35 @@ export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = f
  * A partition as it is now, with an acknowledged record. A replica that has left the ISR lacks the records that could be
  * acknowledged since then.
  */
-export function presentRun(layout: Layout, placement: Placement, needsEnsemble = false): Run {
-  const run = emptyRun(layout, placement, needsEnsemble)
+export function startCurrentRun(
+  layout: ClusterLayout,
+  placement: PartitionPlacement,
+  needsEnsemble = false,
+): PartitionRun {
+  const run = startEmptyRun(layout, placement, needsEnsemble)
   const { driver } = run
   const { copies, hasLeader } = placement
-  const ids = (isWanted: (copy: Placement["copies"][number]) => boolean): readonly BrokerId[] =>
-    copies.flatMap((copy, index) => (isWanted(copy) ? [index + 1] : []))
-  const leaving = ids(({ state }) => state !== "inSync").flatMap((id): readonly Event[] => [
+  const ids = (isWanted: (replica: PartitionPlacement["copies"][number]) => boolean): readonly BrokerId[] =>
+    copies.flatMap((replica, index) => (isWanted(replica) ? [index + 1] : []))
+  const leaving = ids(({ state }) => state !== "inSync").flatMap((id): readonly PartitionEvent[] => [
     { does: copies[id - 1]?.state === "eligible" ? "shutDown" : "fail", brokers: [id] },
     { does: "write" },
   ])
-  const last: Event = hasLeader
+  const last: PartitionEvent = hasLeader
     ? { does: "comeBackLate", brokers: ids(({ state, broker }) => state !== "inSync" && !broker.isDown) }
     : { does: "fail", brokers: ids(({ state }) => state === "inSync") }
   const down = layout.servers.filter(({ isDown }) => isDown)
-  const quorum = quorumIn({ ...run, down }) === "none" ? "lost" : "none"
+  const quorum = locateQuorum({ ...run, down }) === "none" ? "lost" : "none"
   const written =
-    following(driver, run.situation, { does: "write" }) ??
-    following(driver, run.situation, { does: "writeUnguaranteed" })
-  const events: readonly Event[] = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum }]
+    runEvent(driver, run.situation, { does: "write" }) ?? runEvent(driver, run.situation, { does: "writeUnguaranteed" })
+  const events: readonly PartitionEvent[] = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum }]
   let situation = written ?? run.situation
-  for (const event of events) situation = following(driver, situation, event) ?? situation
+  for (const event of events) situation = runEvent(driver, situation, event) ?? situation
   return { ...run, situation, down }
 }
 
 /** Where the voters that run have a quorum: among the processes that clients reach, or among those that are cut off. */
-export function quorumIn({ layout, down, cutOff }: Pick<Run, "layout" | "down" | "cutOff">): Side {
+export function locateQuorum({ layout, down, cutOff }: Pick<PartitionRun, "layout" | "down" | "cutOff">): Side {
   const running = votersOf(layout).filter((voter) => !down.includes(voter))
   const has = (isCutOff: boolean): boolean =>
     isQuorumIn(
@@ -105,20 +112,20 @@ export function quorumIn({ layout, down, cutOff }: Pick<Run, "layout" | "down" |
 type Side = "outside" | "inside" | "none"
 
 /** The numbers that the model has for the brokers among some servers. */
-export const modelIds = ({ replicas }: Run, servers: readonly Server[]): readonly BrokerId[] =>
+export const modelIds = ({ replicas }: PartitionRun, servers: readonly LayoutServer[]): readonly BrokerId[] =>
   replicas.flatMap((replica, index) => (servers.includes(replica) ? [index + 1] : []))
 
 /** Whether the voters that come back with empty disks, now or later, are a quorum. */
-export const losesMetadata = ({ layout, down }: Run, emptied: readonly Server[] = []): boolean =>
+export const losesMetadata = ({ layout, down }: PartitionRun, emptied: readonly LayoutServer[] = []): boolean =>
   isQuorumIn(
     layout,
     down.filter((server) => server.isEphemeral || emptied.includes(server)),
   )
 
-const returns: readonly Deed[] = ["comeBack", "comeBackLate"]
+const returns: readonly IncidentKind[] = ["comeBack", "comeBackLate"]
 
 /** The run after an incident. Undefined if that cannot happen. */
-export function after(run: Run, incident: Incident): Run | undefined {
+export function applyIncident(run: PartitionRun, incident: Incident): PartitionRun | undefined {
   const { does, servers, says, losesDisk } = incident
   const isStop = does === "fail" || does === "shutDown"
   const isReturn = returns.includes(does)
@@ -127,7 +134,7 @@ export function after(run: Run, incident: Incident): Run | undefined {
   const down = isStop ? [...run.down, ...changing] : run.down.filter((one) => !isReturn || !changing.includes(one))
   const cutOff = does === "cutOff" ? [...run.cutOff, ...changing] : run.cutOff
   const emptied = isReturn || does === "losePower" ? changing.filter((one) => losesDisk || one.isEphemeral) : []
-  const situation = following(run.driver, run.situation, {
+  const situation = runEvent(run.driver, run.situation, {
     does,
     brokers: modelIds(run, changing),
     emptied: modelIds(run, emptied),
@@ -136,15 +143,19 @@ export function after(run: Run, incident: Incident): Run | undefined {
   })
   if (situation === undefined) return undefined
   const hasLostMetadata = run.hasLostMetadata || (isReturn && losesMetadata(run, emptied))
-  const story = [...run.story, chapterOf(run, situation, says)]
+  const story = [...run.story, createTimelineEvent(run, situation, says)]
   return { ...run, situation, down, cutOff, hasLostMetadata, story }
 }
 
 /** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */
-function quorumChange(before: Run, now: Run, gone: readonly Server[]): NonNullable<Event["quorum"]> {
+function quorumChange(
+  before: PartitionRun,
+  now: PartitionRun,
+  gone: readonly LayoutServer[],
+): NonNullable<PartitionEvent["quorum"]> {
   if (before.driver.hasZooKeeper) return "none"
-  const was = quorumIn(before)
-  const is = quorumIn(now)
+  const was = locateQuorum(before)
+  const is = locateQuorum(now)
   if (was === is) return is !== "none" && gone.some(({ seat }) => seat !== undefined) ? "failover" : "none"
   return ({ none: "lost", outside: "back", inside: "inside" } as const)[is]
 }

@@ -7,19 +7,19 @@ import { KafkaConnection, type KafkaConnectOptions } from "../../../wire/kafka/c
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import { formatAddress } from "../../../wire/url.ts"
-import { type ConfiguredTopic, cleanerDefaults, type Observed } from "../files/setting.ts"
+import { type ConfiguredTopic, cleanerDefaults, type ObservedProcess } from "../files/setting.ts"
 import { replicaIds } from "../interpret/parts.ts"
-import { type Config, configsOf } from "./configs.ts"
-import { notAuthorized, read, type Visit } from "./visit.ts"
+import { type DescribedConfig, fetchConfigs } from "./configs.ts"
+import { notAuthorized, read, type SurveySession } from "./visit.ts"
 
 type Running = KafkaResponses["Metadata"]["brokers"]
 
 /** All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced. */
-export async function brokersOf(
-  { connection, place }: Visit,
+export async function fetchBrokers(
+  { connection, place }: SurveySession,
   running: Running,
   topics: readonly ConfiguredTopic[],
-): Promise<readonly Observed[]> {
+): Promise<readonly ObservedProcess[]> {
   const showsFenced = (connection.versionOf("DescribeCluster") ?? 0) >= 2
   const cluster = showsFenced ? await read(connection, "DescribeCluster", { includeFencedBrokers: true }) : ""
   const racks = new Map<number, string | null>([
@@ -41,7 +41,7 @@ const keys = [
 
 const connectionsMost = 50
 
-interface Ways extends KafkaConnectOptions {
+interface ConnectOptions extends KafkaConnectOptions {
   /** The addresses of the URL. */
   readonly given: readonly Address[]
   /** The connections to those that answer. */
@@ -50,44 +50,49 @@ interface Ways extends KafkaConnectOptions {
 }
 
 /** The settings of the brokers, by their ids. A broker shows only its own. */
-export async function settingsOfBrokers(
-  visit: Visit,
+export async function fetchBrokerSettings(
+  session: SurveySession,
   running: Running,
-  ways: Ways,
-): Promise<ReadonlyMap<number, readonly Config[]>> {
-  const found = new Map<number, readonly Config[]>()
+  options: ConnectOptions,
+): Promise<ReadonlyMap<number, readonly DescribedConfig[]>> {
+  const found = new Map<number, readonly DescribedConfig[]>()
   const reasons = new Map<number, string>()
   const ask = async (connection: KafkaConnection, ids: readonly number[]): Promise<void> => {
-    for (const [id, configs] of await configsOf(connection, "broker", ids.map(String), keys))
+    for (const [id, configs] of await fetchConfigs(connection, "broker", ids.map(String), keys))
       if (typeof configs !== "string") found.set(Number(id), configs)
       else if (ids.length === 1 || configs !== "INVALID_REQUEST") reasons.set(Number(id), configs)
   }
   const missing = (): Running => running.filter(({ nodeId }) => !found.has(nodeId))
-  const known = [...resolveAddresses(running, ways.given, false).addresses]
-  for (const { address, connection } of ways.greetings) {
+  const known = [...resolveAddresses(running, options.given, false).addresses]
+  for (const { address, connection } of options.greetings) {
     const id = known.find(([, at]) => at === address)?.[0]
     // Behind a load balancer it is any broker, and it refuses the ids of the others.
     await ask(connection, id === undefined ? missing().map(({ nodeId }) => nodeId) : [id])
   }
   const askAdvertised = async ({ nodeId, host, port }: Running[number]): Promise<void> => {
-    const connection = await KafkaConnection.open({ host, port }, ways).catch(asConnectionError)
+    const connection = await KafkaConnection.open({ host, port }, options).catch(asConnectionError)
     if (connection instanceof ConnectionError)
       reasons.set(nodeId, `${formatAddress({ host, port })}: ${connection.message}`)
     else await ask(connection, [nodeId]).finally(() => connection.close())
   }
-  const others = ways.allowAdvertised ? missing().filter(({ nodeId }) => reasons.get(nodeId) !== notAuthorized) : []
+  const others = options.allowAdvertised ? missing().filter(({ nodeId }) => reasons.get(nodeId) !== notAuthorized) : []
   for (let start = 0; start < others.length; start += connectionsMost)
     await Promise.all(others.slice(start, start + connectionsMost).map(askAdvertised))
-  noteUnread(visit, missing(), reasons, found.size > 0)
+  noteUnread(session, missing(), reasons, found.size > 0)
   return found
 }
 
-function noteUnread(visit: Visit, unread: Running, reasons: ReadonlyMap<number, string>, hasOthers: boolean): void {
+function noteUnread(
+  session: SurveySession,
+  unread: Running,
+  reasons: ReadonlyMap<number, string>,
+  hasOthers: boolean,
+): void {
   const notAsked = "not in the URL; add the address, or pass --allow-advertised"
   const assumed = hasOthers ? "Another broker's settings are assumed" : "Defaults are assumed"
   for (const [why, brokers] of groupBy(unread, ({ nodeId }) => reasons.get(nodeId) ?? notAsked)) {
     const ids = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b)
     const names = `${ids.length === 1 ? "broker" : "brokers"} ${joinTruncated(ids.map(String), 8)}`
-    visit.note(`the settings of ${names} were not read (${why}). ${assumed}`, hasOthers ? undefined : "unset")
+    session.note(`the settings of ${names} were not read (${why}). ${assumed}`, hasOthers ? undefined : "unset")
   }
 }

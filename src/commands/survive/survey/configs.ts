@@ -1,9 +1,9 @@
 import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
-import type { Place, Setting } from "../files/setting.ts"
-import { read, refusedBy } from "./visit.ts"
+import type { InputLocation, InputSetting } from "../files/setting.ts"
+import { explainErrorCode, read } from "./visit.ts"
 
-export type Config = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
+export type DescribedConfig = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
 
 const resourceTypes = { topic: 2, broker: 4 } as const
 
@@ -13,23 +13,23 @@ export const sources = { topic: 1, kafka: 5 } as const
 const batchSize = 1000
 
 /** Some settings of each topic or broker, or why they cannot be read. */
-export async function configsOf(
+export async function fetchConfigs(
   connection: KafkaConnection,
   kind: keyof typeof resourceTypes,
   names: readonly string[],
   keys: readonly string[],
-): Promise<ReadonlyMap<string, readonly Config[] | string>> {
-  const all = new Map<string, readonly Config[] | string>()
+): Promise<ReadonlyMap<string, readonly DescribedConfig[] | string>> {
+  const all = new Map<string, readonly DescribedConfig[] | string>()
   const common = { resourceType: resourceTypes[kind], configurationKeys: keys }
   for (let start = 0; start < names.length; start += batchSize) {
     const batch = names.slice(start, start + batchSize)
     const resources = batch.map((resourceName) => ({ ...common, resourceName }))
-    const answer = await read(connection, "DescribeConfigs", { resources, includeSynonyms: kind === "broker" })
-    const results = new Map(typeof answer === "string" ? [] : answer.results.map((one) => [one.resourceName, one]))
+    const response = await read(connection, "DescribeConfigs", { resources, includeSynonyms: kind === "broker" })
+    const results = new Map(typeof response === "string" ? [] : response.results.map((one) => [one.resourceName, one]))
     for (const name of batch) {
       const result = results.get(name)
-      if (result === undefined) all.set(name, typeof answer === "string" ? answer : "missing from the response")
-      else if (result.errorCode !== 0) all.set(name, refusedBy(result.errorCode))
+      if (result === undefined) all.set(name, typeof response === "string" ? response : "missing from the response")
+      else if (result.errorCode !== 0) all.set(name, explainErrorCode(result.errorCode))
       else
         all.set(
           name,
@@ -41,9 +41,13 @@ export async function configsOf(
 }
 
 /** Whether a topic has a setting from the brokers or from Kafka. */
-export const isInherited = ({ configSource, isDefault }: Config): boolean => isDefault || configSource > sources.topic
+export const isInherited = ({ configSource, isDefault }: DescribedConfig): boolean =>
+  isDefault || configSource > sources.topic
 
-export const settingFrom = ({ name, value, configSource, isDefault }: Config, place: Place): Setting => ({
+export const toSetting = (
+  { name, value, configSource, isDefault }: DescribedConfig,
+  place: InputLocation,
+): InputSetting => ({
   name,
   value: value ?? "",
   ...place,

@@ -1,7 +1,7 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import type { Setting } from "../files/setting.ts"
-import { type Config, sources } from "./configs.ts"
-import type { Visit } from "./visit.ts"
+import type { InputSetting } from "../files/setting.ts"
+import { type DescribedConfig, sources } from "./configs.ts"
+import type { SurveySession } from "./visit.ts"
 
 /** The first level of `metadata.version` in each release. Source: `MetadataVersion` of Kafka 3.9 and 4.4. */
 const firstLevels = {
@@ -23,12 +23,12 @@ const firstLevels = {
 }
 
 /** The release whose rules apply. No request names it, but the newest formats that a broker knows do. */
-export function releaseOf(visit: Visit, configs: readonly Config[]): Setting | undefined {
-  const { connection, place } = visit
+export function detectRelease(session: SurveySession, configs: readonly DescribedConfig[]): InputSetting | undefined {
+  const { connection, place } = session
   const level = connection.offered.supportedFeatures.find(({ name }) => name === "metadata.version")?.maxVersion ?? 0
   const release = Object.entries(firstLevels).findLast(([, first]) => first <= level)?.[0] ?? byProtocol(configs)
   if (release === undefined) {
-    visit.note(
+    session.note(
       "the server does not report an Apache Kafka version. The latest behaviour is assumed; set the version with --kafka VERSION",
     )
     return undefined
@@ -36,12 +36,12 @@ export function releaseOf(visit: Visit, configs: readonly Config[]): Setting | u
   // An upgrade does not turn them on.
   const lacksEligible =
     compareVersions(release, "4.1") >= 0 && connection.levelOf("eligible.leader.replicas.version") === 0
-  if (lacksEligible) visit.note(`this is Kafka ${release} without eligible leader replicas, so it is modelled as 4.0`)
+  if (lacksEligible) session.note(`this is Kafka ${release} without eligible leader replicas, so it is modelled as 4.0`)
   return { name: "version", value: release, ...(lacksEligible && { behavesAs: "4.0" }), ...place }
 }
 
 /** With ZooKeeper, the default of `inter.broker.protocol.version` is the release. */
-function byProtocol(configs: readonly Config[]): string | undefined {
+function byProtocol(configs: readonly DescribedConfig[]): string | undefined {
   const config = configs.find(({ name }) => name === "inter.broker.protocol.version")
   const value = config?.synonyms.find(({ source }) => source === sources.kafka)?.value ?? config?.value
   return /^\d\.\d{1,2}/.exec(value ?? "")?.[0]

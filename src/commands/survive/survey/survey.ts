@@ -7,17 +7,17 @@ import type { KafkaConnectOptions } from "../../../wire/kafka/connection.ts"
 import { checkTopicVisibility } from "../../../wire/kafka/hidden-topics.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import { defaultTimeoutSeconds, formatAddress, parseUrl } from "../../../wire/url.ts"
-import type { Described, Observed } from "../files/setting.ts"
-import { type LiveOptions, most } from "../options.ts"
-import { brokersOf, settingsOfBrokers } from "./brokers.ts"
-import { type Config, settingFrom } from "./configs.ts"
-import { votersOf } from "./quorum.ts"
-import { releaseOf } from "./release.ts"
-import { topicsOf } from "./topics.ts"
-import { Visit } from "./visit.ts"
+import type { ClusterInput, ObservedProcess } from "../files/setting.ts"
+import { type LiveOptions, optionLimits } from "../options.ts"
+import { fetchBrokerSettings, fetchBrokers } from "./brokers.ts"
+import { type DescribedConfig, toSetting } from "./configs.ts"
+import { fetchVoters } from "./quorum.ts"
+import { detectRelease } from "./release.ts"
+import { fetchTopics } from "./topics.ts"
+import { SurveySession } from "./visit.ts"
 
 /** Reads a running cluster for `survive`, with requests that change nothing. One address that responds is enough. */
-export async function survey(url: string, options: LiveOptions): Promise<Described> {
+export async function survey(url: string, options: LiveOptions): Promise<ClusterInput> {
   const { system, addresses } = parseUrl(url)
   if (system !== "kafka")
     throw new QuorateError(
@@ -26,61 +26,71 @@ export async function survey(url: string, options: LiveOptions): Promise<Describ
     )
   const { access, notes } = readAccess(system, options.clientProperties)
   const opening = { access, timeout: (options.timeout ?? defaultTimeoutSeconds) * 1000 }
-  const { greetings, failures } = await greetAll(addresses, opening)
+  const { greetings, failures } = await connectAll(addresses, opening)
   try {
     const [first] = greetings
     if (first === undefined) throw new QuorateError("UNREACHABLE", failures.join("\n"))
     requireOneCluster(greetings)
     const { address, connection, metadata } = first
-    const visit = new Visit(connection, `kafka://${formatAddress(address)}`)
+    const session = new SurveySession(connection, `kafka://${formatAddress(address)}`)
     const { gap } = await checkTopicVisibility(connection)
-    if (gap !== undefined) visit.note(gap, "unseen")
-    const ofTopics = await topicsOf(visit, metadata.topics, options.minInsyncReplicas === undefined)
-    const brokers = await brokersOf(visit, metadata.brokers, ofTopics.topics)
-    refuseHuge(visit, brokers, "brokers")
-    const ways = { ...opening, given: addresses, greetings, allowAdvertised: options.allowAdvertised === true }
-    const configs = await settingsOfBrokers(visit, metadata.brokers, ways)
+    if (gap !== undefined) session.note(gap, "unseen")
+    const ofTopics = await fetchTopics(session, metadata.topics, options.minInsyncReplicas === undefined)
+    const brokers = await fetchBrokers(session, metadata.brokers, ofTopics.topics)
+    refuseHuge(session, brokers, "brokers")
+    const connectOptions = {
+      ...opening,
+      given: addresses,
+      greetings,
+      allowAdvertised: options.allowAdvertised === true,
+    }
+    const configs = await fetchBrokerSettings(session, metadata.brokers, connectOptions)
     if (configs.size + ofTopics.topics.length === 0)
-      visit.note("the cluster shows no topics and no broker settings, so the table is for the defaults", "anything")
-    const rest = await processesOf(visit, brokers, configs, options)
-    for (const says of [...failures, ...notes]) visit.note(says)
-    return { ...rest, ...ofTopics, notes: visit.notes }
+      session.note("the cluster shows no topics and no broker settings, so the table is for the defaults", "anything")
+    const rest = await fetchProcesses(session, brokers, configs, options)
+    for (const says of [...failures, ...notes]) session.note(says)
+    return { ...rest, ...ofTopics, notes: session.notes }
   } finally {
     for (const { connection } of greetings) connection.close()
   }
 }
 
-async function greetAll(
+async function connectAll(
   addresses: readonly Address[],
   options: KafkaConnectOptions,
 ): Promise<{ readonly greetings: readonly BootstrapResult[]; readonly failures: readonly string[] }> {
-  const greet = async (address: Address) => ({
+  const connect = async (address: Address) => ({
     address,
     result: await bootstrap(address, { ...options, listsTopics: true }).catch(asConnectionError),
   })
   const greetings: BootstrapResult[] = []
   const failures: string[] = []
-  for (const { address, result } of await Promise.all(addresses.map(greet)))
+  for (const { address, result } of await Promise.all(addresses.map(connect)))
     if (result instanceof ConnectionError) failures.push(`${formatAddress(address)}: ${result.message}`)
     else greetings.push(result)
   return { greetings, failures }
 }
 
 /** Adds the settings and the controllers to the brokers. The quorum comes last, because without a leader it never answers. */
-async function processesOf(
-  visit: Visit,
-  brokers: readonly Observed[],
-  configs: ReadonlyMap<number, readonly Config[]>,
+async function fetchProcesses(
+  session: SurveySession,
+  brokers: readonly ObservedProcess[],
+  configs: ReadonlyMap<number, readonly DescribedConfig[]>,
   { kafka }: LiveOptions,
-): Promise<Described> {
-  const { connection, place } = visit
+): Promise<ClusterInput> {
+  const { connection, place } = session
   const all = [...configs.values()].flat()
-  const release = kafka === undefined ? releaseOf(visit, all) : undefined
+  const release = kafka === undefined ? detectRelease(session, all) : undefined
   const isKraft = connection.levelOf("metadata.version") > 0 || all.some(({ name }) => name === "process.roles")
-  const voters = isKraft ? await votersOf(visit) : []
-  refuseHuge(visit, voters, "controllers")
+  const voters = isKraft ? await fetchVoters(session) : []
+  refuseHuge(session, voters, "controllers")
   const configured = [...configs].map(
-    ([id, own]): Observed => ({ id, role: "broker", ...place, settings: own.map((one) => settingFrom(one, place)) }),
+    ([id, own]): ObservedProcess => ({
+      id,
+      role: "broker",
+      ...place,
+      settings: own.map((one) => toSetting(one, place)),
+    }),
   )
   return {
     observed: [...brokers, ...configured, ...voters],
@@ -89,7 +99,11 @@ async function processesOf(
   }
 }
 
-function refuseHuge({ place }: Visit, { length }: readonly Observed[], kind: "brokers" | "controllers"): void {
-  if (length > most[kind])
-    throw new QuorateError("BAD_SPEC", `${place.file}: expected at most ${most[kind]} ${kind}, found ${length}`)
+function refuseHuge(
+  { place }: SurveySession,
+  { length }: readonly ObservedProcess[],
+  kind: "brokers" | "controllers",
+): void {
+  if (length > optionLimits[kind])
+    throw new QuorateError("BAD_SPEC", `${place.file}: expected at most ${optionLimits[kind]} ${kind}, found ${length}`)
 }

@@ -1,7 +1,7 @@
 import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import type { KafkaRequests, KafkaResponses } from "../../../wire/kafka/messages.ts"
-import type { Gap, Note, Place } from "../files/setting.ts"
+import type { InputGap, InputLocation, InputNote } from "../files/setting.ts"
 
 /** None of these changes a cluster. */
 type ReadingApi = "DescribeCluster" | "DescribeConfigs" | "DescribeQuorum" | "DescribeTopicPartitions"
@@ -12,9 +12,9 @@ export async function read<A extends ReadingApi>(
   api: A,
   request: KafkaRequests[A],
 ): Promise<KafkaResponses[A] | string> {
-  const answer = await connection.call(api, request)
-  if (typeof answer !== "string") return answer
-  return answer === "UNSUPPORTED_VERSION" ? notOffered(api) : (connection.failure?.message ?? answer)
+  const response = await connection.call(api, request)
+  if (typeof response !== "string") return response
+  return response === "UNSUPPORTED_VERSION" ? notOffered(api) : (connection.failure?.message ?? response)
 }
 
 export const notOffered = (api: ReadingApi): string => `the server does not support ${api}`
@@ -22,22 +22,22 @@ export const notOffered = (api: ReadingApi): string => `the server does not supp
 export const notAuthorized = "this user is not authorized"
 
 /** Why a response with this error code has no data. */
-export const refusedBy = (code: number): string =>
+export const explainErrorCode = (code: number): string =>
   errorName(code).endsWith("AUTHORIZATION_FAILED") ? notAuthorized : errorName(code)
 
 /** The connection through which a running cluster is read, and the notes about what could not be read. */
-export class Visit {
+export class SurveySession {
   readonly connection: KafkaConnection
   /** The URL of that broker. It has no lines. */
-  readonly place: Place
-  readonly notes: Note[] = []
+  readonly place: InputLocation
+  readonly notes: InputNote[] = []
 
   constructor(connection: KafkaConnection, url: string) {
     this.connection = connection
     this.place = { file: url, line: 0 }
   }
 
-  note(says: string, gap?: Gap): void {
+  note(says: string, gap?: InputGap): void {
     this.notes.push({ ...this.place, says, gap })
   }
 }

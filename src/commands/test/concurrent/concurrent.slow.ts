@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, describe, expect, type TestContext, test } from "vitest"
-import type { Flaw } from "../../../../test/fake-zookeeper/flaws.ts"
+import type { FakeServerBug } from "../../../../test/fake-zookeeper/flaws.ts"
 import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { historyInFile, judgeHistory } from "../../../index.ts"
 import { selectRules } from "../catalog.ts"
@@ -12,7 +12,7 @@ import { testServer } from "../test-server.ts"
 const folder = mkdtempSync(join(tmpdir(), "together-"))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function start({ onTestFinished, task }: TestContext, flaw?: Flaw) {
+async function start({ onTestFinished, task }: TestContext, flaw?: FakeServerBug) {
   const fake = await startFakeZooKeeper(flaw)
   onTestFinished(fake.close)
   const record = join(folder, task.id)
@@ -24,7 +24,7 @@ async function start({ onTestFinished, task }: TestContext, flaw?: Flaw) {
 /** With only these, clients set no watches and keep their connections. */
 const plain = ["concurrency", "multi"]
 
-const wrongServers: readonly (readonly [flaw: Flaw, rule: string, features?: readonly string[]])[] = [
+const wrongServers: readonly (readonly [flaw: FakeServerBug, rule: string, features?: readonly string[]])[] = [
   ["fires nothing at a set", "watches-fire-once-and-first"],
   ["reads from a copy that only its writes refresh", "syncs-are-fresh", plain],
   ["numbers by the living children", "sequential-names-are-new"],

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from "vitest"
-import type { Flaw } from "../../../../test/fake-zookeeper/flaws.ts"
+import type { FakeServerBug } from "../../../../test/fake-zookeeper/flaws.ts"
 import { type FakeZooKeeper, startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { isThorough } from "../../../../test/thorough.ts"
 import type { CommandCall } from "../../../oracle/strict/core/feature.ts"
 import type { TestOptions } from "../options.ts"
 import { testServer } from "../test-server.ts"
 
-async function start(flaw?: Flaw, nodes?: readonly string[]): Promise<FakeZooKeeper> {
+async function start(flaw?: FakeServerBug, nodes?: readonly string[]): Promise<FakeZooKeeper> {
   const fake = await startFakeZooKeeper(flaw, nodes)
   onTestFinished(fake.close)
   return fake
@@ -74,7 +74,7 @@ test("requests at which a server closes the connection are not offered, and no r
   ])
 })
 
-const unanswered: [Flaw, TestOptions, string, RegExp][] = [
+const unanswered: [FakeServerBug, TestOptions, string, RegExp][] = [
   ["closes at a multi", multi, "multi", /closed the connection/],
   ["cuts the answer to a multi short", multi, "multi", /cannot be read/],
   ["announces gigabytes at a multi", multi, "multi", /2000000000 bytes/],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { imaginedHistory } from "../../../../test/generated/imagined-zookeeper.ts"
+import { generateAllowedHistory } from "../../../../test/generated/imagined-zookeeper.ts"
 import { isThorough } from "../../../../test/thorough.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
 import { collectCommands } from "../../../oracle/strict/core/feature.ts"
@@ -24,7 +24,7 @@ const verdictOf = (lines: readonly ExchangeFields[]): string =>
 
 test.each(suites)("$name: the judge allows all that the strict model allows", ({ commands }) => {
   for (let seed = 1; seed <= (isThorough ? 30 : 1); seed += 1)
-    expect(verdictOf(imaginedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
+    expect(verdictOf(generateAllowedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
 })
 
 test.each<[string, (line: ExchangeFields) => ExchangeFields | false]>([
@@ -33,7 +33,7 @@ test.each<[string, (line: ExchangeFields) => ExchangeFields | false]>([
   ["event", (line) => line.f === "watch" && { ...line, path: "/never-watched" }],
 ])("the judge refuses such a history with one wrong %s", (_, alter) => {
   let lines: readonly ExchangeFields[] = []
-  for (let seed = 1; seed <= 50 && !lines.some(alter); seed += 1) lines = imaginedHistory(new Map(known), seed)
+  for (let seed = 1; seed <= 50 && !lines.some(alter); seed += 1) lines = generateAllowedHistory(new Map(known), seed)
   const at = lines.findIndex(alter)
   expect(at).toBeGreaterThan(0)
   expect(verdictOf(lines.with(at, alter(lines[at] as ExchangeFields) as ExchangeFields))).toBe("violated")

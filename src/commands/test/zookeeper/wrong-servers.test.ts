@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest"
-import { type Flaw, ruleBrokenBy } from "../../../../test/fake-zookeeper/flaws.ts"
+import { type FakeServerBug, ruleViolatedBy } from "../../../../test/fake-zookeeper/flaws.ts"
 import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { isThorough, sample } from "../../../../test/thorough.ts"
 import { parseUrl } from "../../../wire/url.ts"
@@ -12,7 +12,7 @@ const model = models.zookeeper
 const rules = model.features.flatMap((feature) => Object.keys(feature.rules))
 
 test("each rule has a wrong server", () => {
-  expect(Object.values(ruleBrokenBy).toSorted()).toEqual(rules.toSorted())
+  expect(Object.values(ruleViolatedBy).toSorted()).toEqual(rules.toSorted())
 })
 
 test("the server without a flaw passes, and keeps no node of the test", async () => {
@@ -27,16 +27,27 @@ test("the server without a flaw passes, and keeps no node of the test", async ()
 })
 
 /** A default test has about 33 runs for each feature alone, and 66 that mix them. */
-test.each(sample(Object.entries(ruleBrokenBy), ([flaw]) => flaw))("a server that %s breaks %s", async (flaw, rule) => {
-  const fake = await startFakeZooKeeper(flaw as Flaw)
-  onTestFinished(fake.close)
-  const reach = { prefix: "quorate-test-", timeout: 4000, access: {}, allowAdvertised: false, allowShared: false }
-  const server = await connectToZooKeeper(parseUrl(fake.url).addresses, reach, "")
-  const features = model.features.filter((feature) => rule in feature.rules)
-  const shouldStop = (): boolean => search.findings.has(rule)
-  const plan = { features, seed: 1, runs: 33, budget: Number.POSITIVE_INFINITY, lagTimeout: 0, parallel: 1, shouldStop }
-  const search: TestCampaign = new TestCampaign({ model, server }, plan)
-  await search.explore()
-  await server.close()
-  expect([...search.findings.keys()]).toContain(rule)
-})
+test.each(sample(Object.entries(ruleViolatedBy), ([flaw]) => flaw))(
+  "a server that %s breaks %s",
+  async (flaw, rule) => {
+    const fake = await startFakeZooKeeper(flaw as FakeServerBug)
+    onTestFinished(fake.close)
+    const reach = { prefix: "quorate-test-", timeout: 4000, access: {}, allowAdvertised: false, allowShared: false }
+    const server = await connectToZooKeeper(parseUrl(fake.url).addresses, reach, "")
+    const features = model.features.filter((feature) => rule in feature.rules)
+    const shouldStop = (): boolean => search.findings.has(rule)
+    const plan = {
+      features,
+      seed: 1,
+      runs: 33,
+      budget: Number.POSITIVE_INFINITY,
+      lagTimeout: 0,
+      parallel: 1,
+      shouldStop,
+    }
+    const search: TestCampaign = new TestCampaign({ model, server }, plan)
+    await search.explore()
+    await server.close()
+    expect([...search.findings.keys()]).toContain(rule)
+  },
+)

@@ -4,7 +4,7 @@ import { alike } from "../../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../../test/generated/arbitrary.ts"
 import { startHelpers } from "../../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../../test/generated/source.ts"
-import { memoryPlace } from "../../../../test/memory-place.ts"
+import { newMemoryCheckpoint } from "../../../../test/memory-place.ts"
 import { isThorough, runs, some } from "../../../../test/thorough.ts"
 import { exhaustive } from "../exhaustive.ts"
 import { MailboxLoops } from "../mailbox-loops.ts"
@@ -140,7 +140,7 @@ test.each(
     { saved: {}, continued: { kernelBytes: 1 } },
   ] as const),
 )("a search that was saved with $saved goes on with $continued", ({ saved, continued }) => {
-  const place = memoryPlace()
+  const place = newMemoryCheckpoint()
   const checkpoint = () => ({ ...place.checkpoint(), isDue: () => false })
   search(twoPhase, { ...saved, maxStates: 20_000, checkpoint: checkpoint() })
   expect(place.saves()).toBe(1)
@@ -158,7 +158,7 @@ test("where the kernel is full and the machine has no memory to leave it, the re
 test.runIf(isThorough)("a value keeps the order of its keys in other threads and in a saved search", () => {
   const source: Source = { of: "key-order" }
   for (const how of [{}, { kernelBytes: 0 }]) expect(search(source, how, 2).states.distinct).toBe(3_600)
-  const place = memoryPlace()
+  const place = newMemoryCheckpoint()
   const checkpoint = () => ({ ...place.checkpoint(), isDue: () => false })
   search(source, { maxStates: 500, checkpoint: checkpoint() })
   expect(place.saves()).toBe(1)

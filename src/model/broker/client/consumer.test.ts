@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { consumersSkipNothing } from "../../../../properties/kafka/consumers-skip-nothing.ts"
-import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const added = { client: 1, partition: "orders-1" }
@@ -18,7 +18,7 @@ function expanded(offsetReset: string) {
     },
     { records: 2, topicsExpanded: 1 },
   )
-  const state = goOn(model, run(model, model.initial, ["ExpandTopic", { broker: 1, topic: "orders" }]), {
+  const state = runUntil(model, run(model, model.initial, ["ExpandTopic", { broker: 1, topic: "orders" }]), {
     hold: ({ action }) => action === "Consume",
   })
   expect(state.clients.client1?.metadata?.partitions["orders-1"]?.leader).toBe(1)
@@ -32,7 +32,7 @@ describe("a consumer that hears of a new partition", () => {
     const started = run(model, written, ["Consume", added])
     expect(started.clients.client1?.positions).toEqual({ "orders-0": 0, "orders-1": 1 })
     expect(consumersSkipNothing.broken(written, started, step)).toMatchObject({ offset: 0, record: 1, position: 1 })
-    const after = goOn(model, run(model, started, produce))
+    const after = runUntil(model, run(model, started, produce))
     expect(after.history.consumed["orders-1"]).toMatchObject([{ offset: 1, value: 2 }])
   })
 
@@ -40,13 +40,13 @@ describe("a consumer that hears of a new partition", () => {
     const { model, state } = expanded("latest")
     const started = run(model, state, ["Consume", added])
     expect(consumersSkipNothing.broken(state, started, step)).toBeNull()
-    const after = goOn(model, run(model, started, produce))
+    const after = runUntil(model, run(model, started, produce))
     expect(after.history.consumed["orders-1"]).toMatchObject([{ offset: 0, value: 1 }])
   })
 
   test("reads everything with auto.offset.reset=earliest", () => {
     const { model, state } = expanded("earliest")
-    const after = goOn(model, run(model, state, produce))
+    const after = runUntil(model, run(model, state, produce))
     expect(after.history.consumed["orders-1"]).toMatchObject([{ offset: 0, value: 1 }])
   })
 })

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { clientsDoNotFail } from "../../../../properties/kafka/clients-do-not-fail.ts"
-import { clusterOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { applyEffect } from "../../../engine/index.ts"
 
@@ -14,9 +14,9 @@ test.each([
   ["fails", [], "UNKNOWN_PRODUCER_ID"],
 ])("%s: a producer that its leader has forgotten stores %j", (unknownProducer, records, error) => {
   const model = clusterWith({ producer: "idempotent", producerState: "refused", unknownProducer })
-  const written = goOn(model, run(model, model.initial, produce))
-  const refused = goOn(model, run(model, written, ["DeleteOldRecord", { broker: 1, partition }], produce))
-  const after = goOn(model, run(model, refused, produce))
+  const written = runUntil(model, run(model, model.initial, produce))
+  const refused = runUntil(model, run(model, written, ["DeleteOldRecord", { broker: 1, partition }], produce))
+  const after = runUntil(model, run(model, refused, produce))
   expect(recordsAt(after, 1, partition)).toEqual(records)
   expect(clientsDoNotFail.broken(after)?.error).toBe(error)
 })
@@ -26,12 +26,12 @@ test.each([
   ["seeks", -1],
 ])("%s: a consumer whose last epoch the leader does not know has the position %s", (undefinedEpochEnd, position) => {
   const model = clusterWith({ undefinedEpochEnd })
-  const ahead = applyEffect(goOn(model, run(model, model.initial, produce)), ({ clients }) => {
+  const ahead = applyEffect(runUntil(model, run(model, model.initial, produce)), ({ clients }) => {
     if (clients.client1) clients.client1.lastEpochs[partition] = 5
   })
   const after = run(model, ahead, ["ValidatePosition", { client: 1, partition }])
   expect(after.clients.client1?.positions[partition]).toBe(position)
-  expect(goOn(model, after).clients.client1?.positions[partition]).toBe(1)
+  expect(runUntil(model, after).clients.client1?.positions[partition]).toBe(1)
 })
 
 test.each([
@@ -56,10 +56,10 @@ test.each([
   const topics = { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 } }
   const model = clusterWith({ brokers: 2, topics, consumerReplica: "follower", preferredFollowers })
   const cut = run(model, model.initial, ["CutLink", { from: "broker1", to: "broker2", inFlight: "kept" }], produce)
-  const shrunk = goOn(model, cut, { hold: ({ action }) => action === "Consume" })
+  const shrunk = runUntil(model, cut, { hold: ({ action }) => action === "Consume" })
   // The consumer returns to the leader after metadata.max.age.ms.
   const returned = applyEffect(shrunk, ({ clients }) => {
     delete clients.client1?.preferred[partition]
   })
-  expect(goOn(model, returned).clients.client1?.positions[partition]).toBe(position)
+  expect(runUntil(model, returned).clients.client1?.positions[partition]).toBe(position)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 
 const record = { client: 1, partition: "orders-0", acks: "1" } as const
@@ -28,13 +28,13 @@ describe("a client that has learned that a topic is gone", () => {
       ["CrashBroker", { broker: 1 }],
       ["ExpireLostSession", { client: "broker1" }],
     )
-    const healed = goOn(model, goOn(model, moved), { healing: true })
+    const healed = runUntil(model, runUntil(model, moved), { healing: true })
     expect(healed.clients.client1?.metadata?.partitions["orders-0"]).toMatchObject({ leader: 2, leaderEpoch: 1 })
-    const deleted = goOn(model, run(model, healed, ["DeleteTopic", { broker: 2, topic: "orders" }]))
-    const gone = goOn(model, run(model, deleted, ["Produce", record]))
+    const deleted = runUntil(model, run(model, healed, ["DeleteTopic", { broker: 2, topic: "orders" }]))
+    const gone = runUntil(model, run(model, deleted, ["Produce", record]))
     expect(gone.clients.client1?.metadata?.partitions["orders-0"]?.leader ?? null).toBeNull()
     const created = run(model, gone, ["CreateTopic", { broker: 2, topic: "orders", startIndex: 0 }])
-    return canRun(model, goOn(model, created), "Produce", record)
+    return canRun(model, runUntil(model, created), "Produce", record)
   }
 
   test("writes to a new topic of the same name", () => {
@@ -76,7 +76,7 @@ describe("a broker that knows that the leader is dead, and no new leader yet", (
     const { model, state } = informed({})
     expect(state.clients.client1?.metadata?.partitions["orders-0"]).toMatchObject({ leader: null, leaderEpoch: 0 })
     expect(canRun(model, state, "Produce", record)).toBe(false)
-    const after = goOn(model, run(model, state, ["ExpireLostSession", { client: "broker1" }]))
+    const after = runUntil(model, run(model, state, ["ExpireLostSession", { client: "broker1" }]))
     expect(after.clients.client1?.metadata?.partitions["orders-0"]).toMatchObject({ leader: 2, leaderEpoch: 1 })
   })
 
@@ -95,8 +95,8 @@ test.each([
   (fencedLookup, offset) => {
     const model = clusterWith({ fencedLookup, consumer: "idle" })
     const lookUp = ["LookUpLatestOffset", { client: 1, partition: "orders-0" }] as const
-    const inNewEpoch = goOn(model, run(model, model.initial, ["CrashBroker", { broker: 2 }]))
-    const refused = goOn(model, run(model, inNewEpoch, lookUp))
+    const inNewEpoch = runUntil(model, run(model, model.initial, ["CrashBroker", { broker: 2 }]))
+    const refused = runUntil(model, run(model, inNewEpoch, lookUp))
     expect(run(model, refused, lookUp).history.latestOffsets["client1/orders-0"]?.offset).toBe(offset)
   },
 )

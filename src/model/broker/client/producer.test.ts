@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { idempotentRecordsAppearOnce } from "../../../../properties/kafka/idempotent-records-appear-once.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
@@ -22,14 +22,14 @@ const clusterWith = (behaviour: Readonly<Record<string, unknown>>) =>
 describe("a record whose acknowledgement was lost", () => {
   test("is sent again and stored once if the producer is idempotent", () => {
     const model = clusterWith({ producer: "idempotent" })
-    const state = goOn(model, run(model, model.initial, ...appended, cut, lost, healed))
+    const state = runUntil(model, run(model, model.initial, ...appended, cut, lost, healed))
     expect([1, 2, 3].map((broker) => recordsAt(state, broker, "orders-0"))).toEqual([[1], [1], [1]])
     expect(state.clients.client1).toMatchObject({
       pipeline: { batches: [], requests: [] },
       outstanding: { producer: null },
     })
     expect(state.history.acknowledged["orders-0"]?.map(({ offset }) => offset)).toEqual([0])
-    const next = goOn(model, run(model, state, produce))
+    const next = runUntil(model, run(model, state, produce))
     expect(next.replicas["2/orders-0"]?.log[1]).toEqual({
       epoch: 0,
       value: 2,
@@ -39,26 +39,26 @@ describe("a record whose acknowledgement was lost", () => {
 
   test("is stored twice if the producer only retries", () => {
     const model = clusterWith({ producer: "retries" })
-    const state = goOn(model, run(model, model.initial, ...appended, cut, lost, healed))
+    const state = runUntil(model, run(model, model.initial, ...appended, cut, lost, healed))
     expect(recordsAt(state, 2, "orders-0")).toEqual([1, 1])
     expect(idempotentRecordsAppearOnce.broken(state)).toMatchObject({ record: 1, offsets: [0, 1] })
   })
 
   test("is given up by a producer that does not retry", () => {
     const model = clusterWith({})
-    const state = goOn(model, run(model, model.initial, ...appended, cut, lost, healed))
+    const state = runUntil(model, run(model, model.initial, ...appended, cut, lost, healed))
     expect(recordsAt(state, 2, "orders-0")).toEqual([1])
     expect(canRun(model, state, "Produce", produce[1])).toBe(true)
   })
 
   test("is recognized by a new leader that has copied it", () => {
     const model = clusterWith({ producer: "idempotent" })
-    const replicated = goOn(model, run(model, model.initial, ...appended), {
+    const replicated = runUntil(model, run(model, model.initial, ...appended), {
       hold: ({ action }) => action === "HandleProduceResponse",
       until: (state) => recordsAt(state, 1, "orders-0")?.length === 1,
     })
     const elect = ["ElectPreferredLeader", { broker: controllerOf(replicated), partition: "orders-0" }] as const
-    const moved = goOn(model, run(model, replicated, cut, lost, elect), { healing: true })
+    const moved = runUntil(model, run(model, replicated, cut, lost, elect), { healing: true })
     expect(moved.replicas["1/orders-0"]?.leadership).not.toBeNull()
     expect(recordsAt(moved, 1, "orders-0")).toEqual([1])
     expect(moved.clients.client1?.pipeline.batches).toEqual([])
@@ -67,7 +67,7 @@ describe("a record whose acknowledgement was lost", () => {
 
 test("a producer that gets OUT_OF_ORDER_SEQUENCE_NUMBER raises its epoch and numbers from 0, once", () => {
   const model = clusterWith({ producer: "idempotent", duplicateSequence: "outOfOrder" })
-  const state = goOn(model, run(model, model.initial, ...appended, cut, lost, healed))
+  const state = runUntil(model, run(model, model.initial, ...appended, cut, lost, healed))
   expect(state.replicas["2/orders-0"]?.log.map((entry) => [entry?.producer?.epoch, entry?.producer?.sequence])).toEqual(
     [
       [0, 0],
@@ -84,11 +84,11 @@ describe("a record that was deleted before its producer sends it again", () => {
       { ...threeReplicas({ producer: "idempotent", producerState, consumer: "idle" }), inFlight: "dropped" },
       { records: 3, cuts: 1, recordDeletions: 1 },
     )
-    const one = goOn(model, run(model, model.initial, produce))
+    const one = runUntil(model, run(model, model.initial, produce))
     const cutOff = run(model, one, ["CutLink", { from: "broker1", to: "client1", inFlight: "dropped" }], produce)
-    const committed = goOn(model, cutOff, { hold: ({ action }) => action === "RequestTimesOut" })
+    const committed = runUntil(model, cutOff, { hold: ({ action }) => action === "RequestTimesOut" })
     const gone = run(model, committed, ["DeleteRecords", { broker: 1, partition: "orders-0" }])
-    return goOn(model, gone, { healing: true })
+    return runUntil(model, gone, { healing: true })
   }
 
   test("is recognized by its number", () => {
@@ -106,11 +106,14 @@ describe("a record that was deleted before its producer sends it again", () => {
 
 test("a producer does not retry while the ISR is too small for its record", () => {
   const model = clusterOf(threeReplicas({ producer: "idempotent" }), { records: 1, brokerCrashes: 2 })
-  const alone = goOn(model, run(model, model.initial, ["CrashBroker", { broker: 2 }], ["CrashBroker", { broker: 3 }]))
-  const refused = goOn(model, run(model, alone, produce))
+  const alone = runUntil(
+    model,
+    run(model, model.initial, ["CrashBroker", { broker: 2 }], ["CrashBroker", { broker: 3 }]),
+  )
+  const refused = runUntil(model, run(model, alone, produce))
   expect(refused.clients.client1?.pipeline.batches).toMatchObject([{ value: 1 }])
   expect(recordsAt(refused, 1, "orders-0")).toEqual([])
-  const back = goOn(model, refused, { healing: true })
+  const back = runUntil(model, refused, { healing: true })
   expect(recordsAt(back, 1, "orders-0")).toEqual([1])
   expect(back.clients.client1?.pipeline.batches).toEqual([])
 })

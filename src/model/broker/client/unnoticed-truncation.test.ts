@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { consumersNoticeTruncation } from "../../../../properties/kafka/consumers-notice-truncation.ts"
-import { goOn, readsOf, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { KraftCluster } from "../../kraft/state.ts"
@@ -23,7 +23,7 @@ function replaced(behaviour: object): KraftCluster {
   const budgets = { records: 3, brokerCrashes: 2, uncleanElections: 1 }
   const model = threeReplicas(budgets, { kafka: { brokers: 2, topics, ...behaviour } })
   return steps.reduce(
-    (state, step) => goOn(model, run(model, state, step), ({ action }) => action === "HandleFetch"),
+    (state, step) => runUntil(model, run(model, state, step), ({ action }) => action === "HandleFetch"),
     model.initial,
   )
 }
@@ -52,12 +52,12 @@ test("a consumer that learns of an unclean election before the new leader valida
     ["CrashBroker", { broker: 1 }],
   ] as const
   const offline = faults.reduce(
-    (state, step) => goOn(model, run(model, state, step), ({ action }) => action === "HandleFetch"),
+    (state, step) => runUntil(model, run(model, state, step), ({ action }) => action === "HandleFetch"),
     model.initial,
   )
   const isHeld = (step: Step): boolean => readsOf(2)(step) || ["Consume", "ValidatePosition"].includes(step.action)
-  const elected = goOn(model, run(model, offline, ["ElectUncleanLeader", { partition }]), isHeld)
+  const elected = runUntil(model, run(model, offline, ["ElectUncleanLeader", { partition }]), isHeld)
   expect(canRun(model, elected, "Consume", { client: 1, partition })).toBe(false)
   expect(canRun(model, elected, "ValidatePosition", { client: 1, partition })).toBe(true)
-  expect(goOn(model, elected).clients.client1?.positions).toEqual({ [partition]: 0 })
+  expect(runUntil(model, elected).clients.client1?.positions).toEqual({ [partition]: 0 })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../properties/kafka/deleted-topics-stay-deleted.ts"
-import { clusterOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const topic = (startIndex: number) => ({ partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex })
@@ -37,7 +37,7 @@ describe("a fetch response that outlives its topic", () => {
   ])("is ignored if %s", (_, rule, others) => {
     const { model, state } = afterLateResponse(rule, others)
     expect(recordsAt(state, 2, "orders-0")).toEqual([])
-    expect(goOn(model, state).replicas["2/orders-0"]?.fetcher).toMatchObject({ state: "fetching", awaiting: true })
+    expect(runUntil(model, state).replicas["2/orders-0"]?.fetcher).toMatchObject({ state: "fetching", awaiting: true })
   })
 
   test.each([

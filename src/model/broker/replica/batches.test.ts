@@ -1,6 +1,6 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
-import { clusterOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { clusterConfig } from "../../zk-mode/index.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"
@@ -10,7 +10,7 @@ import { serveFollowerFetch } from "./serve-follower.ts"
 
 const model = clusterOf(threeReplicas({ producer: "idempotent", consumer: "idle" }), { records: 1 })
 const sent = run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }])
-const state = goOn(
+const state = runUntil(
   model,
   JSON.parse(JSON.stringify(sent).replace('"kind":"Produce","partition":"orders-0"', '$&,"more":[2,3]')),
 )

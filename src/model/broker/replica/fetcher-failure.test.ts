@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const produce = (partition: string) => ["Produce", { client: 1, partition, acks: "1" }] as const
@@ -20,9 +20,9 @@ function failed(fetcherFailure: string) {
   const fetch = ["HandleFetch", { follower: 2, leader: 1, partition: "orders-0" }] as const
   const written = run(model, model.initial, produce("orders-0"), ["HandleProduce", { broker: 1, client: 1 }], fetch)
   const deleted = run(model, written, ["DeleteOldRecord", { broker: 1, partition: "orders-0" }])
-  const after = goOn(model, deleted)
+  const after = runUntil(model, deleted)
   expect(after.replicas["2/orders-0"]?.fetcher?.state).toBe("failed")
-  return { model, after: goOn(model, run(model, after, produce("payments-0"))) }
+  return { model, after: runUntil(model, run(model, after, produce("payments-0"))) }
 }
 
 describe("a follower that cannot apply a response", () => {
@@ -33,7 +33,7 @@ describe("a follower that cannot apply a response", () => {
   test("gave up all of them before KIP-461, until its broker was restarted", () => {
     const { model, after } = failed("allOfLeader")
     expect(recordsAt(after, 2, "payments-0")).toEqual([])
-    const restarted = goOn(model, run(model, after, ["CrashBroker", { broker: 2 }]), { healing: true })
+    const restarted = runUntil(model, run(model, after, ["CrashBroker", { broker: 2 }]), { healing: true })
     expect(recordsAt(restarted, 2, "payments-0")).toEqual([2])
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
 import { replicasAgree } from "../../../../properties/kafka/replicas-agree.ts"
-import { clusterOf, controllerOf, goOn, isOf, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, isOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
 
@@ -18,11 +18,11 @@ function divergingFetch(divergingFetch: string) {
     { ...threeReplicas({ divergingFetch }), start: "restarted" },
     { records: 1, preferredElections: 1 },
   )
-  const alone = goOn(model, run(model, model.initial, produce("1")), {
+  const alone = runUntil(model, run(model, model.initial, produce("1")), {
     hold: ({ action }) => action === "HandleFetch",
   })
   expect(recordsAt(alone, 2, "orders-0")).toEqual([1])
-  return goOn(model, run(model, alone, elect(alone)), {
+  return runUntil(model, run(model, alone, elect(alone)), {
     hold: isOf(2, "HandleFetchResponse"),
     until: ({ fetchChannels }) => fetchChannels["broker1>broker2"]?.some((message) => "result" in message) ?? false,
   })
@@ -90,7 +90,7 @@ describe("a follower that must truncate, with a leader whose high watermark is h
       highWatermark: 0,
       fetcher: { state: "fetching" },
     })
-    expect(recordsAt(goOn(model, truncated), 1, "orders-0")).toEqual([2])
+    expect(recordsAt(runUntil(model, truncated), 1, "orders-0")).toEqual([2])
   })
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, ordersReplica, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersReplica, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 
@@ -22,11 +22,11 @@ test.each([
       { records: 2, retentions, reassignments: 1, brokerCrashes: 1 },
       { kafka: { ...kafka, producerSnapshot } },
     )
-    const written = goOn(model, run(model, model.initial, produce, produce), delayed)
+    const written = runUntil(model, run(model, model.initial, produce, produce), delayed)
     const deleted = run(model, written, ...Array.from({ length: retentions }, () => retention))
-    const moved = goOn(model, run(model, deleted, reassign), delayed)
+    const moved = runUntil(model, run(model, deleted, reassign), delayed)
     const timedOut = run(model, moved, ["CrashBroker", { broker: 1 }], ["ConnectionTimesOut", { broker: 1, client: 1 }])
-    const retried = goOn(model, run(model, timedOut, ["RequestMetadata", { broker: 2, client: 1 }]))
+    const retried = runUntil(model, run(model, timedOut, ["RequestMetadata", { broker: 2, client: 1 }]))
     expect(retried.clients.client1?.pipeline.batches).toEqual([])
     expect(ordersReplica(retried, 2)?.log.flatMap((entry) => entry?.value ?? [])).toEqual(records)
   },

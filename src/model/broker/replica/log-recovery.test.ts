@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 
 const broker = { broker: 1 }
@@ -12,7 +12,10 @@ function written(behaviour: object) {
     { zookeeper: { servers: 1 }, kafka: { brokers: 1, topics, ...behaviour } },
     { records: 1, brokerCrashes: 1, lostTails: 1, controlledShutdowns: 1, interruptedLoads: 1 },
   )
-  return { model, state: goOn(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }])) }
+  return {
+    model,
+    state: runUntil(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }])),
+  }
 }
 
 test.each([
@@ -29,7 +32,7 @@ test.each([
 ])("a broker that %s after an interrupted load keeps %i of its records", (interruptedLoad, kept) => {
   const { model, state } = written({ interruptedLoad })
   expect(canRun(model, run(model, state, ["CrashBroker", broker]), "CrashWhileLoadingLogs", broker)).toBe(false)
-  const stopped = goOn(model, run(model, state, ["ShutDownBroker", broker]))
-  const after = goOn(model, run(model, stopped, ["CrashWhileLoadingLogs", broker]), { healing: true })
+  const stopped = runUntil(model, run(model, state, ["ShutDownBroker", broker]))
+  const after = runUntil(model, run(model, stopped, ["CrashWhileLoadingLogs", broker]), { healing: true })
   expect(recordsAt(after, 1, partition)).toHaveLength(kept)
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
 import { replicasAgree } from "../../../../properties/kafka/replicas-agree.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const orders = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 }
@@ -41,14 +41,14 @@ describe("a record that the leader has lost and replaced by another one", () => 
     for (const broker of [1, 2])
       expect(state.replicas[`${broker}/orders-0`]).toMatchObject({ log: [{ epoch: 1, value: 2 }], highWatermark: 1 })
     expect(replicasAgree.broken(state)).toBeNull()
-    expect(clusterHeals.broken(goOn(model, state, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, state, { healing: true }))).toBeNull()
   })
 
   test("stays there for ever if replicas truncate to their high watermarks (KAFKA-1211)", () => {
     const { model, state } = rewritten("highWatermark")
     const different = { broker1: { epoch: 0, value: 1 }, broker2: { epoch: 1, value: 2 } }
     expect(replicasAgree.broken(state)).toMatchObject({ offset: 0, ...different })
-    expect(clusterHeals.broken(goOn(model, state, { healing: true }))).not.toBeNull()
+    expect(clusterHeals.broken(runUntil(model, state, { healing: true }))).not.toBeNull()
   })
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, goOn } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
@@ -43,13 +43,13 @@ const any =
 function missedEpoch(followerPositions: string) {
   const model = clusterOf(given(followerPositions), budgets)
 
-  const moved = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
+  const moved = runUntil(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
     hold: (step) => step.action === "HandleZooKeeper" && of(step).broker !== 4,
     until: ({ controllers }) => Object.keys(controllers[4]?.live ?? {}).length === 4,
   })
-  const atRest = goOn(model, moved)
+  const atRest = runUntil(model, moved)
 
-  const copied = goOn(
+  const copied = runUntil(
     model,
     run(
       model,
@@ -61,19 +61,23 @@ function missedEpoch(followerPositions: string) {
     { hold: any(shrinks, fetches(1)) },
   )
 
-  const followed = goOn(model, run(model, copied, ["ElectPreferredLeader", { broker: 4, partition: "orders-0" }]), {
+  const followed = runUntil(model, run(model, copied, ["ElectPreferredLeader", { broker: 4, partition: "orders-0" }]), {
     hold: shrinks,
     until: ({ clients }) => clients.client2?.metadata?.partitions["orders-0"]?.leader === 1,
   })
-  const rewritten = goOn(model, run(model, followed, ["Produce", { client: 2, partition: "orders-0", acks: "1" }]), {
-    hold: shrinks,
-  })
+  const rewritten = runUntil(
+    model,
+    run(model, followed, ["Produce", { client: 2, partition: "orders-0", acks: "1" }]),
+    {
+      hold: shrinks,
+    },
+  )
 
-  const again = goOn(model, run(model, rewritten, ["CrashBroker", { broker: 1 }], ["CrashBroker", { broker: 4 }]), {
+  const again = runUntil(model, run(model, rewritten, ["CrashBroker", { broker: 1 }], ["CrashBroker", { broker: 4 }]), {
     hold: any(shrinks, (step) => step.action === "HandleLeaderAndIsr" && of(step).broker === 3),
     until: (state) => (epochAt(state, 2) ?? 0) > 0,
   })
-  const taken = goOn(model, run(model, again, ["CrashBroker", { broker: 2 }]), { hold: shrinks })
+  const taken = runUntil(model, run(model, again, ["CrashBroker", { broker: 2 }]), { hold: shrinks })
   return { copied, rewritten, again, taken }
 }
 

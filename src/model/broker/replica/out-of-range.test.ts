@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
@@ -21,7 +21,7 @@ function refused(outOfRange: string) {
     },
     { records: 3, brokerCrashes: 2, lostTails: 1 },
   )
-  const written = goOn(model, run(model, goOn(model, run(model, model.initial, produce)), produce))
+  const written = runUntil(model, run(model, runUntil(model, run(model, model.initial, produce)), produce))
   const back = run(
     model,
     written,
@@ -34,7 +34,7 @@ function refused(outOfRange: string) {
     ["ExpireLostSession", { client: "broker2" }],
     ["ExpireLostSession", { client: "broker1" }],
   )
-  const outside = goOn(model, back, { hold: asks })
+  const outside = runUntil(model, back, { hold: asks })
   const answered = (from: typeof outside) =>
     run(model, from, ["HandleListOffsets", exchange], ["HandleListOffsetsResponse", exchange])
   return { outside, cut: answered(outside), grown: answered(run(model, outside, produce)) }

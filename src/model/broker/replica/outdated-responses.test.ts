@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
 import { consumersReadWhatStays } from "../../../../properties/kafka/consumers-read-what-stays.ts"
-import { clusterOf, controllerOf, goOn, isOf, recordsAt, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
@@ -29,27 +29,31 @@ function lateFetchResponse(fetchResponseEpoch: string) {
     run(model, from, ["ElectPreferredLeader", { broker: controllerOf(from), partition: "orders-0" }])
   const epochOf = (state: ClusterState) => storedState(state, "orders-0")?.leaderEpoch
 
-  const written = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "1" }]), {
-    hold: isOf(1, "HandleFetch"),
-  })
+  const written = runUntil(
+    model,
+    run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "1" }]),
+    {
+      hold: isOf(1, "HandleFetch"),
+    },
+  )
   expect([1, 2].map((broker) => recordsAt(written, broker, "orders-0"))).toEqual([[], [1]])
-  const responded = goOn(model, elect(written), {
+  const responded = runUntil(model, elect(written), {
     hold: late,
     until: ({ fetchChannels }) => fetchChannels["broker1>broker2"]?.some((message) => "result" in message) ?? false,
   })
   expect(responded.fetchChannels["broker1>broker2"]).toMatchObject([{ result: { diverging: { endOffset: 0 } } }])
 
-  const committed = goOn(model, run(model, responded, ["ExpireSession", { client: "broker1" }]), { hold: late })
+  const committed = runUntil(model, run(model, responded, ["ExpireSession", { client: "broker1" }]), { hold: late })
   expect(storedState(committed, "orders-0")).toMatchObject({ leader: 2, isr: [2, 1] })
   expect([1, 2].map((broker) => recordsAt(committed, broker, "orders-0"))).toEqual([[1], [1]])
   expect(committed.history.consumed["orders-0"]).toHaveLength(1)
 
-  const again = goOn(model, elect(committed), {
+  const again = runUntil(model, elect(committed), {
     hold: late,
     until: ({ replicas }) => replicas["2/orders-0"]?.leaderEpoch === (epochOf(committed) ?? 0) + 1,
   })
   const arrived = run(model, again, ["HandleFetchResponse", { follower: 2, leader: 1, partition: "orders-0" }])
-  const after = goOn(model, run(model, arrived, ["CrashBroker", { broker: 1 }]))
+  const after = runUntil(model, run(model, arrived, ["CrashBroker", { broker: 1 }]))
   return { arrived, after }
 }
 
@@ -91,13 +95,13 @@ function lateEpochEnd(epochEndResponse: string) {
     run(model, from, ["ElectPreferredLeader", { broker: controllerOf(from), partition: "orders-0" }])
   const late = ({ action, choice }: Step) =>
     action === "HandleOffsetsForLeaderEpochResponse" && (choice as { follower: number }).follower === 2
-  const responded = goOn(model, elect(model.initial), {
+  const responded = runUntil(model, elect(model.initial), {
     hold: late,
     until: ({ fetchChannels }) =>
       fetchChannels["broker1>broker2"]?.some(({ kind }) => kind === "OffsetsForLeaderEpochResponse") ?? false,
   })
   const away = run(model, responded, ["ExpireSession", { client: "broker1" }])
-  const committed = goOn(model, run(model, away, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]), {
+  const committed = runUntil(model, run(model, away, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]), {
     hold: late,
   })
   expect([1, 2].map((broker) => recordsAt(committed, broker, "orders-0"))).toEqual([[1], [1]])

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, ordersReplica, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersReplica, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 
@@ -17,12 +17,12 @@ test.each([
       { sessionExpiries: 1, brokerCrashes: 1, records: 2 },
       { kafka: { brokers: 2, topics, highWatermarkOnRejection } },
     )
-    const asked = goOn(model, run(model, model.initial, ["ExpireSession", { broker: 2 }]), delayed)
-    const waiting = goOn(model, run(model, asked, ["CrashBroker", { broker: 2 }], produce), delayed)
+    const asked = runUntil(model, run(model, model.initial, ["ExpireSession", { broker: 2 }]), delayed)
+    const waiting = runUntil(model, run(model, asked, ["CrashBroker", { broker: 2 }], produce), delayed)
     expect(ordersReplica(waiting, 1)).toMatchObject({ highWatermark: 0, leadership: { pending: { isr: [1, 2] } } })
 
-    const rejected = goOn(model, waiting)
+    const rejected = runUntil(model, waiting)
     expect(ordersReplica(rejected, 1)).toMatchObject({ highWatermark, leadership: { isr: [1], pending: null } })
-    expect(ordersReplica(goOn(model, run(model, rejected, produce)), 1)?.highWatermark).toBe(2)
+    expect(ordersReplica(runUntil(model, run(model, rejected, produce)), 1)?.highWatermark).toBe(2)
   },
 )

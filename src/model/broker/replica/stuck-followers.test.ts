@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, recordsAt, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { Model } from "../../../engine/index.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
@@ -16,7 +16,7 @@ const twoBrokers = (kafka: object, budgets: Record<string, number>) =>
 
 /** Runs steps from the start, and lets the cluster come to rest after each. */
 const oneByOne = (model: Model<ClusterState>, ...steps: Parameters<typeof run>[2][]): ClusterState =>
-  steps.reduce((state, step) => goOn(model, run(model, state, step)), model.initial)
+  steps.reduce((state, step) => runUntil(model, run(model, state, step)), model.initial)
 
 describe("a follower that has forgotten a producer before its leader", () => {
   function fetched(followerSequence: string) {
@@ -71,10 +71,13 @@ describe("a broker whose session expires while it creates the log of another par
     const failure = { broker: 2, controller: controllerOf(down), partition: "payments-0" }
     const canFail = (state: ClusterState) => canRun(model, state, "FailToCreateLog", failure)
     const hold = isOf(2, "HandleLeaderAndIsr")
-    const started = goOn(model, run(model, down, ["RestartBrokerWithoutDisk", { broker: 2 }]), { hold })
+    const started = runUntil(model, run(model, down, ["RestartBrokerWithoutDisk", { broker: 2 }]), { hold })
     expect(canFail(started)).toBe(false)
-    const expired = goOn(model, run(model, started, ["ExpireSession", { client: "broker2" }]), { hold, until: canFail })
-    const state = goOn(model, run(model, expired, ["FailToCreateLog", failure]))
+    const expired = runUntil(model, run(model, started, ["ExpireSession", { client: "broker2" }]), {
+      hold,
+      until: canFail,
+    })
+    const state = runUntil(model, run(model, expired, ["FailToCreateLog", failure]))
     expect(recordsAt(state, 2, "payments-0")).toEqual([1])
     return state
   }

@@ -4,8 +4,8 @@ import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
-  goOn,
   recordsAt,
+  runUntil,
   storedState,
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
@@ -24,17 +24,17 @@ function diverged(truncation: string) {
     { brokerCrashes: 1, records: 3 },
   )
   const slow = ({ action }: { readonly action: string }) => action === "HandleFetch"
-  const common = goOn(model, run(model, model.initial, produce))
+  const common = runUntil(model, run(model, model.initial, produce))
   const leader = storedState(common, "orders-0")?.leader ?? 0
-  const alone = goOn(model, run(model, common, produce), { hold: slow })
+  const alone = runUntil(model, run(model, common, produce), { hold: slow })
   expect(recordsAt(alone, leader, "orders-0")).toEqual([1, 2])
-  const replaced = goOn(model, run(model, alone, ["CrashBroker", { broker: leader }]))
+  const replaced = runUntil(model, run(model, alone, ["CrashBroker", { broker: leader }]))
   const next = storedState(replaced, "orders-0")?.leader ?? 0
   expect(next).not.toBe(leader)
-  const rewritten = goOn(model, run(model, replaced, produce))
+  const rewritten = runUntil(model, run(model, replaced, produce))
   expect(recordsAt(rewritten, next, "orders-0")).toEqual([1, 3])
   expect(recordsAt(rewritten, leader, "orders-0")).toEqual([1, 2])
-  return goOn(model, rewritten, { healing: true })
+  return runUntil(model, rewritten, { healing: true })
 }
 
 describe.each(generations)("truncation by %s", (truncation) => {
@@ -53,11 +53,11 @@ test("without truncation the replicas differ for ever", () => {
 
 test("the response to a fetch from an earlier epoch is ignored", () => {
   const model = clusterOf({ ...threeReplicas(), start: "restarted" }, { preferredElections: 1, records: 1 })
-  const held = goOn(model, run(model, model.initial, produce), {
+  const held = runUntil(model, run(model, model.initial, produce), {
     hold: ({ action, choice }) => action === "HandleFetchResponse" && (choice as { follower: number }).follower === 3,
   })
   expect(held.fetchChannels["broker2>broker3"]).toMatchObject([{ kind: "FetchResponse", leaderEpoch: 0 }])
-  const moved = goOn(
+  const moved = runUntil(
     model,
     run(model, held, ["ElectPreferredLeader", { broker: controllerOf(held), partition: "orders-0" }]),
     {
@@ -67,5 +67,5 @@ test("the response to a fetch from an earlier epoch is ignored", () => {
   expect(moved.replicas["3/orders-0"]).toMatchObject({ leader: 1, leaderEpoch: 1, log: [] })
   const late = run(model, moved, ["HandleFetchResponse", { follower: 3, leader: 2, partition: "orders-0" }])
   expect(late.replicas["3/orders-0"]).toEqual(moved.replicas["3/orders-0"])
-  expect(clusterHeals.broken(goOn(model, late))).toBeNull()
+  expect(clusterHeals.broken(runUntil(model, late))).toBeNull()
 })

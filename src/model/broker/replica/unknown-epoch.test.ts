@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
@@ -23,7 +23,7 @@ function refused(epochStart: string, ...prompt: readonly string[]) {
   )
   const back = run(
     model,
-    goOn(model, run(model, model.initial, produce)),
+    runUntil(model, run(model, model.initial, produce)),
     ["CrashBroker", { broker: 1 }],
     ["ExpireLostSession", { client: "broker1" }],
     ["CrashBroker", { broker: 2 }],
@@ -42,7 +42,7 @@ describe("a follower with an epoch before the first one that its leader knows", 
     "learns where the logs diverge if leaders record their epoch on election (%j)",
     (prompt) => {
       const { model, back } = refused("onElection", ...prompt)
-      const rest = goOn(model, back, { healing: true })
+      const rest = runUntil(model, back, { healing: true })
       expect(recordsAt(rest, 1, "orders-0")).toEqual([2])
       expect(clusterHeals.broken(rest)).toBeNull()
     },
@@ -50,12 +50,12 @@ describe("a follower with an epoch before the first one that its leader knows", 
 
   test("is refused for ever if leaders record their epoch with the first record", () => {
     const { model, back } = refused("onFirstAppend")
-    expect(() => goOn(model, back, { healing: true })).toThrow("the cluster does not come to rest")
+    expect(() => runUntil(model, back, { healing: true })).toThrow("the cluster does not come to rest")
   })
 
   test("stays out of sync in that case with `prompt: [fetches]` too", () => {
     const { model, back } = refused("onFirstAppend", "fetches")
-    const rest = goOn(model, back, { healing: true })
+    const rest = runUntil(model, back, { healing: true })
     expect([recordsAt(rest, 1, "orders-0"), recordsAt(rest, 2, "orders-0")]).toEqual([[1], [2]])
     expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 1, leader: 2 })
   })

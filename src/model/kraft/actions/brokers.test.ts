@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { goOn, ordersPartition, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 import { newestVersion } from "../metadata-log.ts"
@@ -54,7 +54,7 @@ test("what others must read before a broker stops grows with its heartbeats only
 
 test("a broker that shuts down gives up its leaderships first, and its replica stays eligible", () => {
   const model = threeReplicas({ controlledShutdowns: 1 })
-  const stopped = goOn(model, run(model, model.initial, ["ShutDownBroker", { broker: 1 }]))
+  const stopped = runUntil(model, run(model, model.initial, ["ShutDownBroker", { broker: 1 }]))
   expect(stopped.brokers[1]?.status).toBe("crashed")
   expect(ordersPartition(stopped)).toMatchObject({ leader: 2, isr: expect.not.arrayContaining([1]) })
   expect(stopped.followers[1]?.stoppedCleanly).toBeGreaterThan(0)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { committedVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
@@ -10,7 +10,7 @@ const stored = (state: KraftCluster) => committedVersion(state).metadata.partiti
 function failed(brokers: readonly number[], kraft: object = {}) {
   const model = threeReplicas({ diskFailures: 3, brokerCrashes: 1 }, { kraft })
   const faults = brokers.map((broker) => ["FailDisk", { broker, partition }] as const)
-  return { model, after: goOn(model, run(model, model.initial, ...faults)) }
+  return { model, after: runUntil(model, run(model, model.initial, ...faults)) }
 }
 
 test("a replica on a failed disk stays out of the ISR until its broker restarts", () => {
@@ -18,7 +18,7 @@ test("a replica on a failed disk stays out of the ISR until its broker restarts"
   expect(stored(after)?.isr.toSorted()).toEqual([2, 3])
   expect(canRun(model, after, "FailDisk", { broker: 1, partition })).toBe(false)
   const restarted = run(model, after, ["CrashBroker", { broker: 1 }], ["RestartBroker", { broker: 1 }])
-  expect(stored(goOn(model, restarted))?.isr).toContain(1)
+  expect(stored(runUntil(model, restarted))?.isr).toContain(1)
 })
 
 test("it does not lead, even if no other replica can", () => {

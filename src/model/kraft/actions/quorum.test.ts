@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { goOn, ordersPartition, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { newestVersion } from "../metadata-log.ts"
 
@@ -14,12 +14,12 @@ describe("a controller that is replaced", () => {
   test("can lose what is not committed", () => {
     const { model, elected, newest } = asked()
     const after = run(model, elected, ["ChangeController", { keeps: newest - 1 }])
-    expect(ordersPartition(goOn(model, after))).toMatchObject({ leader: 2 })
+    expect(ordersPartition(runUntil(model, after))).toMatchObject({ leader: 2 })
   })
 
   test("or the next one commits it", () => {
     const { model, elected, newest } = asked()
     const after = run(model, elected, ["ChangeController", { keeps: newest }])
-    expect(ordersPartition(goOn(model, after))).toMatchObject({ leader: 1 })
+    expect(ordersPartition(runUntil(model, after))).toMatchObject({ leader: 1 })
   })
 })

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { goOn, ordersPartition, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const topics = { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }
@@ -12,13 +12,13 @@ test("the controller refuses a second process while the first one has a session"
 })
 
 test("a new process takes the id of a fenced broker, and lacks the record that the old one still acknowledges", () => {
-  const fenced = goOn(
+  const fenced = runUntil(
     model,
     run(model, model.initial, ["CutLink", { from: "broker1", to: "controller", inFlight: "kept" }]),
   )
-  const registered = goOn(model, run(model, fenced, second))
-  const replaced = goOn(model, run(model, registered, ["ElectPeriodically", { partition: "orders-0" }]))
+  const registered = runUntil(model, run(model, fenced, second))
+  const replaced = runUntil(model, run(model, registered, ["ElectPeriodically", { partition: "orders-0" }]))
   expect(ordersPartition(replaced)?.leader).toBe(1)
-  const written = goOn(model, run(model, replaced, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
+  const written = runUntil(model, run(model, replaced, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
   expect(acknowledgedRecordsSurvive.broken(written)).toMatchObject({ record: 1, broker: 1 })
 })

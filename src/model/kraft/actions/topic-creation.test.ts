@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, ordersReplica, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersReplica, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 test("a deleted topic is there again if a client asks a broker that does not know it any more", () => {
@@ -7,7 +7,7 @@ test("a deleted topic is there again if a client asks a broker that does not kno
   const request = ["CreateMissingTopic", { broker: 2, client: 1, topic: "orders", startIndex: 0 }] as const
   const deleted = run(model, model.initial, ["DeleteTopic", { topic: "orders" }])
   expect(() => run(model, deleted, request)).toThrow("not enabled")
-  const back = goOn(model, run(model, goOn(model, deleted), request))
+  const back = runUntil(model, run(model, runUntil(model, deleted), request))
   expect(ordersReplica(back, 1)).toMatchObject({ topicId: 2, log: [] })
   expect(back.history.returned).toEqual(["orders"])
 })

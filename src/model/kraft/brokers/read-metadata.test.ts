@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { goOn, ordersPartition, ordersReplica, readsOf, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersPartition, ordersReplica, readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { KraftCluster } from "../state.ts"
@@ -23,7 +23,7 @@ describe("a broker that loads a snapshot", () => {
   test("keeps that topic under merges (KAFKA-14894), until there is another of the same name", () => {
     const { model, after } = loaded({ snapshotLoad: "merges" })
     expect([listed(after, 1), ordersReplica(after, 1)?.topicId]).toEqual([1, 1])
-    const rest = goOn(model, after)
+    const rest = runUntil(model, after)
     expect([1, 2, 3].map((broker) => listed(rest, broker))).toEqual([1, undefined, undefined])
     const created = run(model, rest, ["CreateTopic", { topic: "orders", startIndex: 0 }], commit, read(1))
     expect([listed(created, 1), ordersReplica(created, 1)?.topicId]).toEqual([2, 2])
@@ -59,12 +59,12 @@ describe("a broker that starts", () => {
   const restarted = (kraft: object, isTopicNew: boolean) => {
     const model = threeReplicas({ records: 1, brokerCrashes: 1, topicsDeleted: 1, topicsCreated: 1 }, { kraft })
     const written = run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }])
-    const down = run(model, goOn(model, written), ["CrashBroker", { broker: 3 }])
+    const down = run(model, runUntil(model, written), ["CrashBroker", { broker: 3 }])
     const changed = isTopicNew
       ? run(model, down, ["DeleteTopic", { topic: "orders" }], ["CreateTopic", { topic: "orders", startIndex: 0 }])
       : down
-    const started = run(model, goOn(model, changed, isRestart), ["RestartBroker", { broker: 3 }])
-    return goOn(model, started, undefined, ({ followers }) => followers[3]?.position != null)
+    const started = run(model, runUntil(model, changed, isRestart), ["RestartBroker", { broker: 3 }])
+    return runUntil(model, started, undefined, ({ followers }) => followers[3]?.position != null)
   }
 
   test("keeps its replicas, and replaces those of deleted topics", () => {
@@ -88,9 +88,9 @@ describe("a broker that starts", () => {
 test("a leader that reads two changes at once never learns of the leader in between", () => {
   const model = threeReplicas({ sessionExpiries: 1, preferredElections: 1 })
   const fenced = run(model, model.initial, ["ExpireSession", { broker: 1 }])
-  const others = goOn(model, fenced, readsOf(1), (state) => ordersReplica(state, 2)?.leadership != null)
+  const others = runUntil(model, fenced, readsOf(1), (state) => ordersReplica(state, 2)?.leadership != null)
   const epoch = ordersReplica(model.initial, 1)?.leaderEpoch ?? 0
-  const again = goOn(model, others, readsOf(1), (state) => ordersPartition(state)?.isr.length === 2)
+  const again = runUntil(model, others, readsOf(1), (state) => ordersPartition(state)?.isr.length === 2)
   expect(ordersReplica(again, 1)).toMatchObject({ leaderEpoch: epoch, leadership: expect.anything() })
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 
@@ -42,5 +42,5 @@ test("by the old rule it starts, and fails after its first fetch", () => {
     ["RestartController", standby],
   )
   expect(canRun(model, started, "FailToLoadSnapshot", standby)).toBe(false)
-  expect(goOn(model, started).quorum[2]?.isUp).toBe(false)
+  expect(runUntil(model, started).quorum[2]?.isUp).toBe(false)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { goOn, withVoters } from "../../../../test/drivers/kraft.ts"
+import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { KraftCluster } from "../state.ts"
@@ -24,7 +24,7 @@ describe("when the active controller crashes", () => {
   const others = [1, 2, 3].filter((id) => id !== first)
 
   test("another one takes over", () => {
-    const after = goOn(model, run(model, model.initial, ["CrashController", { voter: first }]))
+    const after = runUntil(model, run(model, model.initial, ["CrashController", { voter: first }]))
     expect(others).toContain(after.controller.voter)
     expect(after.controller).toMatchObject({ isActive: true, epoch: 2 })
   })
@@ -39,7 +39,7 @@ describe("when the active controller crashes", () => {
 
   test("and another one too, nothing is decided until a majority is back", () => {
     const down = run(model, model.initial, ...others.map((voter) => ["CrashController", { voter }] as const))
-    const alone = goOn(model, down)
+    const alone = runUntil(model, down)
     expect(alone.controller.isActive).toBe(false)
     expect(model.actions.find(({ name }) => name === "ExpireSession")?.guard(alone, { broker: 1 })).toBe(false)
     expect(heal(model, alone, 3_000).state.controller.isActive).toBe(true)

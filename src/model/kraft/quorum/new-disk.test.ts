@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { KraftCluster } from "../state.ts"
 import { lastVersionOf } from "./voters.ts"
@@ -10,12 +10,12 @@ const model = threeReplicas(
 )
 const leader = model.initial.controller.voter as number
 const [voter, other] = [1, 2, 3].filter((id) => id !== leader) as [number, number]
-const observing = goOn(
+const observing = runUntil(
   model,
   run(model, model.initial, ["CrashController", { voter }], ["RestartControllerWithoutDisk", { voter }]),
 )
 const without = (state: KraftCluster, id: number): KraftCluster =>
-  goOn(model, run(model, state, ["CrashController", { voter: id }]))
+  runUntil(model, run(model, state, ["CrashController", { voter: id }]))
 
 test("a controller with a new disk fetches the log, but neither stands nor votes", () => {
   expect(lastVersionOf(observing, voter)).toEqual(lastVersionOf(observing, leader))
@@ -25,14 +25,14 @@ test("a controller with a new disk fetches the log, but neither stands nor votes
 
 test("its fetches commit nothing, and do not keep the leader from resigning", () => {
   const appended = run(model, observing, ["CrashController", { voter: other }], ["ExpireSession", { broker: 1 }])
-  const fetched = goOn(model, appended, ({ action }) => action !== "FetchMetadataLog")
+  const fetched = runUntil(model, appended, ({ action }) => action !== "FetchMetadataLog")
   expect(lastVersionOf(fetched, voter).offset).toBe(fetched.metadataLog.committed + 1)
-  expect(goOn(model, fetched).controller.voter).toBeNull()
+  expect(runUntil(model, fetched).controller.voter).toBeNull()
 })
 
 test("it counts again after the old voter is removed and the new one is added", () => {
   expect(canRun(model, observing, "AddVoter", { voter })).toBe(false)
-  const removed = goOn(model, run(model, observing, ["RemoveVoter", { voter }]))
-  const added = goOn(model, run(model, removed, ["AddVoter", { voter }]))
+  const removed = runUntil(model, run(model, observing, ["RemoveVoter", { voter }]))
+  const added = runUntil(model, run(model, removed, ["AddVoter", { voter }]))
   expect(without(added, leader).controller).toMatchObject({ isActive: true, epoch: 2 })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, withVoters } from "../../../../test/drivers/kraft.ts"
+import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { kraftClusterConfig } from "../config.ts"
 import type { KraftCluster } from "../state.ts"
@@ -13,7 +13,7 @@ const roles = ({ quorum }: KraftCluster) => Object.values(quorum).map(({ isUp, r
 
 test("a spare controller starts only with a list that has it, and then fetches the log", () => {
   expect(canRun(model, model.initial, "RestartController", { voter: 2 })).toBe(false)
-  const grown = goOn(model, run(model, model.initial, restart(2, [1, 2])))
+  const grown = runUntil(model, run(model, model.initial, restart(2, [1, 2])))
   expect(roles(grown)).toEqual(["leader", "follower", "down"])
   expect(lastVersionOf(grown, 2)).toEqual(lastVersionOf(grown, 1))
 })
@@ -33,7 +33,9 @@ test("a controller that lists only itself leads at once", () => {
 
 test("the list outlasts a lost disk", () => {
   const crashed = run(model, model.initial, restart(2, [1, 2]), ["CrashController", { voter: 2 }])
-  expect(votersOf(goOn(model, run(model, crashed, ["RestartControllerWithoutDisk", { voter: 2 }])), 2)).toEqual([1, 2])
+  expect(votersOf(runUntil(model, run(model, crashed, ["RestartControllerWithoutDisk", { voter: 2 }])), 2)).toEqual([
+    1, 2,
+  ])
 })
 
 test("a dynamic quorum has no such restart", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { goOn, withVoters } from "../../../../test/drivers/kraft.ts"
+import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 
@@ -16,7 +16,7 @@ test("two controllers that have refused each other try again, although the third
     ["StandForElection", { voter: 3 }],
     ["RequestVote", { from: 3, to: 2 }],
   )
-  expect(goOn(model, down).controller).toMatchObject({ isActive: true, voter: 2 })
+  expect(runUntil(model, down).controller).toMatchObject({ isActive: true, voter: 2 })
 })
 
 test("a removed controller that still stands takes its turn with the others", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { leadersKnowTheirIsr } from "../../../../properties/kafka/leaders-know-their-isr.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
@@ -50,7 +50,7 @@ describe("a leader that requests a new ISR", () => {
       partitionEpoch: 1,
       leadership: { isr: [2, 1], pending: null },
     })
-    expect(clusterHeals.broken(goOn(model, confirmed))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, confirmed))).toBeNull()
   })
 
   test("sends the request again if the response is lost, and gets the stored ISR", () => {
@@ -67,7 +67,7 @@ describe("a leader that requests a new ISR", () => {
     )
     expect(pending(again)).toBeNull()
     expect(storedState(again, "orders-0")?.isr).toEqual([2, 1])
-    expect(clusterHeals.broken(goOn(model, again))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, again))).toBeNull()
   })
 
   test("was refused for ever instead if versions were compared first (KAFKA-14144)", () => {
@@ -75,18 +75,18 @@ describe("a leader that requests a new ISR", () => {
     const stored = run(model, written, handle, ...zooKeeper)
     const link = { from: "broker1", to: "broker2" }
     const lost = run(model, stored, ["CutLink", { ...link, inFlight: "dropped" }], ["HealLink", link])
-    const rest = goOn(model, lost, { healing: true })
+    const rest = runUntil(model, lost, { healing: true })
     expect(pending(rest)).toEqual({ isr: [2, 1] })
     expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 3 })
   })
 
   test("finds the controller that has been elected in the meantime", () => {
     const { model, written } = requested()
-    const moved = goOn(model, run(model, written, ["DeleteControllerNode", {}]), {
+    const moved = runUntil(model, run(model, written, ["DeleteControllerNode", {}]), {
       hold: ({ action }) => action === "HandleAlterPartition",
       until: ({ controllers }) => controllers[1] === null,
     })
-    const rest = goOn(model, moved)
+    const rest = runUntil(model, moved)
     expect(pending(rest)).toBeNull()
     expect(rest.brokers[2]?.isrUpdates).toEqual({})
     expect(clusterHeals.broken(rest)).toBeNull()
@@ -107,7 +107,7 @@ describe("a controller that has lost the response to its write", () => {
       ["ConnectToZooKeeper", { broker: 1, server: 1 }],
     )
     expect(storedState(cut, "orders-0")?.isr).toEqual([2, 1])
-    return { model, cut, rest: goOn(model, cut) }
+    return { model, cut, rest: runUntil(model, cut) }
   }
 
   test("takes it for the write of another process, and the leader waits for a new leader epoch", () => {
@@ -115,16 +115,16 @@ describe("a controller that has lost the response to its write", () => {
     expect(pending(rest)).toEqual({ isr: [2, 1] })
     expect(leadersKnowTheirIsr.broken(rest)).toMatchObject({ leader: 2, known: [2, 1, 3], isr: [2, 1] })
     expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 3 })
-    const without1 = goOn(model, run(model, rest, ["CrashBroker", { broker: 1 }]))
+    const without1 = runUntil(model, run(model, rest, ["CrashBroker", { broker: 1 }]))
     expect(storedState(without1, "orders-0")).toMatchObject({ leader: 2, leaderEpoch: 1 })
-    const healed = goOn(model, without1, { healing: true })
+    const healed = runUntil(model, without1, { healing: true })
     expect(leadersKnowTheirIsr.broken(healed)).toBeNull()
     expect(clusterHeals.broken(healed)).toBeNull()
   })
 
   test("answers the same if the leader repeats the request", () => {
     const { model, cut } = again({})
-    const refused = goOn(model, cut, {
+    const refused = runUntil(model, cut, {
       until: ({ controllerRequestChannels }) => controllerRequestChannels["broker1>broker2"]?.length === 1,
     })
     const link = { from: "broker1", to: "broker2" }
@@ -132,7 +132,7 @@ describe("a controller that has lost the response to its write", () => {
       "CutLink",
       { ...link, inFlight: "dropped" },
     ])
-    const rest = goOn(model, run(model, lost, ["HealLink", link]))
+    const rest = runUntil(model, run(model, lost, ["HealLink", link]))
     expect(rest.brokers[2]?.isrUpdates).toEqual({})
     expect(pending(rest)).toEqual({ isr: [2, 1] })
   })

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 test.each([1, 2, 3])("a client that knows only broker %i learns the whole cluster from it", (broker) => {
   const model = clusterOf({ ...threeReplicas(), start: "cold" })
-  const rest = goOn(model, model.initial, { hold: ({ action }) => action === "RequestMetadata" })
+  const rest = runUntil(model, model.initial, { hold: ({ action }) => action === "RequestMetadata" })
   expect(rest.clients.client1?.metadata).toBeNull()
   const bootstrapped = run(
     model,

@@ -1,6 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** Broker 2 leads a partition, and broker 4 follows it. Broker 1 is the controller. */
@@ -27,12 +34,12 @@ function afterBoth(restarted: number, dead: number, behaviour: Record<string, un
     ["ExpireLostSession", { client: `broker${restarted}` }],
     ["RestartBroker", { broker: restarted }],
   )
-  const back = goOn(model, stopped, {
+  const back = runUntil(model, stopped, {
     hold: isOf(1, "HandleZooKeeper"),
     until: ({ brokers }) => (brokers[restarted]?.brokerEpoch ?? 0) > epoch,
   })
   const read = run(model, back, ["CrashBroker", { broker: dead }], ["ExpireLostSession", { client: `broker${dead}` }])
-  return { model, rest: goOn(model, read) }
+  return { model, rest: runUntil(model, read) }
 }
 
 describe("a controller that reads of a restart and of a death at once", () => {
@@ -43,7 +50,7 @@ describe("a controller that reads of a restart and of a death at once", () => {
     const { model, rest } = afterBoth(restarted, dead)
     expect(storedState(rest, "orders-0")).toMatchObject({ leader: null, isr: [dead] })
     expect(rest.controllers[1]).not.toHaveProperty("registered")
-    const healed = goOn(model, rest, { healing: true })
+    const healed = runUntil(model, rest, { healing: true })
     expect(storedState(healed, "orders-0")).toMatchObject({ leader: dead, isr: [dead, restarted] })
     expect(clusterHeals.broken(healed)).toBeNull()
   })
@@ -58,18 +65,18 @@ test("a broker that has restarted between two reads of the controller gets every
   const model = clusterOf(threeReplicas(), { brokerCrashes: 1 })
   const controller = controllerOf(model.initial)
   const crashed = run(model, model.initial, ["CrashBroker", { broker: 3 }], ["RestartBroker", { broker: 3 }])
-  const returned = goOn(model, crashed, {
+  const returned = runUntil(model, crashed, {
     hold: isOf(controller, "HandleZooKeeper"),
     until: ({ brokers }) => brokers[3]?.brokerEpoch != null,
   })
   expect(returned.controllers[controller]?.live[3]).toBeLessThan(returned.brokers[3]?.brokerEpoch ?? 0)
-  expect(clusterHeals.broken(goOn(model, returned))).toBeNull()
+  expect(clusterHeals.broken(runUntil(model, returned))).toBeNull()
 })
 
 test("the last broker stays the stored leader when it is gone, because no controller is left", () => {
   const topics = { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } }
   const alone = clusterOf({ zookeeper: { servers: 1 }, kafka: { brokers: 1, topics } }, { brokersRemoved: 1 })
-  const rest = goOn(alone, run(alone, alone.initial, ["RemoveBroker", { broker: 1 }]), { healing: true })
+  const rest = runUntil(alone, run(alone, alone.initial, ["RemoveBroker", { broker: 1 }]), { healing: true })
   expect(storedState(rest, "orders-0")).toMatchObject({ leader: 1 })
   expect(clusterHeals.broken(rest)).toBeNull()
 })

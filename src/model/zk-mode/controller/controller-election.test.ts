@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest"
 import { oneControllerActs } from "../../../../properties/kafka/one-controller-acts.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
@@ -27,7 +34,7 @@ describe("a controller whose session expires while its broker runs", () => {
   const model = clusterOf(threeReplicas(), { sessionExpiries: 1 })
   const old = controllerOf(model.initial)
   const expired = run(model, model.initial, ["ExpireSession", { client: `broker${old}` }])
-  const replaced = goOn(model, expired, {
+  const replaced = runUntil(model, expired, {
     hold: withZooKeeper(old),
     until: (state) => epochs(state).length === 2,
   })
@@ -38,7 +45,7 @@ describe("a controller whose session expires while its broker runs", () => {
   })
 
   test("resigns when it learns of it, and its broker registers again", () => {
-    const rest = goOn(model, replaced)
+    const rest = runUntil(model, replaced)
     expect(rest.controllers[old]).toBeNull()
     expect(epochs(rest)).toEqual([2])
     expect(rest.brokers[old]?.brokerEpoch).toBeGreaterThan(model.initial.brokers[old]?.brokerEpoch ?? 0)
@@ -56,11 +63,11 @@ function electionByOldController(behaviour: Record<string, unknown>) {
     { controllerMoves: 1, preferredElections: 1 },
   )
   const old = controllerOf(model.initial)
-  const moved = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
+  const moved = runUntil(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
     hold: withZooKeeper(old),
     until: ({ controllers }) => Object.values(controllers).some((each) => each?.epoch === 2 && each.task === null),
   })
-  const requested = goOn(model, moved, { hold: withZooKeeper(old) })
+  const requested = runUntil(model, moved, { hold: withZooKeeper(old) })
   const wanted = run(model, requested, ["ElectPreferredLeader", { broker: old, partition: "orders-0" }])
   const written = run(model, wanted, ["ServeRequest", { server: 1, client: `broker${old}` }])
   return { model, old, wanted, written }
@@ -70,7 +77,7 @@ describe("the write of a controller that has been replaced", () => {
   test("is refused by ZooKeeper, and the controller resigns", () => {
     const { model, old, wanted, written } = electionByOldController({})
     expect(storedState(written, "orders-0")).toEqual(storedState(wanted, "orders-0"))
-    const rest = goOn(model, written)
+    const rest = runUntil(model, written)
     expect(rest.controllers[old]).toBeNull()
     expect(storedState(rest, "orders-0")?.leader).toBe(2)
     expect(clusterHeals.broken(rest)).toBeNull()
@@ -86,7 +93,7 @@ describe("the write of a controller that has been replaced", () => {
 
 test("the election of a controller and its epoch are one write", () => {
   const model = clusterOf(threeReplicas(), { controllerMoves: 1 })
-  const rest = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]))
+  const rest = runUntil(model, run(model, model.initial, ["DeleteControllerNode", {}]))
   const { nodes } = authoritativeTree(rest)
   expect(nodes[paths.controllerEpoch]).toMatchObject({ data: 2, version: 2 })
   expect(nodes[paths.controller]?.czxid).toBe(nodes[paths.controllerEpoch]?.mzxid)
@@ -97,11 +104,11 @@ describe("a controller that finds the node of another broker in /controller", ()
   const replacedUnder = (behaviour: Record<string, unknown>) => {
     const model = clusterOf(threeReplicas(behaviour), { controllerMoves: 1 })
     const old = controllerOf(model.initial)
-    const moved = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
+    const moved = runUntil(model, run(model, model.initial, ["DeleteControllerNode", {}]), {
       hold: isOf(old, "HandleZooKeeper"),
       until: (state) => epochs(state).length === 2,
     })
-    return { old, rest: goOn(model, moved) }
+    return { old, rest: runUntil(model, moved) }
   }
 
   test("resigns", () => {

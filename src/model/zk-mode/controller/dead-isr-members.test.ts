@@ -1,6 +1,13 @@
 import { expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** Versions in which any follower that has caught up can join the ISR, and fetches carry no leader epoch. */
@@ -15,14 +22,14 @@ test.each(["zooKeeper", "alterPartition"])(
     const [follower = 0] = others
     const expired = run(model, model.initial, ["ExpireSession", { client: `broker${follower}` }])
     const unaware = { hold: isOf(follower, "ConnectToZooKeeper", "DisconnectFromZooKeeper") }
-    const removed = goOn(model, expired, {
+    const removed = runUntil(model, expired, {
       ...unaware,
       until: (state) => storedState(state, "orders-0")?.isr.includes(follower) === false,
     })
-    const rest = goOn(model, removed, unaware)
+    const rest = runUntil(model, removed, unaware)
     expect(rest.controllers[controllerOf(rest)]?.live[follower]).toBeUndefined()
     expect(storedState(rest, "orders-0")?.isr.toSorted()).toEqual([1, 2, 3])
-    const back = goOn(model, rest)
+    const back = runUntil(model, rest)
     expect(back.controllers[controllerOf(back)]).toMatchObject({
       leftAlone: [],
       live: { [follower]: expect.anything() },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, goOn, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 
@@ -7,7 +7,7 @@ describe("the first requests of a new controller to another broker", () => {
   const firstRequests = (behaviour: Record<string, unknown>) => {
     const model = clusterOf({ ...threeReplicas(behaviour), start: "restarted" }, { controllerMoves: 1 })
     const hold = (step: Step) => ["HandleUpdateMetadata", "HandleLeaderAndIsr"].includes(step.action)
-    const moved = goOn(model, run(model, model.initial, ["DeleteControllerNode", {}]), { hold })
+    const moved = runUntil(model, run(model, model.initial, ["DeleteControllerNode", {}]), { hold })
     const controller = controllerOf(moved)
     const other = [1, 2, 3].find((broker) => broker !== controller) ?? 0
     return moved.controlChannels[`broker${controller}>broker${other}`]?.map(({ kind }) => kind)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, recordsAt, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
@@ -14,12 +14,12 @@ test.each([
   const model = clusterOf({ ...threeReplicas({ topics: { orders }, reassignmentEnd }), inFlight: "dropped" }, budgets)
   const asked = run(model, model.initial, ["ReassignReplica", { broker: 1, partition: "orders-0", from: 2, to: 3 }])
   const withoutZooKeeper = (from: ClusterState) =>
-    goOn(model, from, { hold: ({ action }) => action === "ServeRequest" })
-  const ending = withoutZooKeeper(goOn(model, asked, { until: isInLastPhase }))
+    runUntil(model, from, { hold: ({ action }) => action === "ServeRequest" })
+  const ending = withoutZooKeeper(runUntil(model, asked, { until: isInLastPhase }))
   const written = withoutZooKeeper(run(model, ending, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
   expect(written.replicas["1/orders-0"]?.highWatermark).toBe(1)
 
-  const failed = goOn(model, run(model, written, ["CrashBroker", { broker: 1 }], ["CrashBroker", { broker: 3 }]))
+  const failed = runUntil(model, run(model, written, ["CrashBroker", { broker: 1 }], ["CrashBroker", { broker: 3 }]))
   expect(recordsAt(failed, 2, "orders-0") ?? []).toEqual([])
   expect(storedState(failed, "orders-0")?.leader).toBe(leader)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, isOf, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, isOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
@@ -20,14 +20,14 @@ const replicas = (state: ClusterState) => metadataInZooKeeper(state).topics.orde
 const left = modelWith("left")
 
 function afterAddedRequest(model: typeof left): ClusterState {
-  const running = goOn(model, run(model, model.initial, first), { hold: isOf(3, "HandleFetch") })
-  return goOn(model, run(model, running, second))
+  const running = runUntil(model, run(model, model.initial, first), { hold: isOf(3, "HandleFetch") })
+  return runUntil(model, run(model, running, second))
 }
 
 test("the controller deletes the node after a reassignment, and notices the next one", () => {
-  const done = goOn(left, run(left, left.initial, first))
+  const done = runUntil(left, run(left, left.initial, first))
   expect([requests(done), replicas(done)]).toEqual([undefined, [3, 2]])
-  expect(replicas(goOn(left, run(left, done, second)))).toEqual([3, 3])
+  expect(replicas(runUntil(left, run(left, done, second)))).toEqual([3, 3])
 })
 
 test.each([
@@ -40,13 +40,13 @@ test.each([
 })
 
 test("the next controller starts a request that was left", () => {
-  const state = goOn(left, run(left, afterAddedRequest(left), ["DeleteControllerNode", {}]))
+  const state = runUntil(left, run(left, afterAddedRequest(left), ["DeleteControllerNode", {}]))
   expect([requests(state), replicas(state)]).toEqual([undefined, [3, 3]])
 })
 
 test("the controller removes a request for a topic that is being deleted", () => {
   const course = { hold: isOf(2, "HandleStopReplica") }
-  const deleting = goOn(left, run(left, left.initial, ["DeleteTopic", { broker: 1, topic: "orders" }]), course)
-  const state = goOn(left, run(left, deleting, first), course)
+  const deleting = runUntil(left, run(left, left.initial, ["DeleteTopic", { broker: 1, topic: "orders" }]), course)
+  const state = runUntil(left, run(left, deleting, first), course)
   expect([requests(state), replicas(state)]).toEqual([undefined, [1, 2]])
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, recordsAt, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { replicaName } from "../../broker/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
@@ -29,10 +29,10 @@ const hosts = (state: ClusterState) => [1, 2, 3, 4].filter((broker) => state.rep
 /** The steps without which a new replica cannot catch up. */
 const fetches = isOf(3, "HandleFetch", "HandleFetchResponse", "RetryFetch")
 
-const written = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }]))
+const written = runUntil(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }]))
 
 describe("a reassignment", () => {
-  const under = goOn(model, replace(written, 1, 3), { hold: fetches })
+  const under = runUntil(model, replace(written, 1, 3), { hold: fetches })
 
   test("is first stored in ZooKeeper, with the target first", () => {
     expect(node(under)).toEqual({
@@ -50,7 +50,7 @@ describe("a reassignment", () => {
   })
 
   test("moves the leader and removes the old replica once the new one is in sync", () => {
-    const done = goOn(model, under)
+    const done = runUntil(model, under)
     expect(node(done)).toEqual({ topicId: 1, assignment: [[3, 2]] })
     expect(storedState(done, partition)).toMatchObject({ leader: 3, isr: expect.not.arrayContaining([1]) })
     expect(hosts(done)).toEqual([2, 3])
@@ -60,14 +60,14 @@ describe("a reassignment", () => {
   })
 
   test("deletes the replica that it added if it is cancelled", () => {
-    const back = goOn(model, ask("CancelReassignment", under, { partition }))
+    const back = runUntil(model, ask("CancelReassignment", under, { partition }))
     expect(node(back)).toEqual({ topicId: 1, assignment: [[2, 1]] })
     expect(hosts(back)).toEqual([1, 2])
     expect(clusterHeals.broken(back)).toBeNull()
   })
 
   test("drops only replicas that the next reassignment does not want if it is replaced", () => {
-    const other = goOn(model, replace(under, 3, 4))
+    const other = runUntil(model, replace(under, 3, 4))
     expect(node(other)).toEqual({ topicId: 1, assignment: [[4, 2]] })
     expect(hosts(other)).toEqual([2, 4])
     expect(clusterHeals.broken(other)).toBeNull()
@@ -77,35 +77,35 @@ describe("a reassignment", () => {
     const kafka = { ...given.kafka, runningReassignment: "final" }
     const old = clusterOf({ ...given, kafka }, { reassignments: 2 })
     const add = ["ReassignReplica", { broker: controllerOf(old.initial), partition, from: 1, to: 3 }] as const
-    const running = goOn(old, run(old, old.initial, add), { hold: fetches })
+    const running = runUntil(old, run(old, old.initial, add), { hold: fetches })
     const other = ["ReassignReplica", { ...add[1], from: 3, to: 4 }] as const
     const cancel = ["CancelReassignment", { broker: controllerOf(running), partition }] as const
     for (const request of [other, cancel]) expect(() => run(old, running, request)).toThrow("not enabled")
-    expect(hosts(goOn(old, run(old, goOn(old, running), other)))).toEqual([2, 4])
+    expect(hosts(runUntil(old, run(old, runUntil(old, running), other)))).toEqual([2, 4])
   })
 
   test("is continued by another controller", () => {
-    const moved = goOn(model, run(model, under, ["DeleteControllerNode", {}]), { hold: fetches })
+    const moved = runUntil(model, run(model, under, ["DeleteControllerNode", {}]), { hold: fetches })
     expect(Object.values(moved.controllers).map((controller) => controller?.epoch ?? 0)).toContain(2)
-    const done = goOn(model, moved)
+    const done = runUntil(model, moved)
     expect(node(done)).toEqual({ topicId: 1, assignment: [[3, 2]] })
     expect(clusterHeals.broken(done)).toBeNull()
   })
 
   test("continues when the broker that it waits for returns", () => {
-    const down = goOn(model, run(model, under, ["CrashBroker", { broker: 3 }]))
+    const down = runUntil(model, run(model, under, ["CrashBroker", { broker: 3 }]))
     expect(clusterHeals.broken(down)).toBeNull()
     expect(node(down)).toMatchObject({ assignment: [[3, 2, 1]] })
-    const done = goOn(model, down, { healing: true })
+    const done = runUntil(model, down, { healing: true })
     expect(node(done)).toEqual({ topicId: 1, assignment: [[3, 2]] })
     expect(clusterHeals.broken(done)).toBeNull()
   })
 
   test("does not delay the deletion of the topic", () => {
-    const done = goOn(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
+    const done = runUntil(model, ask("DeleteTopic", under, { topic: "orders" }), { hold: fetches })
     expect(node(done)).toBeUndefined()
     expect(hosts(done)).toEqual([])
-    expect(clusterHeals.broken(goOn(model, done))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, done))).toBeNull()
   })
 })
 
@@ -122,7 +122,7 @@ describe("partitions that are added while the broker has an old assignment", () 
       ["ReassignReplica", { broker, partition, from: 1, to: 3 }],
     )
     const until = (state: ClusterState) => (node(state) as StoredTopic).assignment.length === 2
-    return { first: node(goOn(expanding, requests, { until })), last: goOn(expanding, requests) }
+    return { first: node(runUntil(expanding, requests, { until })), last: runUntil(expanding, requests) }
   }
 
   test("undo a reassignment in ZooKeeper, until the controller that remembers it writes the topic again", () => {
@@ -134,13 +134,13 @@ describe("partitions that are added while the broker has an old assignment", () 
 })
 
 test("another order of the same replicas needs no catching up, and keeps the leader", () => {
-  const reversed = goOn(model, ask("ReverseReplicas", written, { partition }))
+  const reversed = runUntil(model, ask("ReverseReplicas", written, { partition }))
   expect(node(reversed)).toEqual({ topicId: 1, assignment: [[2, 1]] })
   expect(storedState(reversed, partition)).toMatchObject({ leader: 1, leaderEpoch: 1, isr: [1, 2] })
   expect(clusterHeals.broken(reversed)).toBeNull()
 })
 
 test("a replica cannot be added on a broker that is down", () => {
-  const down = goOn(model, run(model, written, ["CrashBroker", { broker: 3 }]))
+  const down = runUntil(model, run(model, written, ["CrashBroker", { broker: 3 }]))
   expect(() => replace(down, 1, 3)).toThrow()
 })

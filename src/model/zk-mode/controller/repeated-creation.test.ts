@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../../properties/kafka/bootstrap-answers-agree.ts"
 import { partitionsComeBack } from "../../../../properties/kafka/while-faults-stay.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, goOn, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** ZooKeeper creates the state of a new partition. The controller, broker 1, loses the response and connects again. */
@@ -13,7 +13,7 @@ function afterLostAnswer(behaviour: Record<string, unknown> = {}) {
     { topicsCreated: 1, topicsDeleted: 1, cuts: 1, brokerCrashes: 1 },
   )
   const requested = run(model, model.initial, ["CreateTopic", { broker: 1, topic: "orders", startIndex: 0 }])
-  const written = goOn(model, requested, { until: (state) => storedState(state, "orders-0") != null })
+  const written = runUntil(model, requested, { until: (state) => storedState(state, "orders-0") != null })
   const link = { from: "zk1", to: "broker1" }
   const cut = run(
     model,
@@ -23,7 +23,7 @@ function afterLostAnswer(behaviour: Record<string, unknown> = {}) {
     ["HealLink", link],
     ["ConnectToZooKeeper", { broker: 1, server: 1 }],
   )
-  return { model, rest: goOn(model, cut) }
+  return { model, rest: runUntil(model, cut) }
 }
 
 describe("a controller that has lost the answer to the creation of a partition's state", () => {
@@ -36,14 +36,14 @@ describe("a controller that has lost the answer to the creation of a partition's
 
   test("can still delete the topic", () => {
     const { model, rest } = afterLostAnswer()
-    const deleted = goOn(model, run(model, rest, ["DeleteTopic", { broker: 1, topic: "orders" }]))
+    const deleted = runUntil(model, run(model, rest, ["DeleteTopic", { broker: 1, topic: "orders" }]))
     expect(storedState(deleted, "orders-0")).toBeFalsy()
     expect(clusterHeals.broken(deleted)).toBeNull()
   })
 
   test("does no harm once another controller is elected", () => {
     const { model, rest } = afterLostAnswer()
-    const healed = goOn(model, run(model, rest, ["CrashBroker", { broker: 1 }]), { healing: true })
+    const healed = runUntil(model, run(model, rest, ["CrashBroker", { broker: 1 }]), { healing: true })
     expect(partitionsComeBack.broken(healed)).toBeNull()
     expect(clusterHeals.broken(healed)).toBeNull()
   })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords as holdRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, goOn, isOf, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Model, Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../state.ts"
@@ -19,9 +19,12 @@ function joining(brokerEpochInAlterPartition: string): { model: Model<ClusterSta
     { zookeeper: { servers: 1 }, kafka: { brokers: 3, clients: 1, topics, brokerEpochInAlterPartition } },
     { records: 1, brokerCrashes: 3, lostDisks: 1 },
   )
-  const written = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
+  const written = runUntil(
+    model,
+    run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]),
+  )
   const hold = isOf(2, "HandleAlterPartition")
-  return { model, asked: goOn(model, run(model, written, crash, expire), { hold, healing: true }) }
+  return { model, asked: runUntil(model, run(model, written, crash, expire), { hold, healing: true }) }
 }
 
 const isOfController = (step: Step): boolean =>
@@ -38,10 +41,10 @@ describe.each([
   ])("%s: the ISR is %j", (rule, isr) => {
     const { model, asked } = joining(rule)
     const emptied = run(model, asked, ...steps)
-    const stored = run(model, registers ? goOn(model, emptied, { hold: isOfController }) : emptied, write)
+    const stored = run(model, registers ? runUntil(model, emptied, { hold: isOfController }) : emptied, write)
     expect(storedState(stored, "orders-0")?.isr).toEqual(isr)
     expect(holdRecords.broken(stored) === null).toBe(rule === "compared")
-    expect(storedState(goOn(model, stored), "orders-0")?.isr).toEqual([2, 1, 3])
+    expect(storedState(runUntil(model, stored), "orders-0")?.isr).toEqual([2, 1, 3])
   })
 })
 

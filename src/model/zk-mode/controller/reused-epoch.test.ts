@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, goOn, isOf, recordsAt, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../state.ts"
@@ -16,10 +16,10 @@ function afterRestarts(leaderAfterLoss: string, restarts: readonly string[]): Cl
   const hold = (step: Step): boolean => isOf(2, "HandleZooKeeper", "HandleFetch")(step)
   const restarted = restarts.reduce(
     (state, restart) => run(model, state, ["CrashBroker", { broker: 1 }], [restart, { broker: 1 }]),
-    goOn(model, run(model, model.initial, produce)),
+    runUntil(model, run(model, model.initial, produce)),
   )
-  const elected = goOn(model, restarted, { hold, healing: true })
-  return goOn(model, goOn(model, run(model, elected, produce), { hold }))
+  const elected = runUntil(model, restarted, { hold, healing: true })
+  return runUntil(model, runUntil(model, run(model, elected, produce), { hold }))
 }
 
 describe.each([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { reassignmentsEnd } from "../../../../properties/administration/reassignments-end.ts"
-import { clusterOf, goOn, oneByOne, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, oneByOne, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const onTwo = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }
@@ -15,7 +15,7 @@ const crash = ["CrashBroker", { broker: 3 }] as const
 
 test("a reassignment to a dead broker waits until it is cancelled", () => {
   const model = modelWith({})
-  const waiting = goOn(model, run(model, model.initial, move, crash))
+  const waiting = runUntil(model, run(model, model.initial, move, crash))
   expect(reassignmentsEnd.broken(waiting)).toMatchObject({ target: [1, 3] })
   const cancelled = oneByOne(model, waiting, ["CancelReassignment", { broker: 1, partition: "orders-0" }])
   expect(reassignmentsEnd.broken(cancelled)).toBeNull()
@@ -26,7 +26,7 @@ test.each([
   ["pauses", 1],
 ])("the rebalance of another topic %s during a reassignment", (rebalanceInReassignment, leader) => {
   const model = modelWith({ autoLeaderRebalance: true, rebalanceInReassignment })
-  const waiting = goOn(model, run(model, model.initial, move, crash))
+  const waiting = runUntil(model, run(model, model.initial, move, crash))
   const state = oneByOne(model, waiting, ["ReverseReplicas", { broker: 1, partition: "payments-0" }])
   expect(storedState(state, "payments-0")?.leader).toBe(leader)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 const given = (alterPartitionUnknown: string, orders: object) => ({
@@ -31,7 +31,7 @@ test.each([
         ["ExpireLostSession", { client: "broker1" }],
         ["ShrinkIsrOfSlowFollower", { leader: 2, follower: 3, partition }],
       )
-      return storedState(goOn(model, asked, { healing: true }), partition)?.isr.toSorted()
+      return storedState(runUntil(model, asked, { healing: true }), partition)?.isr.toSorted()
     }
     expect([isrWith("refused"), isrWith("epochChecked")]).toEqual([
       [2, 3],

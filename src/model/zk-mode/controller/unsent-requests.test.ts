@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** Broker 1 is the controller, broker 2 leads a partition, and the others follow it. */
@@ -22,20 +22,20 @@ const given = (behaviour: Record<string, unknown>) => ({
 function again(behaviour: Record<string, unknown> = {}) {
   const model = clusterOf(given(behaviour), { brokerCrashes: 2, controllerMoves: 2 })
   const dead = run(model, model.initial, ["CrashBroker", { broker: 3 }], ["ExpireLostSession", { client: "broker3" }])
-  const writing = goOn(model, dead, { until: ({ controllers }) => controllers[1]?.task?.kind === "writing" })
+  const writing = runUntil(model, dead, { until: ({ controllers }) => controllers[1]?.task?.kind === "writing" })
   const isServedFor1 = ({ action, choice }: { action: string; choice: unknown }) =>
     action === "ServeRequest" && (choice as { client: string }).client === "broker1"
-  const moved = goOn(model, run(model, writing, ["DeleteControllerNode", {}]), {
+  const moved = runUntil(model, run(model, writing, ["DeleteControllerNode", {}]), {
     hold: (step) => isServedFor1(step) || isOf(1, "HandleZooKeeper")(step),
     until: (state) => controllerOf(state) === 2,
   })
-  const replaced = goOn(model, moved)
+  const replaced = runUntil(model, moved)
   expect(replaced.controllers[1]).toBeNull()
-  const back = goOn(model, run(model, replaced, ["DeleteControllerNode", {}]), {
+  const back = runUntil(model, run(model, replaced, ["DeleteControllerNode", {}]), {
     hold: isOf(2, "HandleZooKeeper"),
     until: (state) => controllerOf(state) === 1,
   })
-  return { model, rest: goOn(model, back, { healing: true }) }
+  return { model, rest: runUntil(model, back, { healing: true }) }
 }
 
 describe("a controller that is replaced while it takes a replica out of an ISR", () => {
@@ -50,7 +50,7 @@ describe("a controller that is replaced while it takes a replica out of an ISR",
     expect(controllerOf(rest)).toBe(1)
     expect(storedState(rest, "orders-0")?.isr).not.toContain(3)
     expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 3 })
-    const restarted = goOn(model, run(model, rest, ["CrashBroker", { broker: 1 }]), { healing: true })
+    const restarted = runUntil(model, run(model, rest, ["CrashBroker", { broker: 1 }]), { healing: true })
     expect(clusterHeals.broken(restarted)).toBeNull()
   })
 })

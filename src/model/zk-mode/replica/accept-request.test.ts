@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest"
 import { requestsReachTheLifeTheyAreMeantFor } from "../../../../properties/kafka/one-registration-per-broker.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, isOf, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
@@ -17,11 +24,11 @@ describe("a request for a registration that the broker does not know yet", () =>
     const controller = controllerOf(model.initial)
     const broker = [1, 2, 3].find((each) => each !== controller) ?? 0
     const expired = run(model, model.initial, ["ExpireSession", { client: `broker${broker}` }])
-    const registered = goOn(model, expired, {
+    const registered = runUntil(model, expired, {
       until: (state) => (registration(state, broker)?.czxid ?? 0) > (expired.servers[1]?.lastProcessed ?? 0),
     })
     const known = registered.brokers[broker]?.brokerEpoch
-    const requested = goOn(model, registered, { hold: isOf(broker, "HandleZooKeeper") })
+    const requested = runUntil(model, registered, { hold: isOf(broker, "HandleZooKeeper") })
     expect(requested.brokers[broker]?.brokerEpoch).toBe(known)
     return {
       leaderEpoch: requested.replicas[`${broker}/orders-0`]?.leaderEpoch,
@@ -50,7 +57,7 @@ function requestForEarlierRegistration(brokerEpochInControlRequests: string) {
   const controller = controllerOf(model.initial)
   expect(controller).not.toBe(3)
   const link = { from: `broker${controller}`, to: "broker3" }
-  const requested = goOn(
+  const requested = runUntil(
     model,
     run(
       model,
@@ -62,7 +69,7 @@ function requestForEarlierRegistration(brokerEpochInControlRequests: string) {
   const [first] = requested.controlChannels[`broker${controller}>broker3`] ?? []
   expect(first).toMatchObject({ kind: "LeaderAndIsr", brokerEpoch: requested.brokers[3]?.brokerEpoch })
   const restarted = run(model, requested, ["CrashBroker", { broker: 3 }], ["RestartBroker", { broker: 3 }])
-  const registered = goOn(model, restarted, { until: ({ brokers }) => brokers[3]?.brokerEpoch != null })
+  const registered = runUntil(model, restarted, { until: ({ brokers }) => brokers[3]?.brokerEpoch != null })
   const healed = run(model, registered, ["HealLink", link], ["HandleLeaderAndIsr", { broker: 3, controller }])
   return { model, healed }
 }
@@ -72,7 +79,7 @@ describe("a request for an earlier registration of a broker", () => {
     const { model, healed } = requestForEarlierRegistration("on")
     expect(requestsReachTheLifeTheyAreMeantFor.broken(healed)).toBeNull()
     expect(healed.replicas["3/audit-0"]).toBeNull()
-    expect(clusterHeals.broken(goOn(model, healed))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, healed))).toBeNull()
   })
 
   test("takes effect under the old behaviour", () => {
@@ -90,7 +97,7 @@ test("a broker refuses a controller with a lower epoch than it has seen", () => 
   const old = controllerOf(model.initial)
   const follower = [1, 2, 3].find((broker) => broker !== old) ?? 0
   const link = { from: `broker${old}`, to: `broker${follower}` }
-  const requested = goOn(
+  const requested = runUntil(
     model,
     run(
       model,
@@ -99,7 +106,7 @@ test("a broker refuses a controller with a lower epoch than it has seen", () => 
       ["CreateTopic", { broker: old, topic: "audit", startIndex: 0 }],
     ),
   )
-  const moved = goOn(model, run(model, requested, ["DeleteControllerNode", {}]), {
+  const moved = runUntil(model, run(model, requested, ["DeleteControllerNode", {}]), {
     hold: (step) => step.action === "HandleZooKeeper" && (step.choice as { broker: number }).broker === old,
     until: ({ brokers }) => brokers[follower]?.controllerEpoch === 2,
   })
@@ -107,5 +114,5 @@ test("a broker refuses a controller with a lower epoch than it has seen", () => 
   const late = run(model, moved, ["HealLink", link], ["HandleLeaderAndIsr", { broker: follower, controller: old }])
   expect(late.replicas[`${follower}/audit-0`]).toEqual(before)
   expect(late.brokers[follower]?.controllerEpoch).toBe(2)
-  expect(clusterHeals.broken(goOn(model, late))).toBeNull()
+  expect(clusterHeals.broken(runUntil(model, late))).toBeNull()
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf, goOn, isOf, oneByOne, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, isOf, oneByOne, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 test.each([
@@ -10,10 +10,10 @@ test.each([
   const model = clusterOf(threeReplicas({ alterPartitionError }, 0), { brokerCrashes: 1, failedIsrWrites: 1 })
   const pair = { broker: 1, controller: 1 }
   const down = oneByOne(model, model.initial, ["CrashBroker", { broker: 3 }])
-  const requested = goOn(model, run(model, down, ["RestartBroker", { broker: 3 }]), {
+  const requested = runUntil(model, run(model, down, ["RestartBroker", { broker: 3 }]), {
     hold: isOf(1, "HandleAlterPartition"),
   })
   const failed = run(model, requested, ["FailIsrWrite", pair], ["HandleAlterPartitionResponse", pair])
   expect(failed.replicas["1/orders-0"]?.leadership?.pending).toEqual(pending)
-  expect(storedState(goOn(model, failed), "orders-0")?.isr).toEqual(isr)
+  expect(storedState(runUntil(model, failed), "orders-0")?.isr).toEqual(isr)
 })

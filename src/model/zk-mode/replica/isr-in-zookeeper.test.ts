@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { leadersKnowTheirIsr } from "../../../../properties/kafka/leaders-know-their-isr.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, goOn, isOf, storedState } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /**
@@ -32,11 +32,11 @@ function afterExpiry(behaviour: Record<string, unknown>) {
   )
   expect(storedState(written, "orders-0")?.isr).toEqual([2, 1])
   const epoch = written.brokers[2]?.brokerEpoch ?? 0
-  const registered = goOn(model, written, {
+  const registered = runUntil(model, written, {
     hold: isOf(1, "HandleZooKeeper"),
     until: ({ brokers }) => (brokers[2]?.brokerEpoch ?? 0) > epoch,
   })
-  return goOn(model, registered)
+  return runUntil(model, registered)
 }
 
 test("a leader repeats its write of an ISR in a new session, and learns that it had succeeded", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { replicaName } from "../../broker/index.ts"
 import type { ClusterState } from "../state.ts"
@@ -11,7 +11,10 @@ function written(stopReplicaEpoch: string, budgets: Record<string, number>) {
   const topics = { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }
   const kafka = { brokers: 2, clients: 1, topics, stopReplicaEpoch }
   const model = clusterOf({ zookeeper: { servers: 1 }, kafka }, { records: 1, reassignments: 2, ...budgets })
-  return { model, state: goOn(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }])) }
+  return {
+    model,
+    state: runUntil(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }])),
+  }
 }
 
 const move = (from: number, to: number, state: ClusterState) =>
@@ -21,7 +24,7 @@ describe("a late request to delete a replica that has been added again", () => {
   function handledLate(stopReplicaEpoch: string) {
     const { model, state } = written(stopReplicaEpoch, { stopReplicasResent: 1 })
     const link = `broker${controllerOf(state)}>broker1`
-    const requested = goOn(model, run(model, state, [...move(1, 2, state)]), {
+    const requested = runUntil(model, run(model, state, [...move(1, 2, state)]), {
       until: ({ controlChannels }) => {
         const next = controlChannels[link]?.[0]
         return next?.kind === "StopReplica" && next.partitions.every(({ deletePartition }) => deletePartition)
@@ -29,9 +32,9 @@ describe("a late request to delete a replica that has been added again", () => {
     })
     const again = run(model, requested, ["ResendStopReplica", { broker: 1, controller: controllerOf(state) }])
     const hold = ({ action }: { readonly action: string }) => action === "HandleLateStopReplica"
-    const gone = goOn(model, again, { hold })
+    const gone = runUntil(model, again, { hold })
     expect(gone.replicas[replicaName(1, partition)]).toBeNull()
-    const back = goOn(model, run(model, gone, [...move(2, 1, gone)]), { hold })
+    const back = runUntil(model, run(model, gone, [...move(2, 1, gone)]), { hold })
     expect(recordsAt(back, 1, partition)).toEqual([1])
     return run(model, back, ["HandleLateStopReplica", { broker: 1 }])
   }
@@ -50,9 +53,9 @@ describe("a request to delete a replica, in the leader epoch in which it was add
   function cancelled(stopReplicaEpoch: string) {
     const { model, state } = written(stopReplicaEpoch, {})
     const hold = ({ action }: { readonly action: string }) => action === "HandleFetch"
-    const under = goOn(model, run(model, state, [...move(1, 2, state)]), { hold })
+    const under = runUntil(model, run(model, state, [...move(1, 2, state)]), { hold })
     const cancel = ["CancelReassignment", { broker: controllerOf(under), partition }] as const
-    return goOn(model, run(model, under, [...cancel])).replicas[replicaName(2, partition)]
+    return runUntil(model, run(model, under, [...cancel])).replicas[replicaName(2, partition)]
   }
 
   test("is accepted", () => {
@@ -73,13 +76,15 @@ test.each([
   (waitingAtStoppedReplica, answers) => {
     const model = clusterOf(threeReplicas({ waitingAtStoppedReplica }), { records: 1, topicsDeleted: 1 })
     const hold = ({ action }: { readonly action: string }) => action === "HandleFetch"
-    const waiting = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }]), { hold })
+    const waiting = runUntil(model, run(model, model.initial, ["Produce", { client: 1, partition, acks: "all" }]), {
+      hold,
+    })
     const deleting = run(model, waiting, ["DeleteTopic", { broker: controllerOf(waiting), topic: "orders" }])
-    const deleted = goOn(model, deleting, {
+    const deleted = runUntil(model, deleting, {
       hold,
       until: ({ replicas }) => replicas[replicaName(1, partition)] === null,
     })
     expect(deleted.clientChannels["broker1>client1"]).toMatchObject(answers)
-    expect(goOn(model, deleted).clients.client1?.pipeline.requests).toEqual([])
+    expect(runUntil(model, deleted).clients.client1?.pipeline.requests).toEqual([])
   },
 )

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../properties/kafka/deleted-topics-stay-deleted.ts"
-import { clusterOf, controllerOf, goOn, recordsAt } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 
 /** ZooKeeper loses its data under a cluster with a record. Then broker 1 is restarted, with its data or without. */
@@ -17,7 +17,10 @@ function wiped(clusterId: string, restart: "RestartBroker" | "RestartBrokerWitho
     },
     { records: 1, serverCrashes: 1, serverDiskLosses: 1, brokerCrashes: 2, lostDisks: 1, topicsCreated: 1 },
   )
-  const written = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
+  const written = runUntil(
+    model,
+    run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]),
+  )
   const empty = run(
     model,
     written,
@@ -27,7 +30,7 @@ function wiped(clusterId: string, restart: "RestartBroker" | "RestartBrokerWitho
     ["RestartServerWithoutDisk", { server: 1 }],
     [restart, { broker: 1 }],
   )
-  return { model, state: goOn(model, empty) }
+  return { model, state: runUntil(model, empty) }
 }
 
 describe("a broker that starts after ZooKeeper has lost its data", () => {
@@ -38,16 +41,16 @@ describe("a broker that starts after ZooKeeper has lost its data", () => {
   test("begins a new cluster without data, which other brokers with old data do not join", () => {
     const { model, state } = wiped("compared", "RestartBrokerWithoutDisk")
     expect(controllerOf(state)).toBe(1)
-    const both = goOn(model, run(model, state, ["RestartBroker", { broker: 2 }]))
+    const both = runUntil(model, run(model, state, ["RestartBroker", { broker: 2 }]))
     expect(both.metadata[1]?.brokers).toEqual([1])
     expect(both.brokers[2]).toMatchObject({ status: "up", brokerEpoch: null })
   })
 
   test("joined with its old records before Kafka 2.4 (KAFKA-7335)", () => {
     const { model, state } = wiped("ignored", "RestartBroker")
-    const back = goOn(model, run(model, state, ["RestartBroker", { broker: 2 }]))
+    const back = runUntil(model, run(model, state, ["RestartBroker", { broker: 2 }]))
     const controller = controllerOf(back)
-    const created = goOn(
+    const created = runUntil(
       model,
       run(model, back, ["CreateTopic", { broker: controller, topic: "orders", startIndex: 0 }]),
     )

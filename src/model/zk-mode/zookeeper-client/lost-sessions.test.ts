@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { oneRegistrationPerBroker } from "../../../../properties/kafka/one-registration-per-broker.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
@@ -24,33 +24,33 @@ describe("a controller that ZooKeeper refuses to authenticate", () => {
     const broker = controllerOf(model.initial)
     expect(canRun(model, model.initial, "FailAuthentication", { broker, connection: "kept" })).toBe(false)
     const failed = run(model, model.initial, ["FailAuthentication", { broker, connection: "lost" }])
-    const idle = goOn(model, failed, { hold: isExpiry })
+    const idle = runUntil(model, failed, { hold: isExpiry })
     expect(idle.zkClients[`broker${broker}`]?.phase).toBe("connected")
     expect(nodeOfController(idle)).toEqual(nodeOfController(model.initial))
     expect(oneRegistrationPerBroker.broken(idle)).toBeNull()
     expect(Object.values(idle.controllers)).toEqual([null, null, null])
-    expect(clusterHeals.broken(goOn(model, idle))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, idle))).toBeNull()
   })
 
   test("resigns by KAFKA-13461 with its connection kept, and is idle until somebody deletes /controller", () => {
     const model = clusterWith("resignation")
     const broker = controllerOf(model.initial)
     const failed = run(model, model.initial, ["FailAuthentication", { broker, connection: "kept" }])
-    const idle = goOn(model, failed)
+    const idle = runUntil(model, failed)
     expect(nodeOfController(idle)).toEqual(nodeOfController(model.initial))
     expect(clusterHeals.broken(idle)).toMatchObject({ what: "not one controller", controllers: [] })
-    expect(clusterHeals.broken(goOn(model, run(model, idle, ["DeleteControllerNode", {}])))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, run(model, idle, ["DeleteControllerNode", {}])))).toBeNull()
   })
 
   test("has no session by KAFKA-7987 until it is restarted", () => {
     const model = clusterWith("noSession")
     const broker = controllerOf(model.initial)
-    const failed = goOn(model, run(model, model.initial, ["FailAuthentication", { broker, connection: "lost" }]))
+    const failed = runUntil(model, run(model, model.initial, ["FailAuthentication", { broker, connection: "lost" }]))
     expect(authoritativeTree(failed).nodes[paths.brokerId(broker)]).toBeUndefined()
     expect(failed.brokers[broker]?.status).toBe("up")
     expect(clusterHeals.broken(failed)).not.toBeNull()
     const restarted = run(model, failed, ["CrashBroker", { broker }], ["RestartBroker", { broker }])
-    expect(clusterHeals.broken(goOn(model, restarted))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, restarted))).toBeNull()
   })
 })
 
@@ -58,7 +58,7 @@ describe("a broker whose session expires while it waits for an answer", () => {
   const expired = (sessionRenewal: string) => {
     const model = clusterOf(threeReplicas({ sessionRenewal }), { failedRenewals: 1 })
     const broker = controllerOf(model.initial)
-    return { broker, after: goOn(model, run(model, model.initial, ["FailToRenewSession", { broker }])) }
+    return { broker, after: runUntil(model, run(model, model.initial, ["FailToRenewSession", { broker }])) }
   }
 
   test("runs on without a session, and goes on as the controller beside the next one", () => {
@@ -80,15 +80,15 @@ test("by KAFKA-4959 a controller that fails to close a connection leaves its off
   const model = clusterOf(threeReplicas({ interruptedResignation: "barsBroker" }), budgets)
   const canFail = (state: ClusterState) => canRun(model, state, "FailToResign", { broker: controllerOf(state) })
   const fail = (from: ClusterState) => {
-    const state = goOn(model, from, { until: canFail })
+    const state = runUntil(model, from, { until: canFail })
     return run(model, state, ["FailToResign", { broker: controllerOf(state) }])
   }
   const once = fail(run(model, model.initial, ["ExpireSession", { client: `broker${controllerOf(model.initial)}` }]))
-  expect(clusterHeals.broken(goOn(model, once))).toBeNull()
-  const always = goOn(model, fail(fail(once)))
+  expect(clusterHeals.broken(runUntil(model, once))).toBeNull()
+  const always = runUntil(model, fail(fail(once)))
   expect(clusterHeals.broken(always)).toMatchObject({ what: "not one controller", controllers: [] })
   const restarted = run(model, always, ["CrashBroker", { broker: 2 }], ["RestartBroker", { broker: 2 }])
-  expect(controllerOf(goOn(model, restarted))).toBe(2)
+  expect(controllerOf(runUntil(model, restarted))).toBe(2)
 })
 
 test.each([
@@ -98,10 +98,10 @@ test.each([
   const model = clusterOf(threeReplicas({ unknownRegistration }), { sessionExpiries: 1, authenticationFailures: 1 })
   const own = (state: ClusterState) => authoritativeTree(state).nodes[paths.brokerId(3)]
   const expired = run(model, model.initial, ["ExpireSession", { client: "broker3" }])
-  const registering = goOn(model, expired, { until: (state) => own(state) !== undefined })
+  const registering = runUntil(model, expired, { until: (state) => own(state) !== undefined })
   expect(registering.zkClients.broker3?.pending).toHaveLength(1)
   const refused = run(model, registering, ["FailAuthentication", { broker: 3, connection: "lost" }])
-  const waiting = goOn(model, refused, { hold: isExpiry })
+  const waiting = runUntil(model, refused, { hold: isExpiry })
   expect(own(waiting)).toEqual(own(registering))
-  expect(own(goOn(model, waiting)) !== undefined).toBe(returns)
+  expect(own(runUntil(model, waiting)) !== undefined).toBe(returns)
 })

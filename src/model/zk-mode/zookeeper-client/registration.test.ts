@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { oneRegistrationPerBroker } from "../../../../properties/kafka/one-registration-per-broker.ts"
 import { clusterHeals } from "../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
@@ -24,7 +24,7 @@ describe("the registration of a broker", () => {
 
   test("is created again after a restart, with a larger broker epoch that the controller learns", () => {
     const model = clusterOf(threeReplicas(), { brokerCrashes: 1 })
-    const back = goOn(model, run(model, model.initial, ["CrashBroker", { broker: 3 }]), { healing: true })
+    const back = runUntil(model, run(model, model.initial, ["CrashBroker", { broker: 3 }]), { healing: true })
     const epoch = back.brokers[3]?.brokerEpoch ?? 0
     expect(epoch).toBeGreaterThan(model.initial.brokers[3]?.brokerEpoch ?? 0)
     expect(back.controllers[controllerOf(back)]?.live[3]).toBe(epoch)
@@ -34,12 +34,12 @@ describe("the registration of a broker", () => {
 
   test("is created again when the session of a running broker expires, and the log stays", () => {
     const model = clusterOf(threeReplicas(), { sessionExpiries: 1, records: 1 })
-    const written = goOn(
+    const written = runUntil(
       model,
       run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]),
     )
     const follower = [1, 2, 3].find((broker) => written.replicas[`${broker}/orders-0`]?.leadership === null) ?? 0
-    const back = goOn(model, run(model, written, ["ExpireSession", { client: `broker${follower}` }]))
+    const back = runUntil(model, run(model, written, ["ExpireSession", { client: `broker${follower}` }]))
     expect(back.brokers[follower]?.brokerEpoch).toBeGreaterThan(written.brokers[follower]?.brokerEpoch ?? 0)
     expect(back.replicas[`${follower}/orders-0`]?.log).toHaveLength(1)
     expect(clusterHeals.broken(back)).toBeNull()
@@ -58,10 +58,10 @@ describe("a broker whose session has ended while its ephemeral nodes still exist
     )
     const broker = [1, 2, 3].find((each) => each !== controllerOf(model.initial)) ?? 0
     const expired = run(model, model.initial, ["ExpireSession", { client: `broker${broker}` }])
-    const before = goOn(model, expired, { hold: ({ action }) => action === "RemoveEphemerals" })
+    const before = runUntil(model, expired, { hold: ({ action }) => action === "RemoveEphemerals" })
     const ownerIn = (state: ClusterState) => registration(state, broker)?.ephemeralOwner
     const session = before.zkClients[`broker${broker}`]?.session
-    return { broker, session, before: ownerIn(before), rest: ownerIn(goOn(model, before)) }
+    return { broker, session, before: ownerIn(before), rest: ownerIn(runUntil(model, before)) }
   }
 
   test("replaces its former registration", () => {

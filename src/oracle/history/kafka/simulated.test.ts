@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { type Fault, surprises } from "../../../../test/generated/kafka-simulator/names.ts"
 import { type Run, simulate } from "../../../../test/generated/kafka-simulator/simulate.ts"
-import { wrongServers } from "../../../../test/generated/kafka-simulator/wrong-servers.ts"
+import { mutantServers } from "../../../../test/generated/kafka-simulator/wrong-servers.ts"
 import { isThorough } from "../../../../test/thorough.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
@@ -39,7 +39,7 @@ test.runIf(isThorough)("the correct Kafka does everything that its guarantees al
   expect(new Set(correct.flatMap(({ run }) => [...run.world.surprises]))).toEqual(new Set(surprises))
 })
 
-test.each(Object.entries(wrongServers))("a server that %s is found out", (fault, [property, isVisible]) => {
+test.each(Object.entries(mutantServers))("a server that %s is found out", (fault, [property, isVisible]) => {
   let left = isThorough ? 8 : 1
   for (let seed = 1; left > 0; seed++) {
     expect(seed, "the fault hardly ever shows").toBeLessThan(500)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { withAlteredAnswer } from "../../../../test/generated/altered-zookeeper-answer.ts"
+import { withAlteredResponse } from "../../../../test/generated/altered-zookeeper-answer.ts"
 import { byChecker, byModel } from "../../../../test/generated/judge-quickly.ts"
 import { type SessionsSize, zooKeeperSessions } from "../../../../test/generated/zookeeper-sessions.ts"
 import { runs } from "../../../../test/thorough.ts"
@@ -32,7 +32,7 @@ test("the checker and the model find the same first impossible answer", () => {
   const counts = { allowed: 0, violated: 0, undecided: 0 }
   for (const seed of upTo(runs(400))) {
     const right = generated(seed, { operations: 6, clients: 2, lost: 0.15 })
-    const events = seed % 5 === 0 ? right : withAlteredAnswer(right, seed)
+    const events = seed % 5 === 0 ? right : withAlteredResponse(right, seed)
     const expected = byModel(events, 100)
     counts[expected.verdict] += 1
     if (expected.verdict !== "undecided") expect(byChecker(events), `seed ${seed}`).toEqual(expected)

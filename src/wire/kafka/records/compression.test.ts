@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib"
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { damaged, readsOrIsGarbled } from "../../../../test/damage.ts"
+import { damageBytes, decodesOrRejects } from "../../../../test/damage.ts"
 import { runs } from "../../../../test/thorough.ts"
 import { DecodeBudget } from "../../garbled.ts"
 import { type Compression, compressions } from "./batch.ts"
@@ -33,8 +33,8 @@ const samples = [
 test.each(samples)("%s of another program is read, and throws only Garbled if it is damaged", (compression, base64) => {
   const right = Buffer.from(base64, "base64")
   expect(unpack(compression, right).toString()).toBe(text)
-  const property = fc.property(damaged(fc.constant(right)), (bytes) =>
-    readsOrIsGarbled(() => unpack(compression, bytes)),
+  const property = fc.property(damageBytes(fc.constant(right)), (bytes) =>
+    decodesOrRejects(() => unpack(compression, bytes)),
   )
   fc.assert(property, { seed: 1, numRuns: runs(4000) })
 })

@@ -1,15 +1,15 @@
 import { readFileSync, statSync } from "node:fs"
 import { isAbsolute, join } from "node:path"
 import { cached } from "../../../../support/collections.ts"
-import { inputText } from "../text.ts"
+import { decodeInput } from "../text.ts"
 
 const bytesMost = 2 ** 20
 
 /** A path as a file in `folder` means it. */
-export const pathFrom = (folder: string, path: string): string => (isAbsolute(path) ? path : join(folder, path))
+export const resolvePath = (folder: string, path: string): string => (isAbsolute(path) ? path : join(folder, path))
 
 /** The files that a project names. Each is read once. */
-export class Disk {
+export class ProjectFiles {
   readonly #texts = new Map<string, string | undefined>()
 
   /** The paths of the files that were there. */
@@ -19,16 +19,16 @@ export class Disk {
 
   /** Undefined unless it is a plain file of text that may be read. */
   text(path: string): string | undefined {
-    return cached(this.#texts, path, () => textAt(path))
+    return cached(this.#texts, path, () => tryReadText(path))
   }
 }
 
-function textAt(path: string): string | undefined {
+function tryReadText(path: string): string | undefined {
   try {
     const stat = statSync(path)
     if (!stat.isFile() || stat.size > bytesMost) return undefined
     // The files that describe this process have the size 0 too.
-    return stat.size === 0 ? "" : inputText(readFileSync(path), path)
+    return stat.size === 0 ? "" : decodeInput(readFileSync(path), path)
   } catch {
     return undefined
   }

@@ -1,22 +1,22 @@
 import { posix } from "node:path"
 import { findKafkaHome } from "../../../../formats/spec/images.ts"
 import { type InterpolatedText, interpolate } from "../../../../support/interpolation.ts"
-import type { Variable } from "../containers/environment.ts"
+import type { ContainerVariable } from "../containers/environment.ts"
 import { pathLengthMax } from "../containers/reading.ts"
-import { wordsIn } from "../containers/shell.ts"
-import type { Note, Place } from "../setting.ts"
-import { type Disk, pathFrom } from "./disk.ts"
-import { type Layer, layersAt, valueAt } from "./layers.ts"
-import type { Mount } from "./mounts.ts"
-import { assignedIn } from "./variables.ts"
+import { splitWords } from "../containers/shell.ts"
+import type { InputLocation, InputNote } from "../setting.ts"
+import { type ProjectFiles, resolvePath } from "./disk.ts"
+import { type ComposeLayer, layersAt, valueAt } from "./layers.ts"
+import type { ComposeMount } from "./mounts.ts"
+import { readAssignments } from "./variables.ts"
 
 /** What a stage of a Dockerfile says of its image. */
-export interface Built {
-  readonly from: Place & { readonly text: string }
-  readonly variables: Map<string, Variable>
+export interface BuiltImage {
+  readonly from: InputLocation & { readonly text: string }
+  readonly variables: Map<string, ContainerVariable>
   /** The files that it copies from the context. */
-  readonly copies: Mount[]
-  readonly notes: Note[]
+  readonly copies: ComposeMount[]
+  readonly notes: InputNote[]
   folder: string
   entrypoint?: readonly string[]
   command?: readonly string[]
@@ -26,51 +26,53 @@ export interface Built {
 const stagesMax = 100
 
 /** The image that a service builds, if its Dockerfile is there. */
-export function builtFor(service: readonly Layer[], disk: Disk): Built | undefined {
+export function readDockerfile(service: readonly ComposeLayer[], disk: ProjectFiles): BuiltImage | undefined {
   const build = layersAt(service, "build")
   const last = build.at(-1)
   if (last === undefined) return undefined
   const contexts = build.flatMap((layer) => valueAt([layer]) ?? valueAt([layer], "context") ?? [])
   const { folder, value } = contexts.at(-1) ?? { folder: last.folder, value: "." }
-  const context = pathFrom(folder, value)
+  const context = resolvePath(folder, value)
   const inline = valueAt(build, "dockerfile_inline")
   const file =
     inline?.file ??
-    pathFrom(context, (valueAt(build, "dockerfile") ?? valueAt(service, "dockerfile"))?.value ?? "Dockerfile")
-  const given = assignedIn(layersAt(build, "args"))
+    resolvePath(context, (valueAt(build, "dockerfile") ?? valueAt(service, "dockerfile"))?.value ?? "Dockerfile")
+  const given = readAssignments(layersAt(build, "args"))
   const args = new Map<string, InterpolatedText>()
-  const stages = new Map<string, Built>()
-  let stage: Built | undefined
-  for (const { key, rest, line } of instructionsIn(inline?.value ?? disk.text(file) ?? "", inline?.line ?? 0)) {
-    const filled = (text: string) =>
+  const stages = new Map<string, BuiltImage>()
+  let stage: BuiltImage | undefined
+  for (const { key, rest, line } of parseInstructions(inline?.value ?? disk.text(file) ?? "", inline?.line ?? 0)) {
+    const fillVariables = (text: string) =>
       interpolate(text, (name) => stage?.variables.get(name) ?? ofBase(stage, name) ?? args.get(name))
-    const words = wordsIn(rest)
+    const words = splitWords(rest)
     if (key === "ARG")
-      for (const [name, standard] of words.map(pairIn)) {
+      for (const [name, standard] of words.map(parsePair)) {
         const passed = given.get(name)
         const found =
-          passed !== undefined && (passed.value !== "" || !passed.isUnknown) ? passed : standard && filled(standard)
+          passed !== undefined && (passed.value !== "" || !passed.isUnknown)
+            ? passed
+            : standard && fillVariables(standard)
         if (found) args.set(name, found)
       }
     else if (key === "FROM") {
       if (stages.size >= stagesMax) return undefined
       const [base = "", , name = `${stages.size}`] = words.filter((word) => !word.startsWith("--"))
-      const text = filled(base).value
+      const text = fillVariables(base).value
       const fresh = { from: { text, file, line }, variables: new Map(), copies: [], notes: [], folder: "/" }
       stage = structuredClone(stages.get(text) ?? fresh)
       stages.set(name, stage)
-    } else if (stage !== undefined) apply(stage, { key, rest, file, line, words, context }, filled)
+    } else if (stage !== undefined) apply(stage, { key, rest, file, line, words, context }, fillVariables)
   }
   return stages.get(valueAt(build, "target")?.value ?? "") ?? stage
 }
 
 /** A variable that the base image sets. */
-function ofBase(stage: Built | undefined, name: string): InterpolatedText | undefined {
+function ofBase(stage: BuiltImage | undefined, name: string): InterpolatedText | undefined {
   const value = stage !== undefined && name === "KAFKA_HOME" ? findKafkaHome(stage.from.text) : undefined
   return value === undefined ? undefined : { value }
 }
 
-interface Instruction extends Place {
+interface Instruction extends InputLocation {
   readonly key: string
   readonly rest: string
   readonly words: readonly string[]
@@ -78,17 +80,17 @@ interface Instruction extends Place {
 }
 
 function apply(
-  stage: Built,
+  stage: BuiltImage,
   { key, rest, file, line, words, context }: Instruction,
-  filled: (text: string) => InterpolatedText,
+  fillVariables: (text: string) => InterpolatedText,
 ): void {
   if (key === "ENV") {
-    const pairs = words[0]?.includes("=") ? words.map(pairIn) : [[words[0] ?? "", words.slice(1).join(" ")] as const]
-    for (const [name, text = ""] of pairs) stage.variables.set(name, { ...filled(text), name, file, line })
+    const pairs = words[0]?.includes("=") ? words.map(parsePair) : [[words[0] ?? "", words.slice(1).join(" ")] as const]
+    for (const [name, text = ""] of pairs) stage.variables.set(name, { ...fillVariables(text), name, file, line })
   }
-  if (key === "CMD") stage.command = listIn(rest) ?? ["sh", "-c", rest]
-  if (key === "ENTRYPOINT") stage.entrypoint = listIn(rest) ?? ["sh", "-c", rest]
-  if (key === "WORKDIR") stage.folder = posix.resolve(stage.folder, filled(rest).value).slice(0, pathLengthMax)
+  if (key === "CMD") stage.command = parseJsonList(rest) ?? ["sh", "-c", rest]
+  if (key === "ENTRYPOINT") stage.entrypoint = parseJsonList(rest) ?? ["sh", "-c", rest]
+  if (key === "WORKDIR") stage.folder = posix.resolve(stage.folder, fillVariables(rest).value).slice(0, pathLengthMax)
   if (key === "RUN" && /\b(sed|echo|printf)\b/.test(rest) && /server\.properties|zoo\.cfg/.test(rest))
     stage.notes.push({
       file,
@@ -97,23 +99,25 @@ function apply(
       says: "the build edits the server's configuration, and that edit is not applied",
     })
   if ((key === "COPY" || key === "ADD") && !words.some((word) => word.startsWith("--from"))) {
-    const sources = (listIn(rest) ?? words.filter((word) => !word.startsWith("--"))).map((word) => filled(word).value)
+    const sources = (parseJsonList(rest) ?? words.filter((word) => !word.startsWith("--"))).map(
+      (word) => fillVariables(word).value,
+    )
     const to = sources.pop() ?? ""
     for (const source of sources) {
       const isInto = /(^\.|\/|\/s?bin)$/.test(to) && /\w\.\w+$/.test(source)
       const target = posix.resolve(stage.folder, to, isInto ? posix.basename(source) : "")
-      stage.copies.push({ target, source: pathFrom(context, `./${source}`), file, line })
+      stage.copies.push({ target, source: resolvePath(context, `./${source}`), file, line })
     }
   }
 }
 
-function pairIn(word: string): readonly [string, string | undefined] {
+function parsePair(word: string): readonly [string, string | undefined] {
   const at = word.indexOf("=")
   return at < 0 ? [word, undefined] : [word.slice(0, at), word.slice(at + 1)]
 }
 
 /** The words of an instruction in the form of JSON. */
-function listIn(text: string): readonly string[] | undefined {
+function parseJsonList(text: string): readonly string[] | undefined {
   try {
     const list: unknown = JSON.parse(text)
     return Array.isArray(list) && list.every((word) => typeof word === "string") ? list : undefined
@@ -123,7 +127,7 @@ function listIn(text: string): readonly string[] | undefined {
 }
 
 /** A backslash at the end of a line continues it, also across comments. */
-function instructionsIn(text: string, shift: number): readonly { key: string; rest: string; line: number }[] {
+function parseInstructions(text: string, shift: number): readonly { key: string; rest: string; line: number }[] {
   const instructions: { key: string; rest: string; line: number }[] = []
   let isContinued = false
   for (const [index, whole] of text.split("\n").entries()) {

@@ -1,5 +1,5 @@
 import { type InterpolatedText, interpolate, type VariableScope } from "../../../../support/interpolation.ts"
-import type { Variable } from "../containers/environment.ts"
+import type { ContainerVariable } from "../containers/environment.ts"
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$", '"': '"', "\\": "\\" }
 
@@ -7,13 +7,13 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $
  * The variables of `.env` or of an `env_file` (compose-spec, `05-services.md`; compose-go, `dotenv/parser.go`). A value may use
  * those of `outer` and of earlier lines. In the format `raw`, quotes and `$` mean nothing.
  */
-export function variablesIn(
+export function parseEnvFile(
   text: string,
   file: string,
   outer: VariableScope,
   isRaw = false,
-): ReadonlyMap<string, Variable> {
-  const variables = new Map<string, Variable>()
+): ReadonlyMap<string, ContainerVariable> {
+  const variables = new Map<string, ContainerVariable>()
   const scope: VariableScope = (name) => outer(name) ?? variables.get(name)
   const lines = text.split(/\r?\n/)
   for (let index = 0; index < lines.length; index += 1) {
@@ -28,24 +28,24 @@ export function variablesIn(
     else if (quote === undefined) found = interpolate((rest.trimStart().split(" #")[0] ?? "").trim(), scope)
     else {
       const parts = [rest.trimStart().slice(1)]
-      while (endIn(parts.at(-1) ?? "", quote) < 0 && index + 1 < lines.length) {
+      while (findClosingQuote(parts.at(-1) ?? "", quote) < 0 && index + 1 < lines.length) {
         index += 1
         parts.push(lines[index] ?? "")
       }
-      found = unquoted(parts.join("\n"), quote, scope)
+      found = unquote(parts.join("\n"), quote, scope)
     }
     if (found !== undefined) variables.set(name, { ...found, name, file, line })
   }
   return variables
 }
 
-function endIn(text: string, quote: string): number {
+function findClosingQuote(text: string, quote: string): number {
   for (let at = 0; at < text.length; at += text[at] === "\\" ? 2 : 1) if (text[at] === quote) return at
   return -1
 }
 
-function unquoted(text: string, quote: string, scope: VariableScope): InterpolatedText {
-  const end = endIn(text, quote)
+function unquote(text: string, quote: string, scope: VariableScope): InterpolatedText {
+  const end = findClosingQuote(text, quote)
   if (end < 0) return { value: "", isUnknown: true }
   const inner = text.slice(0, end)
   if (quote === "'") return { value: inner.replaceAll("\\'", "'") }

@@ -1,7 +1,9 @@
-import { entriesOf, type Layer, layersAt, valueAt, valuesAt } from "./layers.ts"
+import { type ComposeLayer, entriesOf, layersAt, valueAt, valuesAt } from "./layers.ts"
 
 /** The names and addresses at which other containers reach each service (compose-spec, `05-services.md`). */
-export function hostsOf(services: ReadonlyMap<string, readonly Layer[]>): (name: string) => readonly string[] {
+export function createHostLookup(
+  services: ReadonlyMap<string, readonly ComposeLayer[]>,
+): (name: string) => readonly string[] {
   const hosts = new Map([...services].map(([name, service]) => [name, new Set([name, ...ownHosts(service)])]))
   for (const service of services.values())
     for (const { value } of valuesAt(service, "links")) {
@@ -15,10 +17,10 @@ export function hostsOf(services: ReadonlyMap<string, readonly Layer[]>): (name:
 }
 
 /** The network mode of a service. Format 1 calls it `net`. */
-export const modeOf = (service: readonly Layer[]): string | undefined =>
+export const modeOf = (service: readonly ComposeLayer[]): string | undefined =>
   (valueAt(service, "network_mode") ?? valueAt(service, "net"))?.value
 
-function ownHosts(service: readonly Layer[]): readonly string[] {
+function ownHosts(service: readonly ComposeLayer[]): readonly string[] {
   const networks = [...entriesOf(layersAt(service, "networks")).values()]
   const values = [
     valueAt(service, "container_name"),

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest"
 import { cpuSeconds } from "../../../../../test/time.ts"
 import { interpolate, type VariableScope } from "../../../../support/interpolation.ts"
-import { variablesIn } from "./env-file.ts"
+import { parseEnvFile } from "./env-file.ts"
 
 const scope: VariableScope = (name) => (name === "A" ? { value: "a" } : name === "EMPTY" ? { value: "" } : undefined)
 
@@ -24,14 +24,14 @@ test.each([
 test("deep nesting and doubling end quickly", () => {
   const seconds = cpuSeconds(() => {
     expect(interpolate(`${"${B:-".repeat(50_000)}3${"}".repeat(50_000)}`, scope).value).toBe("3")
-    expect(variablesIn(`X=x\n${"X=$X$X\n".repeat(100)}`, ".env", scope).get("X")?.isUnknown).toBe(true)
+    expect(parseEnvFile(`X=x\n${"X=$X$X\n".repeat(100)}`, ".env", scope).get("X")?.isUnknown).toBe(true)
   })
   expect(seconds).toBeLessThan(5)
 })
 
 test("a file of variables has comments, quotes and earlier variables", () => {
   const text = "# c\r\nexport B = 1 # c\r\nC=\"$B\\t#\nD=no\" # c\nE='$B'\nF: x#y\nA\nUNSET\n__proto__=$A"
-  const read = [...variablesIn(text, ".env", scope).values()].map(({ name, value, line }) => [name, value, line])
+  const read = [...parseEnvFile(text, ".env", scope).values()].map(({ name, value, line }) => [name, value, line])
   expect(read).toEqual([
     ["B", "1", 2],
     ["C", "1\t#\nD=no", 3],
@@ -40,5 +40,5 @@ test("a file of variables has comments, quotes and earlier variables", () => {
     ["A", "a", 7],
     ["__proto__", "a", 9],
   ])
-  expect(variablesIn('B="$A"', ".env", scope, true).get("B")?.value).toBe('"$A"')
+  expect(parseEnvFile('B="$A"', ".env", scope, true).get("B")?.value).toBe('"$A"')
 })

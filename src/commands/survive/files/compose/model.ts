@@ -1,11 +1,11 @@
 import { dirname, join, resolve } from "node:path"
 import { cached } from "../../../../support/collections.ts"
 import type { VariableScope } from "../../../../support/interpolation.ts"
-import { mistakeAt } from "../mistake.ts"
-import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
-import { type Disk, pathFrom } from "./disk.ts"
-import { variablesIn } from "./env-file.ts"
-import { itemsOf, type Layer, layersAt, type Value, valueAt, valueIn, valuesAt } from "./layers.ts"
+import { newInputError } from "../mistake.ts"
+import { parseYamlDocuments, type YamlPart } from "../yaml-part.ts"
+import { type ProjectFiles, resolvePath } from "./disk.ts"
+import { parseEnvFile } from "./env-file.ts"
+import { type ComposeLayer, type ComposeValue, itemsOf, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
 
 /** The keys of a service in format 1, which has no `services`. */
 const ofFormat1 =
@@ -24,16 +24,16 @@ export function isFormat1(root: YamlPart): boolean {
 }
 
 /** The variables of a project: those of an outer project, then those of its files. `PWD` is its folder. */
-export function scopeOf(
+export function createScope(
   folder: string,
   paths: readonly string[],
-  disk: Disk,
+  disk: ProjectFiles,
   outer: VariableScope = () => undefined,
 ): VariableScope {
   const own = new Map([["PWD", { value: resolve(folder) }]])
   const scope: VariableScope = (name) => outer(name) ?? own.get(name)
   for (const path of paths) {
-    for (const [name, variable] of variablesIn(disk.text(path) ?? "", path, scope)) own.set(name, variable)
+    for (const [name, variable] of parseEnvFile(disk.text(path) ?? "", path, scope)) own.set(name, variable)
   }
   return scope
 }
@@ -43,22 +43,22 @@ const filesMax = 1000
 const chainMax = 50
 
 /** The files of a project with those that they include, and the layers of each service. */
-export class Model {
+export class ComposeModel {
   /** The top of each file. Included files come before the file that includes them. */
-  readonly roots: Layer[] = []
-  readonly #disk: Disk
+  readonly roots: ComposeLayer[] = []
+  readonly #disk: ProjectFiles
   readonly #documents = new Map<string, readonly YamlPart[]>()
   readonly #services = new Map<YamlPart, ReadonlyMap<string, YamlPart>>()
   #included = 0
 
-  constructor(roots: readonly Layer[], disk: Disk) {
+  constructor(roots: readonly ComposeLayer[], disk: ProjectFiles) {
     this.#disk = disk
     for (const root of roots) this.#add(root, [resolve(root.file)])
   }
 
   /** Each service with its layers. In each file, the services that it extends come first. */
-  get services(): ReadonlyMap<string, readonly Layer[]> {
-    const services = new Map<string, Layer[]>()
+  get services(): ReadonlyMap<string, readonly ComposeLayer[]> {
+    const services = new Map<string, ComposeLayer[]>()
     for (const root of this.roots) {
       if (/^!(reset|override)$/.test(root.part.at("services")?.tag ?? "")) services.clear()
       for (const [name, part] of this.#servicesIn(root.part)) {
@@ -76,57 +76,63 @@ export class Model {
   }
 
   /** compose-spec, `05-services.md`, "extends". The paths in another file are relative to that file. */
-  #extended(root: Layer, part: YamlPart, depth: number): readonly Layer[] {
-    if (part.text !== undefined) throw mistakeAt(part, "expected the keys of a service, found a single value")
+  #extended(root: ComposeLayer, part: YamlPart, depth: number): readonly ComposeLayer[] {
+    if (part.text !== undefined) throw newInputError(part, "expected the keys of a service, found a single value")
     const layer = { ...root, part }
     const name = valueAt([layer], "extends") ?? valueAt([layer], "extends", "service")
     if (name === undefined) return [layer]
     if (depth >= chainMax)
-      throw mistakeAt(name, `extends: expected a chain of at most ${chainMax} services, found a cycle or a longer one`)
+      throw newInputError(
+        name,
+        `extends: expected a chain of at most ${chainMax} services, found a cycle or a longer one`,
+      )
     const path = valueAt([layer], "extends", "file")
     const roots = path === undefined ? [root] : this.#open(path, "extends", root.scope)
     const other = roots.findLast((one) => this.#servicesIn(one.part).has(name.value))
     const base = other && this.#servicesIn(other.part).get(name.value)
     if (other === undefined || base === undefined)
-      throw mistakeAt(name, `extends: expected a service ${name.value} in ${path?.value ?? "this file"}, found none`)
+      throw newInputError(
+        name,
+        `extends: expected a service ${name.value} in ${path?.value ?? "this file"}, found none`,
+      )
     return [...this.#extended(other, base, depth + 1), layer]
   }
 
   /** compose-spec, `14-include.md`: an included project has its own folder and variables, and the outer variables win. */
-  #add(root: Layer, outer: readonly string[]): void {
+  #add(root: ComposeLayer, outer: readonly string[]): void {
     for (const item of itemsOf(layersAt([root], "include"))) {
       const single = valueIn(item)
       const paths = single === undefined ? valuesAt([item], "path") : [single]
       const [first] = paths
       if (first === undefined) continue
-      const folder = pathFrom(root.folder, valueAt([item], "project_directory")?.value ?? dirname(first.value))
+      const folder = resolvePath(root.folder, valueAt([item], "project_directory")?.value ?? dirname(first.value))
       const files = valuesAt([item], "env_file").map((file) => this.#found(file, "env_file"))
-      const scope = scopeOf(folder, files.length > 0 ? files : [join(folder, ".env")], this.#disk, root.scope)
+      const scope = createScope(folder, files.length > 0 ? files : [join(folder, ".env")], this.#disk, root.scope)
       for (const path of paths)
         for (const inner of this.#open(path, "include", scope)) {
           const file = resolve(inner.file)
           this.#included += 1
           if (outer.includes(file))
-            throw mistakeAt(path, `include: expected another file, found ${path.value}, which includes this one`)
+            throw newInputError(path, `include: expected another file, found ${path.value}, which includes this one`)
           if (this.#included > filesMax)
-            throw mistakeAt(path, `include: expected at most ${filesMax} files, found more`)
+            throw newInputError(path, `include: expected at most ${filesMax} files, found more`)
           this.#add({ ...inner, folder }, [...outer, file])
         }
     }
     this.roots.push(root)
   }
 
-  #open(path: Value, key: string, scope: VariableScope): readonly Layer[] {
+  #open(path: ComposeValue, key: string, scope: VariableScope): readonly ComposeLayer[] {
     const file = this.#found(path, key)
-    const documents = this.#documents.get(file) ?? yamlDocuments(this.#disk.text(file) ?? "", file)
+    const documents = this.#documents.get(file) ?? parseYamlDocuments(this.#disk.text(file) ?? "", file)
     this.#documents.set(file, documents)
     return documents.map((part) => ({ part, file, folder: dirname(file), scope }))
   }
 
-  #found(path: Value, key: string): string {
-    const file = pathFrom(path.folder, path.value)
+  #found(path: ComposeValue, key: string): string {
+    const file = resolvePath(path.folder, path.value)
     if (this.#disk.text(file) !== undefined) return file
-    throw mistakeAt(
+    throw newInputError(
       path,
       `${key}: expected the file ${file}, found none that can be read. Put it there, or pass the output of docker compose config`,
     )

@@ -1,12 +1,12 @@
 import { posix } from "node:path"
 import type { Container } from "../containers/container.ts"
 import { pathLengthMax } from "../containers/reading.ts"
-import type { Place } from "../setting.ts"
-import { type Disk, pathFrom } from "./disk.ts"
-import { entriesOf, itemsOf, type Layer, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
+import type { InputLocation } from "../setting.ts"
+import { type ProjectFiles, resolvePath } from "./disk.ts"
+import { type ComposeLayer, entriesOf, itemsOf, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
 
 /** What a container finds at a path. */
-export interface Mount extends Place {
+export interface ComposeMount extends InputLocation {
   readonly target: string
   /** The file or folder beside the project. */
   readonly source?: string
@@ -18,20 +18,25 @@ export interface Mount extends Place {
 }
 
 /** The volumes, configs and secrets that the files of a project declare at their top. */
-export type Declared = Readonly<Record<"volumes" | "configs" | "secrets", ReadonlyMap<string, readonly Layer[]>>>
+export type ComposeDeclarations = Readonly<
+  Record<"volumes" | "configs" | "secrets", ReadonlyMap<string, readonly ComposeLayer[]>>
+>
 
 /** Merges the declarations of some files. */
-export const declaredIn = (roots: readonly Layer[]): Declared => ({
+export const mergeDeclarations = (roots: readonly ComposeLayer[]): ComposeDeclarations => ({
   volumes: entriesOf(layersAt(roots, "volumes")),
   configs: entriesOf(layersAt(roots, "configs")),
   secrets: entriesOf(layersAt(roots, "secrets")),
 })
 
 /** The mounts of a service. Of two with the same target, the later one wins. */
-export const mountsOf = (service: readonly Layer[], declared: Declared): readonly Mount[] => [
-  ...itemsOf(layersAt(service, "volumes")).flatMap((item) => volume(item, declared)),
-  ...itemsOf(layersAt(service, "configs")).flatMap((item) => config(item, declared.configs, "/")),
-  ...itemsOf(layersAt(service, "secrets")).flatMap((item) => config(item, declared.secrets, "/run/secrets")),
+export const readMounts = (
+  service: readonly ComposeLayer[],
+  declared: ComposeDeclarations,
+): readonly ComposeMount[] => [
+  ...itemsOf(layersAt(service, "volumes")).flatMap((item) => readVolume(item, declared)),
+  ...itemsOf(layersAt(service, "configs")).flatMap((item) => readConfig(item, declared.configs, "/")),
+  ...itemsOf(layersAt(service, "secrets")).flatMap((item) => readConfig(item, declared.secrets, "/run/secrets")),
   ...valuesAt(service, "tmpfs").map(({ value, file, line }) => ({
     target: posix.resolve("/", value.split(":")[0] ?? ""),
     file,
@@ -41,14 +46,14 @@ export const mountsOf = (service: readonly Layer[], declared: Declared): readonl
 ]
 
 /** Reads the long or the short syntax of a volume. An anonymous volume has only a target. */
-function parseSourceAndTarget(item: Layer): readonly (string | undefined)[] {
+function parseSourceAndTarget(item: ComposeLayer): readonly (string | undefined)[] {
   // A colon after one letter belongs to a Windows drive.
   const short = valueIn(item)?.value.split(/(?<!^[A-Z]):/)
   if (short === undefined) return [valueAt([item], "source")?.value, valueAt([item], "target")?.value]
   return short.length > 1 ? short : ["", short[0]]
 }
 
-function volume(item: Layer, { volumes }: Declared): readonly Mount[] {
+function readVolume(item: ComposeLayer, { volumes }: ComposeDeclarations): readonly ComposeMount[] {
   const [source = "", target] = parseSourceAndTarget(item)
   if (target === undefined) return []
   const type = valueAt([item], "type")?.value
@@ -60,35 +65,45 @@ function volume(item: Layer, { volumes }: Declared): readonly Mount[] {
       line: item.part.line,
       volume: source,
       isMemory: type === "tmpfs" || valueAt(options, "type")?.value === "tmpfs",
-      ...((type === "bind" || /^[./]/.test(source)) && { source: pathFrom(item.folder, source) }),
+      ...((type === "bind" || /^[./]/.test(source)) && { source: resolvePath(item.folder, source) }),
     },
   ]
 }
 
-function config(item: Layer, declared: Declared["configs"], folder: string): readonly Mount[] {
+function readConfig(
+  item: ComposeLayer,
+  declared: ComposeDeclarations["configs"],
+  folder: string,
+): readonly ComposeMount[] {
   const name = (valueIn(item) ?? valueAt([item], "source"))?.value
   if (name === undefined) return []
   const target = posix.resolve(folder, valueAt([item], "target")?.value ?? name)
   const [path, content] = ["file", "content"].map((key) => valueAt(declared.get(name) ?? [], key))
   // The text of a block starts in the line after its key.
   if (content !== undefined) return [{ target, file: content.file, line: content.line + 1, text: content.value }]
-  return [{ target, file: item.file, line: item.part.line, ...(path && { source: pathFrom(path.folder, path.value) }) }]
+  return [
+    { target, file: item.file, line: item.part.line, ...(path && { source: resolvePath(path.folder, path.value) }) },
+  ]
 }
 
 /** The mount that holds a path: the deepest one. */
-export function mountAt(mounts: ReadonlyMap<string, Mount>, path: string): Mount | undefined {
+export function mountAt(mounts: ReadonlyMap<string, ComposeMount>, path: string): ComposeMount | undefined {
   let at = posix.resolve("/", path.slice(0, pathLengthMax))
   while (!mounts.has(at) && at !== "/") at = posix.dirname(at)
   return mounts.get(at)
 }
 
 /** The mounted file at a path in a container. */
-export function fileAt(mounts: ReadonlyMap<string, Mount>, path: string, disk: Disk): ReturnType<Container["fileAt"]> {
+export function fileAt(
+  mounts: ReadonlyMap<string, ComposeMount>,
+  path: string,
+  disk: ProjectFiles,
+): ReturnType<Container["fileAt"]> {
   const mount = mountAt(mounts, path)
   if (mount?.text !== undefined && mount.target === path)
     return { file: mount.file, text: mount.text, firstLine: mount.line }
   if (mount?.source === undefined) return undefined
-  const file = pathFrom(mount.source, posix.relative(mount.target, posix.resolve("/", path)))
+  const file = resolvePath(mount.source, posix.relative(mount.target, posix.resolve("/", path)))
   const text = disk.text(file)
   return text === undefined ? undefined : { file, text }
 }

@@ -1,13 +1,13 @@
-import type { Network } from "../setting.ts"
+import type { ContainerNetwork } from "../setting.ts"
 import { modeOf } from "./hosts.ts"
-import { entriesOf, itemsOf, type Layer, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
+import { type ComposeLayer, entriesOf, itemsOf, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
 
 /** How a service with some host names is connected (compose-spec, `05-services.md`). */
-export function networkOf(
+export function readNetwork(
   name: string,
   hosts: readonly string[],
-  services: ReadonlyMap<string, readonly Layer[]>,
-): Network {
+  services: ReadonlyMap<string, readonly ComposeLayer[]>,
+): ContainerNetwork {
   const owner = /^(?:service|container):(.*)$/.exec(modeOf(services.get(name) ?? []) ?? "")?.[1] ?? name
   const service = services.get(owner) ?? []
   const mode = modeOf(service)
@@ -28,13 +28,13 @@ export function networkOf(
     isAt: (host) => names.some((own) => isNameFor(host, own)),
     joined,
     extraHosts: new Map(extraHostsOf(service)),
-    published: new Map(itemsOf(layersAt(service, "ports")).map(publishedBy)),
+    published: new Map(itemsOf(layersAt(service, "ports")).map(parsePort)),
   }
 }
 
 type Pair = readonly [string, string]
 
-function extraHostsOf(service: readonly Layer[]): readonly Pair[] {
+function extraHostsOf(service: readonly ComposeLayer[]): readonly Pair[] {
   const mapped = [...entriesOf(layersAt(service, "extra_hosts"))].map(
     ([host, layers]) => `${host}=${valueAt(layers)?.value}`,
   )
@@ -44,7 +44,7 @@ function extraHostsOf(service: readonly Layer[]): readonly Pair[] {
   })
 }
 
-function publishedBy(port: Layer): Pair {
+function parsePort(port: ComposeLayer): Pair {
   const short = valueIn(port)?.value.replace("/tcp", "").split(":")
   const [inner = "", outer = ""] =
     short?.toReversed() ?? ["target", "published"].map((key) => valueAt([port], key)?.value)

@@ -3,8 +3,8 @@ import { join, relative } from "node:path"
 import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../../../test/toy-io.ts"
 import { isRelevant } from "../setting.ts"
-import { yamlDocuments } from "../yaml-part.ts"
-import { composeProject, isCompose } from "./project.ts"
+import { parseYamlDocuments } from "../yaml-part.ts"
+import { isCompose, readComposeProject } from "./project.ts"
 
 const top = toyRoot()
 let projects = 0
@@ -16,8 +16,8 @@ function project(files: Readonly<Record<string, string>>, given = 1, profiles: r
   const written = Object.entries(files).map(([name, text]) => ({ text, file: fileIn(folder, name, text) }))
   const roots = written
     .slice(0, given)
-    .flatMap(({ text, file }) => yamlDocuments(text, file).map((root) => ({ root, file, folder })))
-  const found = composeProject(roots, profiles)
+    .flatMap(({ text, file }) => parseYamlDocuments(text, file).map((root) => ({ root, file, folder })))
+  const found = readComposeProject(roots, profiles)
   const lines = found.processes?.map(({ name, settings }) => {
     const own = settings.filter((setting) => isRelevant(setting.name) && setting.suppliedBy === undefined)
     return [name, ...own.map((setting) => `${setting.name}=${setting.value}`).sort()].join(" ")
@@ -41,7 +41,7 @@ test.each([
   ["kafka: { image: x, imageTag: 1 }", false],
   ["services: [docker]", false],
   ["name: x", false],
-])("%s is Compose: %s", (text, expected) => expect(yamlDocuments(text, "f").map(isCompose)).toEqual([expected]))
+])("%s is Compose: %s", (text, expected) => expect(parseYamlDocuments(text, "f").map(isCompose)).toEqual([expected]))
 
 describe("several files", () => {
   const base = services(`k: { ${image}, environment: [KAFKA_BROKER_ID=1, KAFKA_BROKER_RACK=a] }`)

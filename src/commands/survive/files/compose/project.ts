@@ -2,16 +2,23 @@ import { basename, join } from "node:path"
 import { detectCompatibleProduct } from "../../../../formats/spec/images.ts"
 import { cached } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
-import { mistakeAt } from "../mistake.ts"
-import { type Configured, type ConfiguredTopic, type Described, type Note, placeOf, type Unused } from "../setting.ts"
-import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
-import { Disk } from "./disk.ts"
-import { hostsOf } from "./hosts.ts"
-import { type Layer, type Value, valueAt, valuesAt } from "./layers.ts"
-import { hasImage, isFormat1, Model, scopeOf } from "./model.ts"
-import { declaredIn } from "./mounts.ts"
-import { networkOf } from "./network.ts"
-import { type Service, serverOf } from "./service.ts"
+import { newInputError } from "../mistake.ts"
+import {
+  type ClusterInput,
+  type ConfiguredProcess,
+  type ConfiguredTopic,
+  type InputNote,
+  locationOf,
+  type UnusedInput,
+} from "../setting.ts"
+import { parseYamlDocuments, type YamlPart } from "../yaml-part.ts"
+import { ProjectFiles } from "./disk.ts"
+import { createHostLookup } from "./hosts.ts"
+import { type ComposeLayer, type ComposeValue, valueAt, valuesAt } from "./layers.ts"
+import { ComposeModel, createScope, hasImage, isFormat1 } from "./model.ts"
+import { mergeDeclarations } from "./mounts.ts"
+import { readNetwork } from "./network.ts"
+import { type ComposeService, readServer } from "./service.ts"
 
 /** A document of a Compose file. `folder` is where the files that it names are looked for. */
 interface ComposeFile {
@@ -37,16 +44,16 @@ export function isCompose(root: YamlPart): boolean {
  * The brokers and ZooKeeper servers that `docker compose -f a -f b --profile p up` starts. Paths and `.env` are relative to the
  * first file. `read` has the other files that were opened.
  */
-export function composeProject(
+export function readComposeProject(
   files: readonly ComposeFile[],
   profiles: readonly string[],
-): Described & { readonly read: readonly string[] } {
+): ClusterInput & { readonly read: readonly string[] } {
   const [first] = files
   if (first === undefined) return { read: [] }
   const { folder } = first
-  const disk = new Disk()
-  const scope = scopeOf(folder, [join(folder, ".env")], disk)
-  const notes: Note[] = []
+  const disk = new ProjectFiles()
+  const scope = createScope(folder, [join(folder, ".env")], disk)
+  const notes: InputNote[] = []
   if (files.length === 1 && /[:;]/.test(scope("COMPOSE_FILE")?.value ?? ""))
     notes.push({
       file: join(folder, ".env"),
@@ -54,8 +61,8 @@ export function composeProject(
       gap: "anything",
       says: "COMPOSE_FILE names several files. Pass them all, in that order",
     })
-  const all = files.length === 1 ? [first, ...overrideOf(first, disk, notes)] : files
-  const model = new Model(
+  const all = files.length === 1 ? [first, ...readOverride(first, disk, notes)] : files
+  const model = new ComposeModel(
     all.map(({ root, file }) => ({ part: root, file, folder, scope })),
     disk,
   )
@@ -67,12 +74,12 @@ export function composeProject(
           .map((one) => one.trim()),
   )
   const { services } = model
-  const declared = declaredIn(model.roots)
-  const hosts = hostsOf(services)
-  const processes: Configured[] = []
+  const declared = mergeDeclarations(model.roots)
+  const hosts = createHostLookup(services)
+  const processes: ConfiguredProcess[] = []
   const topics: ConfiguredTopic[] = []
-  const unused: Unused[] = []
-  const resting: Service[] = []
+  const unused: UnusedInput[] = []
+  const inactive: ComposeService[] = []
   const owners = new Map<string, string>()
   const offered = new Set(["*"])
   for (const [name, layers] of services) {
@@ -81,9 +88,9 @@ export function composeProject(
     const own = profilesOf(layers)
     for (const profile of own) offered.add(profile)
     const isActive = own.length === 0 || active.has("*") || own.some((profile) => active.has(profile))
-    const starts = isActive && copiesOf(layers)?.value !== "0"
-    const server = starts ? serverOf(service, declared, disk) : undefined
-    if (!starts && mayBeServer(() => serverOf(service, declared, disk))) resting.push(service)
+    const starts = isActive && replicasOf(layers)?.value !== "0"
+    const server = starts ? readServer(service, declared, disk) : undefined
+    if (!starts && mayBeServer(() => readServer(service, declared, disk))) inactive.push(service)
     if (server === undefined) {
       unused.push({ kind: "service", name, file, line })
       const product = starts ? detectCompatibleProduct(valueAt(layers, "image")?.value ?? "") : undefined
@@ -100,7 +107,7 @@ export function composeProject(
         gap: "voters",
         says: `${name} shares its data and its myid file with ${owner}, in ${storage}. Give each server its own volume`,
       })
-    const count = countOf(layers, notes)
+    const count = countContainers(layers, notes)
     processes.push({
       kind,
       name,
@@ -109,7 +116,7 @@ export function composeProject(
       ...count,
       settings,
       hosts: hosts(name),
-      network: networkOf(name, hosts(name), services),
+      network: readNetwork(name, hosts(name), services),
       ...(version && { version }),
       ...(ephemeral && { ephemeral }),
     })
@@ -117,18 +124,18 @@ export function composeProject(
     for (const topic of server.topics) topics.push(topic)
   }
   for (const name of profiles) if (!offered.has(name)) unused.push({ kind: "profile", name, file: first.file, line: 1 })
-  const stopped = resting.flatMap(({ name }) => hosts(name))
-  return { processes, topics, stopped, notes: [...notes, ...noteResting(resting)], unused, read: disk.read }
+  const stopped = inactive.flatMap(({ name }) => hosts(name))
+  return { processes, topics, stopped, notes: [...notes, ...noteInactive(inactive)], unused, read: disk.read }
 }
 
 /** A service stands where it is first defined, which is not in a service that it extends. */
-function serviceOf(name: string, layers: readonly Layer[]): Service {
+function serviceOf(name: string, layers: readonly ComposeLayer[]): ComposeService {
   const own = layers.find((_, index) => layers[index + 1]?.part.at("extends") === undefined)
   return { name, layers, file: own?.file ?? "", line: own?.part.line ?? 1 }
 }
 
 /** The file that Compose adds if it gets no `-f` (compose-go, `cli/options.go`). */
-function overrideOf({ file, folder }: ComposeFile, disk: Disk, notes: Note[]): readonly ComposeFile[] {
+function readOverride({ file, folder }: ComposeFile, disk: ProjectFiles, notes: InputNote[]): readonly ComposeFile[] {
   if (!/^(docker-)?compose\.ya?ml$/.test(basename(file))) return []
   for (const name of [
     "compose.override.yml",
@@ -140,32 +147,35 @@ function overrideOf({ file, folder }: ComposeFile, disk: Disk, notes: Note[]): r
     const text = disk.text(path)
     if (text === undefined) continue
     notes.push({ file: path, line: 1, says: `${name} is applied too, as docker compose up does` })
-    return yamlDocuments(text, path).map((root) => ({ root, file: path, folder }))
+    return parseYamlDocuments(text, path).map((root) => ({ root, file: path, folder }))
   }
   return []
 }
 
-const profilesOf = (layers: readonly Layer[]): readonly string[] => [
+const profilesOf = (layers: readonly ComposeLayer[]): readonly string[] => [
   ...new Set(valuesAt(layers, "profiles").map(({ value }) => value)),
 ]
 
-const copiesOf = (layers: readonly Layer[]): Value | undefined =>
+const replicasOf = (layers: readonly ComposeLayer[]): ComposeValue | undefined =>
   valueAt(layers, "deploy", "replicas") ?? valueAt(layers, "scale")
 
 /** With the mode `global`, a swarm runs one container on each of its machines. */
-function countOf(layers: readonly Layer[], notes: Note[]): Pick<Configured, "count" | "isAlone"> {
+function countContainers(
+  layers: readonly ComposeLayer[],
+  notes: InputNote[],
+): Pick<ConfiguredProcess, "count" | "isAlone"> {
   const mode = valueAt(layers, "deploy", "mode")
   if (mode?.value === "global") {
     const says =
       "deploy.mode global starts a container on each machine, and the file does not say how many there are. Write deploy.replicas to set the number"
-    notes.push({ ...placeOf(mode), says, gap: "unseen" })
+    notes.push({ ...locationOf(mode), says, gap: "unseen" })
     return { count: 1, isAlone: true }
   }
-  const copies = copiesOf(layers)
-  if (copies === undefined) return { count: 1 }
-  if (/^[1-9]\d{0,3}$/.test(copies.value)) return { count: Number(copies.value) }
-  const advice = copies.isUnknown ? ". Give that variable a value in .env" : ""
-  throw mistakeAt(copies, `expected a number of containers from 0 to 9999, found ${copies.value}${advice}`)
+  const replicas = replicasOf(layers)
+  if (replicas === undefined) return { count: 1 }
+  if (/^[1-9]\d{0,3}$/.test(replicas.value)) return { count: Number(replicas.value) }
+  const advice = replicas.isUnknown ? ". Give that variable a value in .env" : ""
+  throw newInputError(replicas, `expected a number of containers from 0 to 9999, found ${replicas.value}${advice}`)
 }
 
 /** Only servers are rejected, and the mistakes of a service that does not start do not matter. */
@@ -178,13 +188,13 @@ function mayBeServer(read: () => unknown): boolean {
   }
 }
 
-function noteResting(resting: readonly Service[]): readonly Note[] {
-  const [first] = resting
+function noteInactive(inactive: readonly ComposeService[]): readonly InputNote[] {
+  const [first] = inactive
   if (first === undefined) return []
-  const isScaledDown = ({ layers }: Service): boolean => copiesOf(layers)?.value === "0"
-  const whyOf = (service: Service): string =>
+  const isScaledDown = ({ layers }: ComposeService): boolean => replicasOf(layers)?.value === "0"
+  const whyOf = (service: ComposeService): string =>
     isScaledDown(service) ? "0 replicas" : `profile ${profilesOf(service.layers).join(" or ")}`
-  const names = resting.map((service) => `${service.name} (${whyOf(service)})`).join(", ")
-  const advice = resting.every(isScaledDown) ? "" : ". Enable a profile with --compose-profile NAME"
-  return [{ ...placeOf(first), says: `docker compose up does not start ${names}${advice}` }]
+  const names = inactive.map((service) => `${service.name} (${whyOf(service)})`).join(", ")
+  const advice = inactive.every(isScaledDown) ? "" : ". Enable a profile with --compose-profile NAME"
+  return [{ ...locationOf(first), says: `docker compose up does not start ${names}${advice}` }]
 }

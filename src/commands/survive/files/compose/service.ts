@@ -1,34 +1,34 @@
 import { parseImage } from "../../../../formats/spec/images.ts"
-import { type Contained, type Container, notesOf, processIn } from "../containers/container.ts"
-import { wordsIn } from "../containers/shell.ts"
-import { mistakeAt } from "../mistake.ts"
-import { type Note, type Place, placeOf } from "../setting.ts"
-import type { Disk } from "./disk.ts"
-import { type Built, builtFor } from "./dockerfile.ts"
-import { type Layer, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
-import { type Declared, fileAt, mountAt, mountsOf } from "./mounts.ts"
-import { variablesOf } from "./variables.ts"
+import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
+import { splitWords } from "../containers/shell.ts"
+import { newInputError } from "../mistake.ts"
+import { type InputLocation, type InputNote, locationOf } from "../setting.ts"
+import type { ProjectFiles } from "./disk.ts"
+import { type BuiltImage, readDockerfile } from "./dockerfile.ts"
+import { type ComposeLayer, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
+import { type ComposeDeclarations, fileAt, mountAt, readMounts } from "./mounts.ts"
+import { readVariables } from "./variables.ts"
 
 /** A service of a project, after its files are merged. */
-export interface Service extends Place {
+export interface ComposeService extends InputLocation {
   readonly name: string
-  readonly layers: readonly Layer[]
+  readonly layers: readonly ComposeLayer[]
 }
 
 /** The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's disk. */
-export function serverOf(
-  { name, file, line, layers }: Service,
-  declared: Declared,
-  disk: Disk,
-): (Contained & { readonly ephemeral?: Place; readonly storage?: string }) | undefined {
-  const built = builtFor(layers, disk)
-  const { variables, missing } = variablesOf(layers, disk)
+export function readServer(
+  { name, file, line, layers }: ComposeService,
+  declared: ComposeDeclarations,
+  disk: ProjectFiles,
+): (ContainerServer & { readonly ephemeral?: InputLocation; readonly storage?: string }) | undefined {
+  const built = readDockerfile(layers, disk)
+  const { variables, missing } = readVariables(layers, disk)
   const mounts = new Map(
-    [...(built?.copies ?? []), ...mountsOf(layers, declared)].map((mount) => [mount.target, mount]),
+    [...(built?.copies ?? []), ...readMounts(layers, declared)].map((mount) => [mount.target, mount]),
   )
   const image = imageOf(layers, built)
   const entrypoint = wordsAt(layers, "entrypoint")
-  const found = processIn({
+  const found = readContainer({
     name,
     file,
     line,
@@ -44,9 +44,9 @@ export function serverOf(
   const hasMode = found.settings.some(
     ({ name, suppliedBy }) => /^(process\.roles|zookeeper\.connect)$/.test(name) && !suppliedBy,
   )
-  const lost = missing.map((path): Note => {
+  const lost = missing.map((path): InputNote => {
     if (found.kind === "broker" && !hasMode)
-      throw mistakeAt(
+      throw newInputError(
         path,
         `env_file: expected the settings of ${name} in ${path.value}, found no such file. Put it there, or pass the output of docker compose config`,
       )
@@ -66,22 +66,22 @@ export function serverOf(
     ...found,
     ...(stored?.volume && isLocal && { storage: stored.volume + data.slice(stored.target.length) }),
     notes: notesOf(found.kind, [...found.notes, ...(built?.notes ?? []), ...lost]),
-    ...(memory && { ephemeral: placeOf(memory) }),
+    ...(memory && { ephemeral: locationOf(memory) }),
   }
 }
 
 /** With `build`, `image` only names the result. The base says more, unless it is just a system or a Java. */
-function imageOf(layers: readonly Layer[], built: Built | undefined): Container["image"] {
+function imageOf(layers: readonly ComposeLayer[], built: BuiltImage | undefined): Container["image"] {
   if (built !== undefined && /kafka|zookeeper|confluent|cp-|redpanda|\$/i.test(parseImage(built.from.text).title))
     return built.from
   const named = valueAt(layers, "image")
-  return named && { text: named.value, ...placeOf(named) }
+  return named && { text: named.value, ...locationOf(named) }
 }
 
 /** A later command replaces an earlier one, also if both are lists. */
-function wordsAt(layers: readonly Layer[], key: string): readonly string[] | undefined {
+function wordsAt(layers: readonly ComposeLayer[], key: string): readonly string[] | undefined {
   const last = layersAt(layers, key).at(-1)
   const single = valueIn(last)
-  if (single !== undefined) return wordsIn(single.value)
+  if (single !== undefined) return splitWords(single.value)
   return last?.part.items.length ? valuesAt([last]).map(({ value }) => value) : undefined
 }

@@ -1,11 +1,11 @@
-import type { Variable } from "../containers/environment.ts"
-import { type Disk, pathFrom } from "./disk.ts"
-import { variablesIn } from "./env-file.ts"
-import { itemsOf, type Layer, layersAt, type Value, valueAt, valueIn } from "./layers.ts"
+import type { ContainerVariable } from "../containers/environment.ts"
+import { type ProjectFiles, resolvePath } from "./disk.ts"
+import { parseEnvFile } from "./env-file.ts"
+import { type ComposeLayer, type ComposeValue, itemsOf, layersAt, valueAt, valueIn } from "./layers.ts"
 
 /** The merged `environment` or `args`: mappings, or lists of `NAME=value`. A name without a value takes that of the project. */
-export function assignedIn(layers: readonly Layer[]): ReadonlyMap<string, Variable> {
-  const variables = new Map<string, Variable>()
+export function readAssignments(layers: readonly ComposeLayer[]): ReadonlyMap<string, ContainerVariable> {
+  const variables = new Map<string, ContainerVariable>()
   for (const layer of layers) {
     const set = (name: string, line: number, given: { value: string; isUnknown?: true } | undefined): void => {
       const { value, isUnknown } = given ?? layer.scope(name) ?? { value: "", isUnknown: true }
@@ -24,22 +24,27 @@ export function assignedIn(layers: readonly Layer[]): ReadonlyMap<string, Variab
 }
 
 /** The variables of a service, and the files of variables that it requires and that are not there. `environment` wins over files. */
-export function variablesOf(
-  service: readonly Layer[],
-  disk: Disk,
-): { readonly variables: readonly Variable[]; readonly missing: readonly Value[] } {
-  const own = assignedIn(layersAt(service, "environment"))
-  const filed = new Map<string, Variable>()
-  const missing: Value[] = []
+export function readVariables(
+  service: readonly ComposeLayer[],
+  disk: ProjectFiles,
+): { readonly variables: readonly ContainerVariable[]; readonly missing: readonly ComposeValue[] } {
+  const own = readAssignments(layersAt(service, "environment"))
+  const fromFiles = new Map<string, ContainerVariable>()
+  const missing: ComposeValue[] = []
   for (const item of itemsOf(layersAt(service, "env_file"))) {
     const path = valueIn(item) ?? valueAt([item], "path")
     if (path === undefined) continue
-    const file = pathFrom(path.folder, path.value)
+    const file = resolvePath(path.folder, path.value)
     const text = disk.text(file)
     if (text === undefined && valueAt([item], "required")?.value !== "false") missing.push(path)
     const isRaw = valueAt([item], "format")?.value === "raw"
-    const read = variablesIn(text ?? "", file, (name) => item.scope(name) ?? own.get(name) ?? filed.get(name), isRaw)
-    for (const [name, variable] of read) filed.set(name, variable)
+    const read = parseEnvFile(
+      text ?? "",
+      file,
+      (name) => item.scope(name) ?? own.get(name) ?? fromFiles.get(name),
+      isRaw,
+    )
+    for (const [name, variable] of read) fromFiles.set(name, variable)
   }
-  return { variables: [...filed.values(), ...own.values()], missing }
+  return { variables: [...fromFiles.values(), ...own.values()], missing }
 }

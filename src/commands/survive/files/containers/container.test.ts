@@ -1,14 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of a shell
 import { describe, expect, test } from "vitest"
 import { isRelevant } from "../setting.ts"
-import { type Container, processIn } from "./container.ts"
+import { type Container, readContainer } from "./container.ts"
 
 type Texts = Readonly<Record<string, string>>
 
 /** A value with a `$` is unknown. A file without text is mounted and missing. */
 function read(image: string, variables: Texts = {}, more: Partial<Container> = {}, files: Texts = {}) {
   const place = { file: "c.yml", line: 1 }
-  const found = processIn({
+  const found = readContainer({
     ...place,
     image: { ...place, text: image },
     variables: Object.entries(variables).map(([name, value], index) => ({

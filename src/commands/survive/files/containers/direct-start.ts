@@ -1,109 +1,109 @@
 import { posix } from "node:path"
-import { Edits } from "./edits.ts"
-import type { Draft } from "./environment.ts"
-import { kafkaSettings, sample, usualVariables } from "./kafka-images.ts"
-import { draftsIn, type Line } from "./lines.ts"
-import type { Reading } from "./reading.ts"
-import { expanded, type Start, type Words } from "./start.ts"
-import { zooKeeperSettings } from "./zookeeper-images.ts"
+import { FileEdits } from "./edits.ts"
+import type { DraftSetting } from "./environment.ts"
+import { readKafkaSettings, readSampleSettings, readUsualVariables } from "./kafka-images.ts"
+import { type ContainerFileLine, parseDrafts } from "./lines.ts"
+import type { ContainerReader } from "./reading.ts"
+import { expandVariables, type ServerStart, type ShellCommand } from "./start.ts"
+import { readZooKeeperSettings } from "./zookeeper-images.ts"
 
-type Direct = Extract<Start, { by: "broker" | "zookeeper" }>
+type Direct = Extract<ServerStart, { by: "broker" | "zookeeper" }>
 
 /** What a start gives to its server. */
-export interface Started {
+export interface StartSettings {
   /** Of two with the same name, the later one wins. */
-  readonly drafts: readonly Draft[]
+  readonly drafts: readonly DraftSetting[]
   /** The commands before the start whose edits are in `drafts`. */
-  readonly followed?: ReadonlySet<Words>
+  readonly followed?: ReadonlySet<ShellCommand>
   /** Whether the command shows all settings, so that no script of an image can change them. */
   readonly isPlain?: boolean
 }
 
 /** The settings of `kafka-server-start.sh FILE --override name=value`, or of `zookeeper-server-start.sh FILE`. */
-export function directSettings(reading: Reading, start: Direct): Started {
+export function readDirectSettings(reader: ContainerReader, start: Direct): StartSettings {
   const words = start.words.flatMap((word) =>
-    /^\$\{?\w+\}?$/.test(word) ? expanded("", word, reading).value.split(/\s+/) : [word],
+    /^\$\{?\w+\}?$/.test(word) ? expandVariables("", word, reader).value.split(/\s+/) : [word],
   )
-  const path = expanded("", words.find((word) => !word.startsWith("-")) ?? "", reading).value
+  const path = expandVariables("", words.find((word) => !word.startsWith("-")) ?? "", reader).value
   const overrides = words.flatMap((word, index) => {
-    if (word.startsWith("--override=")) return settingIn(word.slice("--override=".length), reading)
-    return words[index - 1] === "--override" ? settingIn(word, reading) : []
+    if (word.startsWith("--override=")) return parseSetting(word.slice("--override=".length), reader)
+    return words[index - 1] === "--override" ? parseSetting(word, reader) : []
   })
   const hasHidden = words.some((word, index) => index > 0 && /^[$`]/.test(word) && !words[index - 1]?.endsWith(">"))
   if (hasHidden)
-    reading.doubt(
+    reader.noteGap(
       "settings",
       "the command has arguments that the files do not show. It is assumed that they change no setting",
     )
   const format = start.before.find((command) => command.some((word) => word.includes("kafka-storage"))) ?? []
   const id = format.filter((_, index) => /^(-t|--cluster-id)$/.test(format[index - 1] ?? ""))
-  const ids = id.map((word) => expanded("cluster.id", word, reading)).filter(({ isUnknown }) => !isUnknown)
+  const ids = id.map((word) => expandVariables("cluster.id", word, reader)).filter(({ isUnknown }) => !isUnknown)
   const isConfigured = start.before.some(([program = ""]) => /\/docker\/configure$|\/setup\.sh$/.test(program))
-  if (!isConfigured) reading.whyIgnored = "the command starts the server without the image's script"
-  const edits = new Edits(reading, start.before, (source) =>
-    isConfigured ? linesOf(ofImage(reading, start)) : original(reading, start, source),
+  if (!isConfigured) reader.whyIgnored = "the command starts the server without the image's script"
+  const edits = new FileEdits(reader, start.before, (source) =>
+    isConfigured ? toLines(ofImage(reader, start)) : readOriginal(reader, start, source),
   )
-  const filed = draftsIn(edits.linesAt(path))
-  const isUnknown = reading.image.family === "unknown"
+  const filed = parseDrafts(edits.linesAt(path))
+  const isUnknown = reader.image.family === "unknown"
   // The script of an unknown image may write its variables into the file first.
-  const readVariables = start.by === "broker" ? usualVariables : zooKeeperSettings
-  const variables = isUnknown ? readVariables(reading) : []
+  const readVariables = start.by === "broker" ? readUsualVariables : readZooKeeperSettings
+  const variables = isUnknown ? readVariables(reader) : []
   const written = filed.filter(({ edit }) => edit)
   return {
     drafts: [...filed.filter(({ edit }) => !edit), ...variables, ...written, ...ids, ...overrides],
     followed: edits.followed,
-    isPlain: !isUnknown && !isConfigured && reading.missing.length + reading.notes.length === 0,
+    isPlain: !isUnknown && !isConfigured && reader.missing.length + reader.notes.length === 0,
   }
 }
 
-function settingIn(text: string, reading: Reading): readonly Draft[] {
+function parseSetting(text: string, reader: ContainerReader): readonly DraftSetting[] {
   const [, name, value = ""] = /^([\w.-]+)=(.*)$/s.exec(text.trim()) ?? []
-  return name === undefined ? [] : [expanded(name, value, reading)]
+  return name === undefined ? [] : [expandVariables(name, value, reader)]
 }
 
-const ofImage = (reading: Reading, { by }: Direct): readonly Draft[] =>
-  by === "broker" ? kafkaSettings(reading) : zooKeeperSettings(reading)
+const ofImage = (reader: ContainerReader, { by }: Direct): readonly DraftSetting[] =>
+  by === "broker" ? readKafkaSettings(reader) : readZooKeeperSettings(reader)
 
-const linesOf = (drafts: readonly Draft[]): readonly Line[] =>
+const toLines = (drafts: readonly DraftSetting[]): readonly ContainerFileLine[] =>
   drafts.map((draft) => ({ ...draft, text: `${draft.name}=${draft.value}`.replaceAll(/[\n\\]/g, " "), draft }))
 
 /** A file before the commands edit it: a mounted one, or a sample of Kafka. */
-function original(reading: Reading, { by, before }: Direct, path: string): readonly Line[] {
-  const { mounted } = reading.container
-  const paths = path.startsWith("/") ? [path] : inHomes(path, mounted)
+function readOriginal(reader: ContainerReader, { by, before }: Direct, path: string): readonly ContainerFileLine[] {
+  const { mounted } = reader.container
+  const paths = path.startsWith("/") ? [path] : resolveInHomes(path, mounted)
   const isMounted = mounted.some((folder) => paths.some((one) => one.startsWith(`${folder}/`)))
   const [, folder, kraft, name] =
     /(config|etc\/kafka)\/(kraft\/)?(server|broker|controller|zookeeper)\.properties$/.exec(path) ?? []
   const isSample = name !== undefined && !isMounted
   const isCopied = before.some((words) => words[0] === "cp" && words.some((word) => /^-\w*[raR]|\*/.test(word)))
-  const isOpen = by === "broker" && (!isSample || isCopied || reading.image.family === "unknown")
-  const found = reading.lines(...paths) ?? (isOpen ? reading.onlyFile() : undefined)
+  const isOpen = by === "broker" && (!isSample || isCopied || reader.image.family === "unknown")
+  const found = reader.lines(...paths) ?? (isOpen ? reader.onlyFile() : undefined)
   if (found !== undefined) return found
   if (!isSample) {
-    reading.missing.push(path)
+    reader.missing.push(path)
     return []
   }
-  if (by === "zookeeper") return linesOf(reading.supplied({ dataDir: "/tmp/zookeeper" }))
-  const isKraft = kraft !== undefined || name !== "server" || /^[4-9]\./.test(reading.release ?? "")
+  if (by === "zookeeper") return toLines(reader.supplied({ dataDir: "/tmp/zookeeper" }))
+  const isKraft = kraft !== undefined || name !== "server" || /^[4-9]\./.test(reader.release ?? "")
   const data = isKraft ? `/tmp/kraft-${name === "server" ? "combined" : name}-logs` : "/tmp/kafka-logs"
   const settings = {
     ...(isKraft && { "process.roles": name === "server" ? "broker,controller" : name }),
     // Confluent's packages and unknown images may have another folder there.
-    ...(folder === "config" && reading.image.family !== "unknown" && { "log.dirs": data }),
+    ...(folder === "config" && reader.image.family !== "unknown" && { "log.dirs": data }),
   }
   // These lines fit one server on its own, so every cluster replaces them (apache/kafka, `config/` and `config/kraft/`).
-  const voters = `${/^[4-9]\./.test(reading.release ?? "") ? "#" : ""}controller.quorum.voters=1@localhost:9093`
+  const voters = `${/^[4-9]\./.test(reader.release ?? "") ? "#" : ""}controller.quorum.voters=1@localhost:9093`
   const replaced = isKraft
     ? [`node.id=${name === "broker" ? 2 : 1}`, voters, "controller.quorum.bootstrap.servers=localhost:9093"]
     : ["broker.id=0", "zookeeper.connect=localhost:2181"]
   return [
-    ...[...replaced, `log.dirs=${data}`].map((text) => ({ text, draft: null, ...reading.place })),
-    ...linesOf([...sample(reading), ...reading.supplied(settings)]),
+    ...[...replaced, `log.dirs=${data}`].map((text) => ({ text, draft: null, ...reader.place })),
+    ...toLines([...readSampleSettings(reader), ...reader.supplied(settings)]),
   ]
 }
 
 /** Where a relative path may lead: to a mount that ends with it, or into the usual folder of Kafka. */
-const inHomes = (path: string, mounted: readonly string[]): readonly string[] => [
+const resolveInHomes = (path: string, mounted: readonly string[]): readonly string[] => [
   ...mounted.filter((one) => one.endsWith(posix.join("/", path))),
   posix.join("/opt/kafka", path),
 ]

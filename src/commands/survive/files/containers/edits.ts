@@ -1,13 +1,13 @@
 import { posix } from "node:path"
-import { type Place, placeOf } from "../setting.ts"
-import type { Edit } from "./environment.ts"
-import type { Line } from "./lines.ts"
-import type { Reading } from "./reading.ts"
+import { type InputLocation, locationOf } from "../setting.ts"
+import type { EditCertainty } from "./environment.ts"
+import type { ContainerFileLine } from "./lines.ts"
+import type { ContainerReader } from "./reading.ts"
 import { pathLengthMax } from "./reading.ts"
-import { type Replacement, replacementsIn } from "./sed.ts"
-import { conditional, expanded, type Words } from "./start.ts"
+import { parseSedScript, type SedReplacement } from "./sed.ts"
+import { expandVariables, findConditionalCommands, type ShellCommand } from "./start.ts"
 
-type Lines = readonly Line[]
+type Lines = readonly ContainerFileLine[]
 
 /** So many lines and changed characters are followed. A file that is appended to itself would fill the memory. */
 const workMost = 2_000_000
@@ -19,10 +19,10 @@ const commandLimit = 2000
 const lineLengthMax = 4096
 
 /** The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is run. */
-export class Edits {
+export class FileEdits {
   /** The commands whose effect is known. */
-  readonly followed = new Set<Words>()
-  readonly #reading: Reading
+  readonly followed = new Set<ShellCommand>()
+  readonly #reading: ContainerReader
   readonly #original: (path: string) => Lines
   /** Files are worked out on demand, so that only the sources of the server's file are opened. */
   readonly #files = new Map<string, () => Lines>()
@@ -31,10 +31,10 @@ export class Edits {
   #folder = "/opt/kafka"
   #work = 0
 
-  constructor(reading: Reading, commands: readonly Words[], original: (path: string) => Lines) {
-    this.#reading = reading
+  constructor(reader: ContainerReader, commands: readonly ShellCommand[], original: (path: string) => Lines) {
+    this.#reading = reader
     this.#original = original
-    const unsure = mayNotRun(commands)
+    const unsure = findUncertainCommands(commands)
     let output: (() => Lines) | undefined
     if (commands.length >= commandLimit) return
     for (let at = 0; at < commands.length; at += 1) {
@@ -48,7 +48,7 @@ export class Edits {
       const piped = commands[at - 1]?.[0] === "|" ? output : undefined
       let input = source === undefined ? piped : this.#file(source)
       if (mark !== undefined) {
-        const body: Words[] = []
+        const body: ShellCommand[] = []
         for (at += 1; at < commands.length && commands[at]?.[0] !== mark; at += 1) body.push(commands[at] ?? [])
         // A pipe in the first line of a here-document has its program there.
         const [pipe, tee = []] = body
@@ -66,14 +66,14 @@ export class Edits {
   }
 
   #path(word: string): string {
-    return posix.resolve(this.#folder, expanded("", word, this.#reading).value).slice(0, pathLengthMax)
+    return posix.resolve(this.#folder, expandVariables("", word, this.#reading).value).slice(0, pathLengthMax)
   }
 
   #file(word: string): () => Lines {
-    return this.#files.get(this.#path(word)) ?? (() => this.#original(expanded("", word, this.#reading).value))
+    return this.#files.get(this.#path(word)) ?? (() => this.#original(expandVariables("", word, this.#reading).value))
   }
 
-  #write(word: string, output: (() => Lines) | undefined, mode: "add" | "replace" | "edit", edit: Edit): void {
+  #write(word: string, output: (() => Lines) | undefined, mode: "add" | "replace" | "edit", edit: EditCertainty): void {
     const path = this.#path(word)
     const before = this.#file(word)
     // Branches that write different files leave open which one counts.
@@ -84,7 +84,7 @@ export class Edits {
     const after = (): Lines => {
       if (source === undefined && mode !== "add") this.#reading.missing.push(path)
       else if (source === undefined)
-        this.#reading.doubt("settings", `the command adds lines to ${path} that cannot be parsed. They are ignored`)
+        this.#reading.noteGap("settings", `the command adds lines to ${path} that cannot be parsed. They are ignored`)
       const written = source?.() ?? []
       const all = mode === "add" ? [...before(), ...written] : written
       this.#work += all.length
@@ -99,12 +99,12 @@ export class Edits {
   }
 
   /** The output of a command, if it is known. */
-  #run(words: Words, input: (() => Lines) | undefined, edit: Edit): (() => Lines) | undefined {
+  #run(words: ShellCommand, input: (() => Lines) | undefined, edit: EditCertainty): (() => Lines) | undefined {
     const isRedirect = (word = ""): boolean => /^\d?[<>]+$/.test(word)
     const [program = "", ...all] = words.filter((word, index) => !isRedirect(word) && !isRedirect(words[index - 1]))
     const options = all.filter((word) => /^-/.test(word))
     const operands = all.filter((word) => !/^-/.test(word))
-    const joined = (paths: Words): (() => Lines) | undefined => {
+    const joined = (paths: ShellCommand): (() => Lines) | undefined => {
       const files = paths.map((path) => this.#file(path))
       return files.length === 0 ? input : () => files.flatMap((file) => file())
     }
@@ -127,7 +127,7 @@ export class Edits {
     const scripts = marked.length > 0 ? marked : operands.slice(0, 1)
     const paths = operands.filter((word) => word !== "" && !scripts.includes(word))
     const isSimple = options.every((option) => /^(-i.*|--in-place|-e|-E|-r)$/.test(option))
-    const replacements = isSimple ? replacementsIn(scripts.join("\n")) : undefined
+    const replacements = isSimple ? parseSedScript(scripts.join("\n")) : undefined
     const edited = (source: (() => Lines) | undefined) =>
       source && (() => (replacements ? this.#replaced(words, source(), replacements, edit) : source()))
     if (!options.some((option) => /^(-[Er]?i|--in-place)/.test(option))) return edited(joined(paths))
@@ -135,21 +135,21 @@ export class Edits {
     return undefined
   }
 
-  #line(text: string, edit: Edit, place: Place = this.#reading.container): Line {
-    return { text: expanded("", text, this.#reading).value.replaceAll("\n", " "), edit, ...placeOf(place) }
+  #line(text: string, edit: EditCertainty, place: InputLocation = this.#reading.container): ContainerFileLine {
+    return { text: expandVariables("", text, this.#reading).value.replaceAll("\n", " "), edit, ...locationOf(place) }
   }
 
-  #written(words: Words, text: string, edit: Edit): Lines {
+  #written(words: ShellCommand, text: string, edit: EditCertainty): Lines {
     this.followed.add(words)
     return text.split("\n").map((line) => this.#line(line, edit))
   }
 
   /** A command counts as followed only if each of its patterns finds a line. */
-  #replaced(words: Words, lines: Lines, replacements: readonly Replacement[], edit: Edit): Lines {
+  #replaced(words: ShellCommand, lines: Lines, replacements: readonly SedReplacement[], edit: EditCertainty): Lines {
     let now = lines
     let found = 0
     for (const { pattern, text } of replacements) {
-      const value = expanded("", text ?? "", this.#reading).value
+      const value = expandVariables("", text ?? "", this.#reading).value
       let isFound = false
       now = now.flatMap((line) => {
         this.#work += 1
@@ -159,10 +159,10 @@ export class Edits {
         if (text === undefined) return []
         const changed = line.text.replace(pattern, () => value)
         this.#work += changed.length
-        const place = placeOf(this.#reading.container)
+        const place = locationOf(this.#reading.container)
         return changed
           .split("\n")
-          .map((part): Line => ({ text: part, edit: line.edit === "unsure" ? "unsure" : edit, ...place }))
+          .map((part): ContainerFileLine => ({ text: part, edit: line.edit === "unsure" ? "unsure" : edit, ...place }))
       })
       if (isFound) found += 1
     }
@@ -172,8 +172,8 @@ export class Edits {
 }
 
 /** The commands in a branch or a loop, after `||`, or after a test and `&&`. */
-function mayNotRun(commands: readonly Words[]): ReadonlySet<Words> {
-  const unsure = new Set(conditional(commands))
+function findUncertainCommands(commands: readonly ShellCommand[]): ReadonlySet<ShellCommand> {
+  const unsure = new Set(findConditionalCommands(commands))
   let isTested = false
   for (const [at, words] of commands.entries()) {
     const joint = commands[at - 1]?.[0] ?? ""

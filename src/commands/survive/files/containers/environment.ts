@@ -1,8 +1,8 @@
 import { propertyName } from "../../../../support/java-properties.ts"
-import type { Place, Setting } from "../setting.ts"
+import type { InputLocation, InputSetting } from "../setting.ts"
 
 /** A variable of a container, with its place. */
-export interface Variable extends Place {
+export interface ContainerVariable extends InputLocation {
   readonly name: string
   readonly value: string
   /** Set if the files do not show all of the value. A missing part may stand in `value` as `${NAME}` or `$(NAME)`. */
@@ -10,13 +10,13 @@ export interface Variable extends Place {
 }
 
 /** A setting whose value may be unknown. */
-export type Draft = Setting & Variable & { readonly edit?: Edit }
+export type DraftSetting = InputSetting & ContainerVariable & { readonly edit?: EditCertainty }
 
 /** Marks a line that a command wrote. It is `unsure` if that command may not run. */
-export type Edit = "sure" | "unsure"
+export type EditCertainty = "sure" | "unsure"
 
 /** The property that an image makes of a variable with its prefix. */
-export function propertyAfter(prefix: string, variable: Variable): Draft | undefined {
+export function propertyAfter(prefix: string, variable: ContainerVariable): DraftSetting | undefined {
   if (!variable.name.startsWith(prefix)) return undefined
   const rest = variable.name.slice(prefix.length)
   if (/^(HEAP_OPTS|OPTS|JMX_|JVM_|LOG4J_|TOOLS_LOG4J_|GC_LOG|VERSION$|HOME$)/.test(rest)) return undefined
@@ -24,7 +24,7 @@ export function propertyAfter(prefix: string, variable: Variable): Draft | undef
 }
 
 /** The property that a variable is meant for, whatever the image: `broker.rack` for `KAFKA_BROKER_RACK` and `KAFKA_CFG_BROKER_RACK`. */
-export const propertyOf = (variable: Variable): Draft | undefined =>
+export const propertyOf = (variable: ContainerVariable): DraftSetting | undefined =>
   propertyAfter("KAFKA_CFG_", variable) ?? propertyAfter("KAFKA_", variable)
 
 /** Whether the length of a list of addresses is known, though variables without a value stand for parts of it. */
@@ -35,5 +35,5 @@ export function isCountable(addresses: string): boolean {
 }
 
 /** The note for a setting whose value is unknown. */
-export const notRevealed = (written: string): string =>
+export const describeUnknownValue = (written: string): string =>
   `the files do not show the value of ${written}, so it is treated as unset. Set a literal value to include it`

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterIn, meaning } from "../../../../../test/operator-files.ts"
+import { clusterIn, interpretOne } from "../../../../../test/operator-files.ts"
 import { findImageRelease } from "../../../../formats/spec/images.ts"
 
 describe("the version in an image's tag", () => {
@@ -32,23 +32,23 @@ describe("the version in an image's tag", () => {
       .join("")}`
 
   test("during an upgrade the older rules apply, and both releases are named", () => {
-    const { cluster, reading } = meaning([compose("apache/kafka:3.9.0", "apache/kafka:3.7.0")])
+    const { cluster, reading: reader } = interpretOne([compose("apache/kafka:3.9.0", "apache/kafka:3.7.0")])
     expect(cluster.profiles).toEqual({ kafka: "kafka-3.6", zookeeper: "zookeeper-3.8.0" })
-    expect(reading.notes.join()).toMatch(/:4: Kafka 3\.7\.0: other servers run 3\.9\.0/)
+    expect(reader.notes.join()).toMatch(/:4: Kafka 3\.7\.0: other servers run 3\.9\.0/)
   })
 
   test.each([
     ["apache/kafka:latest", /:3: apache\/kafka:latest does not show its version, so the latest behaviour/],
     ["apache/kafka:4.0.0", /:3: Kafka 4\.0\.0: .*Kafka 4 has no ZooKeeper.* The latest behaviour is assumed/],
   ])("%s has no rules for this cluster, and a note says so", (image, says) => {
-    const { cluster, reading } = meaning([compose(image)])
+    const { cluster, reading: reader } = interpretOne([compose(image)])
     expect(cluster.profiles).toEqual({ zookeeper: "zookeeper-3.8.0" })
-    expect(reading.notes.join()).toMatch(says)
+    expect(reader.notes.join()).toMatch(says)
   })
 
   test("Kafka 0.10 elects unclean leaders, unless a setting forbids it", () => {
     const text = compose("wurstmeister/kafka:0.10.2.1")
     expect(clusterIn(text)).toMatchObject({ uncleanElection: true })
-    expect(meaning([text], { uncleanElection: false }).cluster).toMatchObject({ uncleanElection: false })
+    expect(interpretOne([text], { uncleanElection: false }).cluster).toMatchObject({ uncleanElection: false })
   })
 })

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { processIn } from "./container.ts"
+import { readContainer } from "./container.ts"
 
 /** A container with some variables, and with one mounted file if it has a path. */
 function read(text: string, given: Readonly<Record<string, string>>, path?: string, command: readonly string[] = []) {
   const place = { file: "c.yml", line: 1 }
-  const found = processIn({
+  const found = readContainer({
     ...place,
     command,
     image: { ...place, text },

@@ -1,43 +1,41 @@
-import { type Configured, isRelevant } from "../setting.ts"
-import { type Draft, propertyOf } from "./environment.ts"
-import type { Reading } from "./reading.ts"
-import type { Start, Words } from "./start.ts"
+import { type ConfiguredProcess, isRelevant } from "../setting.ts"
+import { type DraftSetting, propertyOf } from "./environment.ts"
+import type { ContainerReader } from "./reading.ts"
+import type { ServerStart, ShellCommand } from "./start.ts"
 
 /** Says where the image, the command or a mount hides settings. */
 export function noteSources(
-  reading: Reading,
-  start: Start,
-  last: ReadonlyMap<string, Draft>,
-  kind: Configured["kind"],
+  reader: ContainerReader,
+  start: ServerStart,
+  last: ReadonlyMap<string, DraftSetting>,
+  kind: ConfiguredProcess["kind"],
 ): void {
-  const { image, container, release } = reading
+  const { image, container, release } = reader
   const server = kind === "broker" ? "Kafka" : "ZooKeeper"
   if (start.by === "program")
-    reading.doubt(
+    reader.noteGap(
       "settings",
       `${start.program} cannot be read. It is assumed to start ${server} with the container's variables`,
       container,
     )
-  const copies =
+  const replicasHint =
     kind === "broker" && !last.has("offsets.topic.replication.factor")
       ? ". Many images default to 1 replica for internal topics, so set offsets.topic.replication.factor to be sure"
       : ""
   // A ZooKeeper that starts with its own file gets nothing from the image.
   if (image.family === "unknown" && start.by !== "zookeeper")
-    reading.doubt(
+    reader.noteGap(
       "unset",
-      `${image.title || "the image"} is unknown to Quorate. It is treated as ${release === undefined || kind !== "broker" ? `a current ${server}` : `Kafka ${release}`} with only the settings given here${copies}`,
+      `${image.title || "the image"} is unknown to Quorate. It is treated as ${release === undefined || kind !== "broker" ? `a current ${server}` : `Kafka ${release}`} with only the settings given here${replicasHint}`,
     )
   else if (kind === "broker" && release === undefined)
-    reading.note(
-      `${container.image?.text ?? "the image"} does not show its version, so the latest behaviour is assumed`,
-    )
-  for (const path of reading.missing)
-    reading.doubt("settings", `${path} is not among the files, so its settings are unknown`, container)
+    reader.note(`${container.image?.text ?? "the image"} does not show its version, so the latest behaviour is assumed`)
+  for (const path of reader.missing)
+    reader.noteGap("settings", `${path} is not among the files, so its settings are unknown`, container)
   const ofServer = kind === "broker" ? /\/server\.properties$/ : /\/(zoo\.cfg|zookeeper\.properties)$/
   for (const path of container.mounted)
-    if (ofServer.test(path) && !reading.searched.has(path))
-      reading.doubt(
+    if (ofServer.test(path) && !reader.searched.has(path))
+      reader.noteGap(
         path.includes("$") ? "settings" : undefined,
         path.includes("$")
           ? `the files do not show where ${path.replace(/^\/\$/, "$")} is, so its settings are unknown. If ${server} starts with it, write the path in full`
@@ -47,10 +45,13 @@ export function noteSources(
 }
 
 /** The names with dots in the commands that may edit a file in a way that is not followed. */
-export function namesEdited(before: readonly Words[], followed: ReadonlySet<Words> = new Set()): ReadonlySet<string> {
+export function findEditedNames(
+  before: readonly ShellCommand[],
+  followed: ReadonlySet<ShellCommand> = new Set(),
+): ReadonlySet<string> {
   // An `echo` may also write through the block or the pipe that it is in.
   const hasBlock = before.some((words) => /^(\}|done|fi|>>?|tee)$/.test(words[0] ?? "") && words.length > 1)
-  const isEdit = (words: Words): boolean =>
+  const isEdit = (words: ShellCommand): boolean =>
     words[0] === "echo"
       ? words.some((word) => word.includes("=")) && (hasBlock || words.includes(">") || words.includes(">>"))
       : /^(sed|printf|awk|perl)$|^\w+\.[\w.]+=/.test(words[0] ?? "")
@@ -60,10 +61,14 @@ export function namesEdited(before: readonly Words[], followed: ReadonlySet<Word
 }
 
 /** Says which variables look like settings that matter, and do not reach the server. */
-export function noteIgnored(reading: Reading, last: ReadonlyMap<string, Draft>, kind: Configured["kind"]): void {
+export function noteIgnored(
+  reader: ContainerReader,
+  last: ReadonlyMap<string, DraftSetting>,
+  kind: ConfiguredProcess["kind"],
+): void {
   const used = new Set([...last.values()].map(({ written }) => written))
   const hasObservers = [...last.values()].some(({ value }) => value.includes(":observer"))
-  const isIgnored = (variable: Draft): boolean => {
+  const isIgnored = (variable: DraftSetting): boolean => {
     if (kind === "zookeeper") {
       if (/^ZOO(KEEPER)?_PEER_TYPE$/.test(variable.name)) return variable.value === "observer" && !hasObservers
       if (used.has(variable.name)) return false
@@ -75,7 +80,7 @@ export function noteIgnored(reading: Reading, last: ReadonlyMap<string, Draft>, 
     const given = last.get(name) ?? (name === "broker.id" ? last.get("node.id") : undefined)
     return isRelevant(name) && name !== "cluster.id" && given?.value !== variable.value && !given?.isUnknown
   }
-  for (const variable of reading.variables.values())
+  for (const variable of reader.variables.values())
     if (variable.value !== "" && isIgnored(variable))
-      reading.note(`${variable.name} has no effect: ${reading.whyIgnored}`, variable)
+      reader.note(`${variable.name} has no effect: ${reader.whyIgnored}`, variable)
 }

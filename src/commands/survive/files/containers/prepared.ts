@@ -1,27 +1,27 @@
-import { Edits } from "./edits.ts"
-import { draftsIn, type Line } from "./lines.ts"
-import { namesEdited } from "./notes.ts"
-import { type Container, Reading } from "./reading.ts"
-import { commandsOf } from "./start.ts"
+import { FileEdits } from "./edits.ts"
+import { type ContainerFileLine, parseDrafts } from "./lines.ts"
+import { findEditedNames } from "./notes.ts"
+import { type Container, ContainerReader } from "./reading.ts"
+import { readCommands } from "./start.ts"
 
 /** A file that one container writes for another one. */
-export interface Prepared {
-  readonly lines: readonly Line[]
+export interface PreparedFile {
+  readonly lines: readonly ContainerFileLine[]
   /** The settings whose edits are all in `lines`. */
   readonly applied: readonly string[]
 }
 
 /** The file that an init container leaves at a path, if its commands show all sources of that file. */
-export function preparedBy(init: Container, path: string): Prepared | undefined {
-  const reading = new Reading(init)
-  const before = commandsOf(reading)
-  const edits = new Edits(reading, before, (source) => {
-    const lines = source === path ? undefined : reading.lines(source)
-    if (lines === undefined) reading.missing.push(source)
+export function readPreparedFile(init: Container, path: string): PreparedFile | undefined {
+  const reader = new ContainerReader(init)
+  const before = readCommands(reader)
+  const edits = new FileEdits(reader, before, (source) => {
+    const lines = source === path ? undefined : reader.lines(source)
+    if (lines === undefined) reader.missing.push(source)
     return lines ?? []
   })
   const lines = edits.linesAt(path)
-  if (reading.missing.length + reading.notes.length > 0) return undefined
-  const open = namesEdited(before, edits.followed)
-  return { lines, applied: draftsIn(lines).flatMap(({ name, edit }) => (edit && !open.has(name) ? name : [])) }
+  if (reader.missing.length + reader.notes.length > 0) return undefined
+  const open = findEditedNames(before, edits.followed)
+  return { lines, applied: parseDrafts(lines).flatMap(({ name, edit }) => (edit && !open.has(name) ? name : [])) }
 }

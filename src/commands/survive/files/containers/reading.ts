@@ -1,28 +1,28 @@
 import { posix } from "node:path"
 import { type ContainerImage, findImageRelease, guessRelease, parseImage } from "../../../../formats/spec/images.ts"
-import type { Gap } from "../setting.ts"
-import { type Note, type Place, placeOf } from "../setting.ts"
-import { type Draft, propertyAfter, type Variable } from "./environment.ts"
-import { draftsIn, type Line } from "./lines.ts"
+import type { InputGap } from "../setting.ts"
+import { type InputLocation, type InputNote, locationOf } from "../setting.ts"
+import { type ContainerVariable, type DraftSetting, propertyAfter } from "./environment.ts"
+import { type ContainerFileLine, parseDrafts } from "./lines.ts"
 
 /** Linux's `PATH_MAX`. No real path is longer, so longer ones are cut to bound the work on them. */
 export const pathLengthMax = 4096
 
 /** A container, as Compose or Kubernetes describes it. */
-export interface Container extends Place {
+export interface Container extends InputLocation {
   /** What the file calls it. It helps to judge an unknown image. */
   readonly name?: string
-  readonly image?: Place & { readonly text: string }
+  readonly image?: InputLocation & { readonly text: string }
   /** Replaces the entry point of the image. Kubernetes calls it `command`. */
   readonly entrypoint?: readonly string[]
   /** Replaces the command of the image. Kubernetes calls it `args`. */
   readonly command?: readonly string[]
   /** Of two with the same name, the later one wins. */
-  readonly variables: readonly Variable[]
+  readonly variables: readonly ContainerVariable[]
   /** The mounted file at a path in the container. `firstLine` is the line of `file` at which `text` starts. */
   fileAt(path: string): { readonly file: string; readonly text: string; readonly firstLine?: number } | undefined
   /** The file at a path as another container leaves it. It wins over `fileAt`. */
-  preparedAt?(path: string): readonly Line[] | undefined
+  preparedAt?(path: string): readonly ContainerFileLine[] | undefined
   /** The paths in the container at which something is mounted. */
   readonly mounted: readonly string[]
 }
@@ -31,14 +31,14 @@ export interface Container extends Place {
 export const isServerFile = (path: string): boolean => path.endsWith("/server.properties")
 
 /** The sources of one container's settings, and the notes about them. */
-export class Reading {
+export class ContainerReader {
   readonly container: Container
   readonly image: ContainerImage
   readonly release: string | undefined
-  readonly variables: Map<string, Variable>
+  readonly variables: Map<string, ContainerVariable>
   /** The place of the image, or of the container if it names none. */
-  readonly place: Place
-  readonly notes: Note[] = []
+  readonly place: InputLocation
+  readonly notes: InputNote[] = []
   /** The paths of configuration files that the server reads and that are not among the inputs. */
   readonly missing: string[] = []
   /** The paths at which the server looks for a configuration file. */
@@ -50,7 +50,7 @@ export class Reading {
 
   constructor(container: Container) {
     this.container = container
-    this.place = placeOf(container.image ?? container)
+    this.place = locationOf(container.image ?? container)
     this.variables = new Map(container.variables.map((variable) => [variable.name, variable]))
     this.strayFiles = container.mounted.filter((path) => isServerFile(path) && !path.startsWith("/opt/kafka/config/s"))
     const image = parseImage(container.image?.text ?? "")
@@ -69,57 +69,57 @@ export class Reading {
     this.whyIgnored = `${this.image.title} does not read it`
   }
 
-  note(says: string, { file, line }: Place = this.place): void {
+  note(says: string, { file, line }: InputLocation = this.place): void {
     this.notes.push({ file, line, says })
   }
 
-  doubt(gap: Gap | undefined, says: string, { file, line }: Place = this.place): void {
+  noteGap(gap: InputGap | undefined, says: string, { file, line }: InputLocation = this.place): void {
     this.notes.push({ file, line, says, gap })
   }
 
   /** A variable, unless it is empty. */
-  variable(name: string): Variable | undefined {
+  variable(name: string): ContainerVariable | undefined {
     const found = this.variables.get(name)
     return found?.value === "" && !found.isUnknown ? undefined : found
   }
 
   /** The setting that the first of some variables gives. */
-  from(name: string, ...variables: readonly string[]): readonly Draft[] {
+  from(name: string, ...variables: readonly string[]): readonly DraftSetting[] {
     const found = variables.map((one) => this.variable(one)).find((one) => one !== undefined)
     return found === undefined ? [] : [{ ...found, name, written: found.name }]
   }
 
   /** The setting that comes from the output of a command in one of some variables. */
-  computed(name: string, ...variables: readonly string[]): readonly Draft[] {
+  computed(name: string, ...variables: readonly string[]): readonly DraftSetting[] {
     return this.from(name, ...variables).map((draft) => ({ ...draft, value: "", isUnknown: true }))
   }
 
   /** The settings of all variables with a prefix. */
-  prefixed(prefix: string): readonly Draft[] {
+  prefixed(prefix: string): readonly DraftSetting[] {
     return [...this.variables.values()].flatMap((variable) => propertyAfter(prefix, variable) ?? [])
   }
 
   /** Defaults of the image. */
-  supplied(values: Readonly<Record<string, string>>): readonly Draft[] {
+  supplied(values: Readonly<Record<string, string>>): readonly DraftSetting[] {
     const suppliedBy = `the image ${this.image.title}`.trim()
     return Object.entries(values).map(([name, value]) => ({ name, value, ...this.place, suppliedBy }))
   }
 
   /** The settings of the first mounted file among some paths. They are empty if the file is mounted and cannot be read. */
-  file(...paths: readonly string[]): readonly Draft[] | undefined {
+  file(...paths: readonly string[]): readonly DraftSetting[] | undefined {
     const lines = this.lines(...paths)
-    return lines && draftsIn(lines)
+    return lines && parseDrafts(lines)
   }
 
   /** The only mounted `server.properties`, for a start that does not show its file. */
-  onlyFile(): readonly Line[] | undefined {
+  onlyFile(): readonly ContainerFileLine[] | undefined {
     const { mounted, fileAt } = this.container
     const inFolders = mounted
       .map((folder) => `${folder.replace(/\/$/, "")}/server.properties`)
       .filter((one) => fileAt(one))
     const [path, other] = new Set([...mounted.filter(isServerFile), ...inFolders])
     if (path === undefined || other !== undefined || this.searched.has(path)) return undefined
-    this.doubt(
+    this.noteGap(
       "settings",
       `the files do not show how Kafka starts. It is assumed to use the mounted ${path}`,
       this.container,
@@ -128,7 +128,7 @@ export class Reading {
   }
 
   /** The lines of the first mounted file among some paths. */
-  lines(...paths: readonly string[]): readonly Line[] | undefined {
+  lines(...paths: readonly string[]): readonly ContainerFileLine[] | undefined {
     for (const path of paths) {
       this.searched.add(path)
       const prepared = this.container.preparedAt?.(path)
@@ -141,7 +141,7 @@ export class Reading {
         return []
       }
       if (this.container.mounted.includes(posix.dirname(path)))
-        this.doubt(
+        this.noteGap(
           "settings",
           `found no ${posix.basename(path)} in the mount at ${posix.dirname(path)}, so none is assumed`,
         )

@@ -1,5 +1,5 @@
 /** One simple command of `sed`: `s/pattern/text/` or `/pattern/d`. */
-export interface Replacement {
+export interface SedReplacement {
   readonly pattern: RegExp
   /** Absent if the line is deleted. */
   readonly text?: string
@@ -10,10 +10,10 @@ const simple =
   /^(\^?\.\*|\^)?(#\*|#\\\?)?((?:[\w=:@,/#%<> -]|\\[./$]|\.(?!\*)|\$\{\w+\}|\$(?=\w)|\{\{|\}\}){1,200})(\.\*|\[0-9\](?:\*|\\\+))?(\$?)$/
 
 /** The commands in a script of `sed`. Undefined unless all of them are simple. */
-export function replacementsIn(script: string): readonly Replacement[] | undefined {
+export function parseSedScript(script: string): readonly SedReplacement[] | undefined {
   const command =
     /\s*(?:s([^\w\s\\])((?:\\.|(?!\1)[^\\\n])*)\1((?:\\.|(?!\1)[^\\\n])*)\1(g?)|\/([^/\n]*)\/d)\s*(?:;|$)/my
-  const found: Replacement[] = []
+  const found: SedReplacement[] = []
   if (script.length > 10_000) return undefined
   while (command.lastIndex < script.trimEnd().length) {
     const [all, , searched, text, flag, deleted] = command.exec(script) ?? []

@@ -2,7 +2,7 @@
  * The words of each simple command in a shell script, without their quotes. Nothing is expanded.
  * A redirection such as `>>` is a word of its own, and `|`, `||` and `&&` are commands of their own.
  */
-export function commandsIn(script: string): readonly (readonly string[])[] {
+export function parseCommands(script: string): readonly (readonly string[])[] {
   const commands: string[][] = [[]]
   let word: string | undefined
   let quote = ""
@@ -16,14 +16,14 @@ export function commandsIn(script: string): readonly (readonly string[])[] {
       if (next !== "\n") word = (word ?? "") + next
       end = at + 1
     } else if (sign === "`" || (sign === "$" && (next === "(" || next === "{"))) {
-      end = sign === "`" ? before(script, "`", at + 1) + 1 : closing(script, at + 1)
+      end = sign === "`" ? findIndexBefore(script, "`", at + 1) + 1 : findClosingBracket(script, at + 1)
       end = Math.min(end, script.length - 1)
       word = (word ?? "") + script.slice(at, end + 1)
     } else if (at < script.length && quote !== "") word += sign
     else if (sign === '"' || sign === "'") {
       quote = sign
       word ??= ""
-    } else if (sign === "#" && word === undefined) end = before(script, "\n", at)
+    } else if (sign === "#" && word === undefined) end = findIndexBefore(script, "\n", at)
     else if (sign === "<" || sign === ">") {
       const stream = /^\d$/.test(word ?? "") ? word : ""
       if (word !== undefined && stream === "") commands.at(-1)?.push(word)
@@ -43,13 +43,13 @@ export function commandsIn(script: string): readonly (readonly string[])[] {
   return commands.filter((words) => words.length > 0)
 }
 
-function before(text: string, sign: string, from: number): number {
+function findIndexBefore(text: string, sign: string, from: number): number {
   const found = text.indexOf(sign, from)
   return (found < 0 ? text.length : found) - 1
 }
 
 /** The index of the bracket that closes the one at `from`, or the length of the text. */
-function closing(text: string, from: number): number {
+function findClosingBracket(text: string, from: number): number {
   const [open, close] = text[from] === "(" ? "()" : "{}"
   let depth = 0
   for (let at = from; at < text.length; at += 1) {
@@ -61,7 +61,7 @@ function closing(text: string, from: number): number {
 }
 
 /** Splits a command line at spaces outside quotes, as Docker does for a command that no shell runs. */
-export const wordsIn = (line: string): readonly string[] =>
+export const splitWords = (line: string): readonly string[] =>
   [...line.matchAll(/(?:[^\s"'\\]+|\\.?|"(?:[^"\\]+|\\.?)*"?|'[^']*'?)+/gs)].map(([word]) =>
     word.replaceAll(
       /\\(.?)|"((?:[^"\\]+|\\.?)*)"?|'([^']*)'?/gs,

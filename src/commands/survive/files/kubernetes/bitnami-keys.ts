@@ -73,7 +73,7 @@ function fits(root: YamlPart, isNested: boolean): boolean {
 }
 
 /** The part of a document that has the chart's values: all of it, or the key `kafka` of a chart that includes this one. */
-export function chartValuesIn(root: YamlPart): YamlPart | undefined {
+export function findChartValues(root: YamlPart): YamlPart | undefined {
   const nested = root.at("kafka")
   if (root.at("apiVersion") !== undefined) return undefined
   if (nested !== undefined && fits(nested, true)) return nested

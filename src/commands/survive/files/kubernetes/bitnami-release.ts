@@ -1,13 +1,13 @@
 import { basename, dirname, join } from "node:path"
 import { compareVersions } from "../../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../../support/errors.ts"
-import { Disk } from "../compose/disk.ts"
-import { type Place, placeOf } from "../setting.ts"
-import type { Source } from "../sources.ts"
-import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
+import { ProjectFiles } from "../compose/disk.ts"
+import { type InputLocation, locationOf } from "../setting.ts"
+import type { InputSource } from "../sources.ts"
+import { parseYamlDocuments, type YamlPart } from "../yaml-part.ts"
 
 /** The release of Bitnami's Kafka chart that a `Chart.yaml` pins. */
-export interface ChartRelease extends Place {
+export interface ChartRelease extends InputLocation {
   readonly major: number
   /** The series of Kafka that it installs. */
   readonly kafka: string | undefined
@@ -20,14 +20,14 @@ const series = [
 ].flatMap((line) => line.split(" ").map((pair) => pair.split("=") as [string, string]))
 
 /** The release for some values: from a `Chart.yaml` that is named with them, or lies beside them. `isNested` says that they are under `kafka`. */
-export function chartReleaseFor(
-  values: readonly Source[],
-  sources: readonly Source[],
+export function findChartRelease(
+  values: readonly InputSource[],
+  sources: readonly InputSource[],
   isNested: boolean,
 ): ChartRelease | undefined {
   const named = sources.filter(({ file, foundIn }) => foundIn === undefined && basename(file) === "Chart.yaml")
   const beside = values.filter(({ identity }) => identity !== "-").map(({ file }) => join(dirname(file), "Chart.yaml"))
-  const disk = new Disk()
+  const disk = new ProjectFiles()
   for (const file of new Set([...named.map((one) => one.file), ...beside])) {
     const text = disk.text(file) ?? ""
     const root = rootOf(text, file)
@@ -39,14 +39,14 @@ export function chartReleaseFor(
     const isOfBitnami = isNested
       ? /bitnami/.test(chart?.at("repository")?.text ?? "")
       : /github\.com\/bitnami\/(charts|bitnami-docker-kafka|containers)/.test(text)
-    if (isOfBitnami && chart?.at("name")?.text === "kafka") return releaseIn(chart, isNested)
+    if (isOfBitnami && chart?.at("name")?.text === "kafka") return parseRelease(chart, isNested)
   }
   return undefined
 }
 
 function rootOf(text: string, file: string): YamlPart | undefined {
   try {
-    return yamlDocuments(text, file)[0]
+    return parseYamlDocuments(text, file)[0]
   } catch (error) {
     if (error instanceof QuorateError) return undefined
     throw error
@@ -54,7 +54,7 @@ function rootOf(text: string, file: string): YamlPart | undefined {
 }
 
 /** A range within one major release stands for the last release in it, which is what Helm takes. */
-function releaseIn(chart: YamlPart, isDependency: boolean): ChartRelease | undefined {
+function parseRelease(chart: YamlPart, isDependency: boolean): ChartRelease | undefined {
   const version = chart.at("version")
   const [, sign, major, minor, patch] =
     /^([~^=]?) ?v?(\d+)(?:\.(?:(\d+)|[x*]))?(?:\.(?:(\d+)|[x*]))?$/.exec(version?.text ?? "") ?? []
@@ -64,5 +64,5 @@ function releaseIn(chart: YamlPart, isDependency: boolean): ChartRelease | undef
   const kafka = series.findLast(([first]) => compareVersions(first, release) <= 0)?.[1]
   // A copy of the chart may count its own releases. Then its Kafka does not fit the number.
   if (!isDependency && (kafka === undefined || !chart.at("appVersion")?.text?.startsWith(kafka))) return undefined
-  return { ...placeOf(version), major: Number(major), kafka }
+  return { ...locationOf(version), major: Number(major), kafka }
 }

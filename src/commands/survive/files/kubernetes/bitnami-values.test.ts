@@ -1,11 +1,13 @@
 import { expect, test } from "vitest"
 import { linesOf, notesOf } from "../../../../../test/kubernetes.ts"
-import { yamlDocuments } from "../yaml-part.ts"
-import { bitnamiValues, isBitnamiValues } from "./bitnami-values.ts"
+import { parseYamlDocuments } from "../yaml-part.ts"
+import { isBitnamiValues, readBitnamiValues } from "./bitnami-values.ts"
 
 const read = (...texts: readonly string[]) =>
-  bitnamiValues(
-    texts.flatMap((text, index) => yamlDocuments(text, `${index}.yaml`).map((root) => ({ root, file: root.file }))),
+  readBitnamiValues(
+    texts.flatMap((text, index) =>
+      parseYamlDocuments(text, `${index}.yaml`).map((root) => ({ root, file: root.file })),
+    ),
   )
 
 test.each([
@@ -24,7 +26,7 @@ test.each([
   ["{ replicaCount: 3, kraft: { enabled: true }, image: { repository: apache/kafka } }", false],
   ["{ kafka: { replicas: 3, config: {} }, controller: { replicaCount: 3 } }", false],
 ])("%s is for Bitnami's chart: %s", (text, expected) => {
-  expect(yamlDocuments(text, "values.yaml").map(isBitnamiValues)).toEqual([expected])
+  expect(parseYamlDocuments(text, "values.yaml").map(isBitnamiValues)).toEqual([expected])
 })
 
 test("controllers and brokers, from files that Helm merges", () => {

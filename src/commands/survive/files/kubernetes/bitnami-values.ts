@@ -1,43 +1,50 @@
 import { propertyAfter } from "../containers/environment.ts"
-import { mistakeAt } from "../mistake.ts"
-import { type Configured, type ConfiguredTopic, type Described, isRelevant, placeOf, type Setting } from "../setting.ts"
-import type { YamlPart } from "../yaml-part.ts"
-import { chartValuesIn, newKeys, oldKeys, oldSettings, oldTuning } from "./bitnami-keys.ts"
-import type { ChartRelease } from "./bitnami-release.ts"
-import { oneName } from "./ensembles.ts"
-import { merged, Values } from "./helm-values.ts"
+import { newInputError } from "../mistake.ts"
 import {
-  distinct,
-  given,
-  idIn,
-  numberIn,
+  type ClusterInput,
+  type ConfiguredProcess,
+  type ConfiguredTopic,
+  type InputSetting,
+  isRelevant,
+  locationOf,
+} from "../setting.ts"
+import type { YamlPart } from "../yaml-part.ts"
+import { findChartValues, newKeys, oldKeys, oldSettings, oldTuning } from "./bitnami-keys.ts"
+import type { ChartRelease } from "./bitnami-release.ts"
+import { newSingleAddressNote } from "./ensembles.ts"
+import { HelmValues, mergeValues } from "./helm-values.ts"
+import {
+  deduplicateNotes,
   numbersFrom,
+  parseBoolean,
+  parseId,
+  parseNumber,
+  parseSettings,
+  resolveSettings,
   settingAt,
-  settingsIn,
-  settled,
-  supplied,
-  switchIn,
+  supplyDefaults,
   textsIn,
+  unlessNull,
 } from "./parts.ts"
-import { topicOf } from "./topics.ts"
-import { pinnedZone, unknownZones } from "./zones.ts"
+import { readTopic } from "./topics.ts"
+import { findPinnedZone, unknownZones } from "./zones.ts"
 
 const chart = "Bitnami's chart"
 const toBeSure = "Pass the output of helm template to be sure"
 
 /** Whether a document has values for Bitnami's Kafka chart, and cannot be meant for another chart. */
-export const isBitnamiValues = (root: YamlPart): boolean => chartValuesIn(root) !== undefined
+export const isBitnamiValues = (root: YamlPart): boolean => findChartValues(root) !== undefined
 
 /** Reads values of Bitnami's Kafka chart (bitnami/charts, `bitnami/kafka/templates` of 11 to 32). Later files win, as with `helm -f`. */
-export function bitnamiValues(
+export function readBitnamiValues(
   files: readonly { readonly root: YamlPart; readonly file: string }[],
   release?: ChartRelease,
-): Described {
-  const [first, ...others] = files.map(({ root }) => chartValuesIn(root) ?? root.at("kafka") ?? root)
+): ClusterInput {
+  const [first, ...others] = files.map(({ root }) => findChartValues(root) ?? root.at("kafka") ?? root)
   if (first === undefined) return {}
-  const values = new Values(others.reduce(merged, first), release)
+  const values = new HelmValues(others.reduce(mergeValues, first), release)
   if (values.isOn("enabled") === false)
-    throw mistakeAt(values.at("enabled") ?? first, "expected values that install Kafka, found enabled: false")
+    throw newInputError(values.at("enabled") ?? first, "expected values that install Kafka, found enabled: false")
   const looksNew =
     newKeys.some((key) => values.at(key)) || !["replicaCount", ...oldKeys, ...oldTuning].some((key) => values.at(key))
   const isNew = release === undefined ? looksNew : release.major >= 24
@@ -47,30 +54,30 @@ export function bitnamiValues(
       `the values fit several releases of ${chart}. Chart version 24 or later is assumed. ${toBeSure}`,
       "unseen",
     )
-  const processes = isNew ? currentChart(values) : oldChart(values)
+  const processes = isNew ? readCurrentChart(values) : readOldChart(values)
   if (!processes.some(({ kind }) => kind === "broker"))
-    throw mistakeAt(first, "expected a replicaCount above 0 for the brokers, found none")
-  return { processes, topics: topicsOf(values), notes: distinct(values.notes) }
+    throw newInputError(first, "expected a replicaCount above 0 for the brokers, found none")
+  return { processes, topics: readTopics(values), notes: deduplicateNotes(values.notes) }
 }
 
 /** The pods of one StatefulSet. `prefix` leads to its keys. */
-export function pods(
-  values: Values,
+export function readPods(
+  values: HelmValues,
   prefix: string,
   standard: { readonly count: number; readonly firstId: number },
-  settings: readonly Setting[],
-): readonly Configured[] {
+  settings: readonly InputSetting[],
+): readonly ConfiguredProcess[] {
   const replicas = values.at(`${prefix}replicaCount`)
-  const count = replicas ? numberIn(replicas, "replicaCount", replicas) : standard.count
+  const count = replicas ? parseNumber(replicas, "replicaCount", replicas) : standard.count
   if (count === 0) return []
   const kind = prefix === "zookeeper." ? "zookeeper" : "broker"
-  const firstId = idIn(
+  const firstId = parseId(
     values.at(`${prefix}minId`, `${prefix}minBrokerId`, `${prefix}minServerId`),
     "minId",
     standard.firstId,
   )
   const storage = values.at(`${prefix}persistence.enabled`)
-  const zone = pinnedZone(prefix === "" ? values.root : values.at(prefix.slice(0, -1)))
+  const zone = findPinnedZone(prefix === "" ? values.root : values.at(prefix.slice(0, -1)))
   if (values.isOn(`${prefix}autoscaling.hpa.enabled`))
     values.note(
       values.at(`${prefix}autoscaling`),
@@ -85,40 +92,43 @@ export function pods(
   if (isAware && zone === undefined && roles !== "controller") values.note(awareness, unknownZones)
   const own = settings.filter(({ name }) => !/^(broker|node)\.id$/.test(name))
   const version = kind === "broker" ? values.version : undefined
-  const process: Configured = {
+  const process: ConfiguredProcess = {
     kind,
     name: prefix.slice(0, -1) || "kafka",
     count,
     cluster: "kafka",
-    ...placeOf(replicas ?? values.root),
+    ...locationOf(replicas ?? values.root),
     ids: numbersFrom(firstId, count),
-    settings: settled([...own, ...settingAt(zone, isAware ? "broker.rack" : "zone", "zone")], values.notes),
+    settings: resolveSettings([...own, ...settingAt(zone, isAware ? "broker.rack" : "zone", "zone")], values.notes),
     ...(version && { version }),
-    ...(storage && switchIn(storage) === false && { ephemeral: placeOf(storage) }),
+    ...(storage && parseBoolean(storage) === false && { ephemeral: locationOf(storage) }),
   }
   return [process]
 }
 
 /** The chart's own ZooKeeper, or the addresses of another one. */
-function zooKeeperOf(values: Values, isOwn: boolean): { servers: readonly Configured[]; settings: readonly Setting[] } {
-  if (isOwn) return { servers: pods(values, "zookeeper.", { count: 1, firstId: 1 }, []), settings: [] }
+function readZooKeeper(
+  values: HelmValues,
+  isOwn: boolean,
+): { servers: readonly ConfiguredProcess[]; settings: readonly InputSetting[] } {
+  if (isOwn) return { servers: readPods(values, "zookeeper.", { count: 1, firstId: 1 }, []), settings: [] }
   const list = values.at("externalZookeeper.servers")
   if (list === undefined) return { servers: [], settings: [] }
-  const connect = { name: "zookeeper.connect", value: list.text ?? textsIn(list).join(","), ...placeOf(list) }
-  if (!connect.value.includes(",")) values.notes.push(oneName(connect))
+  const connect = { name: "zookeeper.connect", value: list.text ?? textsIn(list).join(","), ...locationOf(list) }
+  if (!connect.value.includes(",")) values.notes.push(newSingleAddressNote(connect))
   return { servers: [], settings: [{ ...connect, written: "externalZookeeper.servers" }] }
 }
 
 /** The settings in `extraEnvVars`. */
-const variablesIn = (list: YamlPart | undefined): readonly Setting[] =>
+const variablesIn = (list: YamlPart | undefined): readonly InputSetting[] =>
   (list?.items ?? []).flatMap((entry) => {
     const name = entry.at("name")?.text ?? ""
     // A value that is no plain text is treated as an unrendered template.
     const value = entry.at("value")?.text ?? "{{"
-    return propertyAfter("KAFKA_CFG_", { name, value, ...placeOf(entry) }) ?? []
+    return propertyAfter("KAFKA_CFG_", { name, value, ...locationOf(entry) }) ?? []
   })
 
-function noteHidden(values: Values, ...paths: readonly string[]): void {
+function noteHidden(values: HelmValues, ...paths: readonly string[]): void {
   for (const path of paths)
     values.note(
       values.at(path),
@@ -128,11 +138,11 @@ function noteHidden(values: Values, ...paths: readonly string[]): void {
 }
 
 /** Says why the values are read as for some releases. */
-const which = ({ release }: Values, guessed: string): string =>
+const explainChartVersion = ({ release }: HelmValues, guessed: string): string =>
   release === undefined ? `the other keys suggest ${chart} ${guessed}` : `Chart.yaml pins ${chart} ${release.major}`
 
 /** Before 24 there is one StatefulSet. ZooKeeper is the default up to 21, and KRaft in 22 and 23. */
-function oldChart(values: Values): readonly Configured[] {
+function readOldChart(values: HelmValues): readonly ConfiguredProcess[] {
   const hasExternal = values.at("externalZookeeper.servers") !== undefined
   const stated = values.isOn("kraft.enabled") ?? (hasExternal ? false : undefined)
   const isOwn = values.isOn("zookeeper.enabled")
@@ -142,35 +152,35 @@ function oldChart(values: Values): readonly Configured[] {
   const assumed = stated === undefined && isOwn === undefined && !isKraft ? "22, with ZooKeeper" : "24"
   const ignored = newKeys.filter((key) => values.at(key))
   if (major !== undefined)
-    values.note(values.at(...ignored), `${which(values, "")}, which ignores ${ignored.join(", ")}`)
+    values.note(values.at(...ignored), `${explainChartVersion(values, "")}, which ignores ${ignored.join(", ")}`)
   else
     values.note(
       values.at("replicaCount", ...oldKeys, ...oldTuning),
       `these keys are read as for ${chart} before ${assumed}. From 24 on it ignores them. ${toBeSure}`,
     )
-  const { servers, settings: connect } = zooKeeperOf(values, !isKraft && (isOwn ?? !hasExternal))
+  const { servers, settings: connect } = readZooKeeper(values, !isKraft && (isOwn ?? !hasExternal))
   const roles = [
-    ...supplied({ "process.roles": "broker,controller" }, chart, values.root),
+    ...supplyDefaults({ "process.roles": "broker,controller" }, chart, values.root),
     ...settingAt(values.at("kraft.processRoles"), "process.roles", "processRoles"),
     ...settingAt(values.at("kraft.controllerQuorumVoters"), "controller.quorum.voters", "controllerQuorumVoters"),
   ]
   const ofKeys = Object.entries(oldSettings).flatMap(([key, name]) => [
-    ...(key === "defaultReplicationFactor" ? [] : supplied({ [name]: "1" }, chart, values.root)),
+    ...(key === "defaultReplicationFactor" ? [] : supplyDefaults({ [name]: "1" }, chart, values.root)),
     ...settingAt(values.at(key), name, key),
   ])
   const config = values.at("config")
-  const own = config ? settingsIn(config) : [...ofKeys, ...variablesIn(values.at("extraEnvVars"))]
+  const own = config ? parseSettings(config) : [...ofKeys, ...variablesIn(values.at("extraEnvVars"))]
   noteHidden(values, "existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret")
   // The last chart before 22 has Kafka 3.4, and the last before 24 has 3.5.
   const [last, kafka] = assumed === "24" ? [23, "3.5"] : [21, "3.4"]
-  const [version] = supplied({ version: kafka }, `${chart} ${last}, the newest that fits these keys`, values.root)
-  const brokers = pods(values, "", { count: 1, firstId: 0 }, [...(isKraft ? roles : connect), ...own])
+  const [version] = supplyDefaults({ version: kafka }, `${chart} ${last}, the newest that fits these keys`, values.root)
+  const brokers = readPods(values, "", { count: 1, firstId: 0 }, [...(isKraft ? roles : connect), ...own])
   const isOpen = major === undefined && values.at("image.tag") === undefined
   return [...brokers.map((one) => (isOpen && version ? { ...one, version } : one)), ...servers]
 }
 
 /** From 24 on there are controllers, which are brokers too by default, and brokers. 32 drops ZooKeeper and `extraConfig`. */
-function currentChart(values: Values): readonly Configured[] {
+function readCurrentChart(values: HelmValues): readonly ConfiguredProcess[] {
   const looks32 =
     /^[4-9]\./.test(values.version?.value ?? "") ||
     (values.version === undefined &&
@@ -181,32 +191,35 @@ function currentChart(values: Values): readonly Configured[] {
   const isKraft = values.isOn("kraft.enabled") ?? true
   const { servers, settings: connect } = is32
     ? { servers: [], settings: [] }
-    : zooKeeperOf(values, values.isOn("zookeeper.enabled") ?? false)
+    : readZooKeeper(values, values.isOn("zookeeper.enabled") ?? false)
   const ignored = ["replicaCount", "persistence.enabled", ...Object.keys(oldSettings)].filter((key) => values.at(key))
-  values.note(values.at(...ignored), `${which(values, "from 24 on")}, which ignores ${ignored.join(", ")}`)
+  values.note(
+    values.at(...ignored),
+    `${explainChartVersion(values, "from 24 on")}, which ignores ${ignored.join(", ")}`,
+  )
   const group = (role: "controller" | "broker", roles: string, count: number, firstId: number) => {
     const both = (key: string) => [values.at(key), values.at(`${role}.${key}`)]
     const extra = [...both("extraConfig"), ...both("extraConfigYaml")]
     const overrides = both("overrideConfiguration")
     const mattering = (parts: readonly (YamlPart | undefined)[]) =>
-      parts.flatMap(settingsIn).find(({ name }) => isRelevant(name))
+      parts.flatMap(parseSettings).find(({ name }) => isRelevant(name))
     const config = values.at(`${role}.config`, "config")
     const changes = is32 ? overrides : config ? [] : extra
     const mode = [
       ...((isKraft && !values.isOn(`${role}.zookeeperMigrationMode`)) || role === "controller"
-        ? supplied({ "process.roles": roles }, chart, values.at(role) ?? values.root)
+        ? supplyDefaults({ "process.roles": roles }, chart, values.at(role) ?? values.root)
         : []),
       ...settingAt(values.at("kraft.controllerQuorumVoters"), "controller.quorum.voters", "controllerQuorumVoters"),
       ...connect,
     ]
-    const own = [config, ...changes, values.at("secretConfig")].flatMap(settingsIn)
-    const found = pods(values, `${role}.`, { count, firstId }, [...mode, ...own])
+    const own = [config, ...changes, values.at("secretConfig")].flatMap(parseSettings)
+    const found = readPods(values, `${role}.`, { count, firstId }, [...mode, ...own])
     if (found.length === 0) return found
-    if (is32) values.note(mattering(extra), `${which(values, "32")}, which ignores extraConfig`)
+    if (is32) values.note(mattering(extra), `${explainChartVersion(values, "32")}, which ignores extraConfig`)
     else
       values.note(
         mattering(overrides),
-        `${values.release ? which(values, "") : `the image is that of ${chart} before 32`}, which ignores overrideConfiguration`,
+        `${values.release ? explainChartVersion(values, "") : `the image is that of ${chart} before 32`}, which ignores overrideConfiguration`,
       )
     if (!is32 && (values.release ?? values.version) === undefined && !values.at("kraft", "zookeeper"))
       values.note(
@@ -225,7 +238,7 @@ function currentChart(values: Values): readonly Configured[] {
   const roles = values.isOn("controller.controllerOnly") ? "controller" : "controller,broker"
   const controllers = isKraft || is32 ? group("controller", roles, 3, 0) : []
   if (controllers.length + servers.length + connect.length === 0)
-    throw mistakeAt(
+    throw newInputError(
       values.at("controller.replicaCount", "kraft.enabled") ?? values.root,
       "expected controllers or ZooKeeper, found neither",
     )
@@ -233,12 +246,18 @@ function currentChart(values: Values): readonly Configured[] {
 }
 
 /** The topics that the chart's job creates. It passes its own default for the copies, and not that of the brokers. */
-function topicsOf(values: Values): readonly ConfiguredTopic[] {
+function readTopics(values: HelmValues): readonly ConfiguredTopic[] {
   if (!values.isOn("provisioning.enabled")) return []
   return (values.at("provisioning.topics")?.items ?? []).map((entry) => {
-    const copies = given(entry.at("replicationFactor")) ?? values.at("provisioning.replicationFactor")
-    const topic = topicOf(entry.at("name")?.text ?? "without a name", entry, copies, entry.at("config"), values.notes)
-    const [replicationFactor] = copies ? [] : supplied({ "replication.factor": "1" }, chart, entry)
+    const replicas = unlessNull(entry.at("replicationFactor")) ?? values.at("provisioning.replicationFactor")
+    const topic = readTopic(
+      entry.at("name")?.text ?? "without a name",
+      entry,
+      replicas,
+      entry.at("config"),
+      values.notes,
+    )
+    const [replicationFactor] = replicas ? [] : supplyDefaults({ "replication.factor": "1" }, chart, entry)
     return { ...topic, cluster: "kafka", ...(replicationFactor && { replicationFactor }) }
   })
 }

@@ -1,15 +1,15 @@
-import { type Configured, isRelevant, type Note, placeOf, type Setting } from "../setting.ts"
-import type { Inventory } from "./inventory.ts"
-import { settingsIn, settled } from "./parts.ts"
+import { type ConfiguredProcess, type InputNote, type InputSetting, isRelevant, locationOf } from "../setting.ts"
+import type { ResourceInventory } from "./inventory.ts"
+import { parseSettings, resolveSettings } from "./parts.ts"
 
 /** The note for a `zookeeper.connect` with one name, which is usually that of a Service. */
-export const oneName = (at: Setting): Note => ({
-  ...placeOf(at),
+export const newSingleAddressNote = (at: InputSetting): InputNote => ({
+  ...locationOf(at),
   says: "zookeeper.connect has one name, and any number of servers may be behind it. Pass ZooKeeper's resources too, or --zookeeper N",
 })
 
 /** Reads a ConfigMap with the file of a server, where the files have no such server. */
-export function readLoneFiles(inventory: Inventory): void {
+export function readLoneFiles(inventory: ResourceInventory): void {
   const kinds = new Set(inventory.processes.map(({ process }) => process.kind))
   const hasKraft = inventory.processes.some(({ process }) =>
     process.settings.some(({ name }) => name === "process.roles"),
@@ -19,15 +19,15 @@ export function readLoneFiles(inventory: Inventory): void {
       const isOfKafka = /^(server|kafka|broker|controller)\.properties$/.test(key)
       if (!isOfKafka && (hasKraft || !/^(zoo\.cfg|zookeeper\.properties)$/.test(key))) continue
       const kind = isOfKafka ? "broker" : "zookeeper"
-      if (kinds.has(kind) || inventory.taken.has(resource) || !settingsIn(part).some(({ name }) => isRelevant(name)))
+      if (kinds.has(kind) || inventory.taken.has(resource) || !parseSettings(part).some(({ name }) => isRelevant(name)))
         continue
-      const settings = settled(settingsIn(part), inventory.notes)
-      inventory.run(resource, [{ kind, name: resource.name, count: 1, isAlone: true, settings, ...placeOf(part) }])
+      const settings = resolveSettings(parseSettings(part), inventory.notes)
+      inventory.run(resource, [{ kind, name: resource.name, count: 1, isAlone: true, settings, ...locationOf(part) }])
     }
 }
 
 /** All processes. A ZooKeeper that named clusters connect to becomes part of each of them. */
-export function withEnsembles(inventory: Inventory): readonly Configured[] {
+export function withEnsembles(inventory: ResourceInventory): readonly ConfiguredProcess[] {
   const ensembles = inventory.processes.filter(({ process }) => process.kind === "zookeeper")
   const clusters = new Map(ensembles.map(({ process }) => [process, new Set<string>()]))
   for (const { process, namespace } of inventory.processes) {
@@ -48,7 +48,7 @@ export function withEnsembles(inventory: Inventory): readonly Configured[] {
         )
       })
     })
-    if (reached.length === 0 && addresses.length === 1) inventory.notes.push(oneName(connect))
+    if (reached.length === 0 && addresses.length === 1) inventory.notes.push(newSingleAddressNote(connect))
     for (const one of reached) if (process.cluster !== undefined) clusters.get(one.process)?.add(process.cluster)
   }
   return inventory.processes.flatMap(({ process }) => {

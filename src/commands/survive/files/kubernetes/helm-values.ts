@@ -1,24 +1,24 @@
-import type { Gap } from "../setting.ts"
-import { type Note, type Place, placeOf, type Setting } from "../setting.ts"
+import type { InputGap } from "../setting.ts"
+import { type InputLocation, type InputNote, type InputSetting, locationOf } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"
 import type { ChartRelease } from "./bitnami-release.ts"
-import { given, settingAt, switchIn } from "./parts.ts"
+import { parseBoolean, settingAt, unlessNull } from "./parts.ts"
 
 /** The value at a path with dots. */
 export const valueAt = (root: YamlPart | undefined, path: string): YamlPart | undefined => root?.at(...path.split("."))
 
 /** Helm merges mappings, and replaces all other values. */
-export function merged(below: YamlPart | undefined, above: YamlPart): YamlPart {
+export function mergeValues(below: YamlPart | undefined, above: YamlPart): YamlPart {
   const isMapping = !above.isNull && above.text === undefined && above.items.length === 0
   if (below === undefined || below.entries.size === 0 || !isMapping) return above
   const entries = new Map(below.entries)
-  for (const [key, value] of above.entries) entries.set(key, merged(entries.get(key), value))
+  for (const [key, value] of above.entries) entries.set(key, mergeValues(entries.get(key), value))
   return new YamlPart(below.file, below.line, { entries })
 }
 
 /** The values of a chart, and the notes about them. */
-export class Values {
-  readonly notes: Note[] = []
+export class HelmValues {
+  readonly notes: InputNote[] = []
   readonly root: YamlPart
   readonly release: ChartRelease | undefined
 
@@ -30,25 +30,25 @@ export class Values {
   /** The first of some values that is not empty. */
   at(...paths: readonly string[]): YamlPart | undefined {
     const isFilled = (part: YamlPart | undefined) => part?.text || part?.entries.size || part?.items.length
-    return paths.map((path) => given(valueAt(this.root, path))).find(isFilled)
+    return paths.map((path) => unlessNull(valueAt(this.root, path))).find(isFilled)
   }
 
   isOn(path: string): boolean | undefined {
-    return switchIn(this.at(path))
+    return parseBoolean(this.at(path))
   }
 
-  note(at: Place | undefined, says: string, gap?: Gap): void {
-    if (at !== undefined) this.notes.push({ ...placeOf(at), says, gap })
+  note(at: InputLocation | undefined, says: string, gap?: InputGap): void {
+    if (at !== undefined) this.notes.push({ ...locationOf(at), says, gap })
   }
 
-  get version(): Setting | undefined {
+  get version(): InputSetting | undefined {
     const [tag] = settingAt(this.at("image.tag"), "image.tag")
     const { release } = this
     if (tag === undefined && release?.kafka !== undefined)
       return {
         name: "version",
         value: release.kafka,
-        ...placeOf(release),
+        ...locationOf(release),
         suppliedBy: `Bitnami's chart ${release.major}`,
       }
     const value = /^\d+\.\d+(\.\d+)*/.exec(tag?.value ?? "")?.[0]

@@ -1,14 +1,14 @@
-import type { Configured } from "../setting.ts"
+import type { ConfiguredProcess } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Inventory, isNear, type Resource } from "./inventory.ts"
-import type { Server } from "./server.ts"
+import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
+import type { WorkloadServer } from "./server.ts"
 
 /** The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out. */
 export function addressesOf(
-  server: Server,
+  server: WorkloadServer,
   ids: readonly number[] | undefined,
-  inventory: Inventory,
-): Pick<Configured, "hosts" | "network"> {
+  inventory: ResourceInventory,
+): Pick<ConfiguredProcess, "hosts" | "network"> {
   const { resource, spec, pods } = server
   const { type, name, root, namespace } = resource
   const selecting = servicesOf(server, inventory)
@@ -37,14 +37,14 @@ export function addressesOf(
   }
 }
 
-function servicesOf({ resource, pods }: Server, inventory: Inventory): readonly Resource[] {
+function servicesOf({ resource, pods }: WorkloadServer, inventory: ResourceInventory): readonly KubernetesResource[] {
   const { type, root } = resource
   const labels = (type === "Pod" ? root : root.at("spec", "template"))?.at("metadata", "labels")
   const services = inventory.of("Service").filter((service) => {
     const selector = [...(service.root.at("spec", "selector")?.entries ?? [])]
     const isSelected = ([key, { text = "" }]: readonly [string, YamlPart]): boolean =>
       key === "statefulset.kubernetes.io/pod-name" ? pods.includes(text) : labels?.at(key)?.text === text
-    return isNear(service, resource) && selector.length > 0 && selector.every(isSelected)
+    return mayShareNamespace(service, resource) && selector.length > 0 && selector.every(isSelected)
   })
   for (const service of services) inventory.taken.add(service)
   return services

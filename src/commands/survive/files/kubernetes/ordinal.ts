@@ -1,4 +1,4 @@
-import type { Variable } from "../containers/environment.ts"
+import type { ContainerVariable } from "../containers/environment.ts"
 
 /** A command that cuts the number off a name, such as `hostname | awk -F- '{print $NF}'`. */
 const cutting = /-[Fd] ?["']?-|\[0-9\]|\[:digit:\]|\\d|s\/[\w.*^-]{1,100}-\/\//
@@ -11,7 +11,7 @@ const sum = /\$\(\(([^()]{1,200})\)\)|\$\(expr ([^()]{1,200})\)|`expr ([^`]{1,20
  * Writes a pod's number into a script, wherever the script cuts it off the pod's name or adds to it. Pods of a StatefulSet have no
  * other way to get different ids. Only these usual forms are replaced, and the rest of the script stays as it is.
  */
-export function withOrdinal(script: string, pod: string, variables: readonly Variable[]): string {
+export function withOrdinal(script: string, pod: string, variables: readonly ContainerVariable[]): string {
   const ordinal = /-(\d+)$/.exec(pod)?.[1]
   if (ordinal === undefined) return script
   const known = variables.filter(({ isUnknown }) => !isUnknown)
@@ -22,7 +22,7 @@ export function withOrdinal(script: string, pod: string, variables: readonly Var
   const lastGroup = /\(\.[*+]\)-\(\[0-9\]\+\)\$/.test(script) ? 2 : 1
   const namesPod = (text: string): boolean =>
     /\bhostname\b/.test(text) || (text.match(/\w+/g) ?? []).some((word) => names.has(word))
-  const rewritten = (statement: string): string => {
+  const rewrite = (statement: string): string => {
     let isDerived = false
     const use = (value: string | undefined, all: string): string => {
       isDerived ||= value !== undefined
@@ -56,7 +56,7 @@ export function withOrdinal(script: string, pod: string, variables: readonly Var
   }
   return withoutDetours(script)
     .split(/(?<=[\n;&])/)
-    .map(rewritten)
+    .map(rewrite)
     .join("")
 }
 
@@ -73,7 +73,7 @@ const withoutDetours = (script: string): string =>
     .replaceAll(/\b(ZOO\w{0,10}_SERVERS)=`echo \$\1 \| sed [^`]{1,200}`/g, "$1=$$$1")
 
 /** The id that a script writes into a file, after `withOrdinal`. */
-export function idWritten(script: string): number | undefined {
+export function findWrittenId(script: string): number | undefined {
   const found = [
     ...script.matchAll(/\b(?:broker|node)\\?\.id(?:=|" ")(\d+)\b|\becho "?(\d+)"? ?(?:>|\| tee) ?\S{0,200}myid/g),
   ].at(-1)

@@ -1,29 +1,29 @@
 import { posix } from "node:path"
 import type { Container } from "../containers/container.ts"
-import type { Variable } from "../containers/environment.ts"
-import type { Line } from "../containers/lines.ts"
-import { preparedBy } from "../containers/prepared.ts"
-import { type Note, placeOf } from "../setting.ts"
+import type { ContainerVariable } from "../containers/environment.ts"
+import type { ContainerFileLine } from "../containers/lines.ts"
+import { readPreparedFile } from "../containers/prepared.ts"
+import { type InputNote, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import type { Inventory, Resource } from "./inventory.ts"
+import type { KubernetesResource, ResourceInventory } from "./inventory.ts"
 import { withOrdinal } from "./ordinal.ts"
-import { switchIn, textsIn } from "./parts.ts"
-import { Volumes } from "./volumes.ts"
+import { parseBoolean, textsIn } from "./parts.ts"
+import { PodVolumes } from "./volumes.ts"
 
 const longestValue = 100_000
 
 /** One pod of a workload. It turns its containers into the form that the readers of images take. */
 export class Pod {
-  readonly volumes: Volumes
-  readonly notes: Note[] = []
+  readonly volumes: PodVolumes
+  readonly notes: InputNote[] = []
   /** The settings whose edits by init containers are applied. */
   readonly applied = new Set<string>()
-  readonly #resource: Resource
+  readonly #resource: KubernetesResource
   readonly #spec: YamlPart
   readonly #name: string
 
-  constructor(resource: Resource, spec: YamlPart, name: string, inventory: Inventory) {
-    this.volumes = new Volumes(resource, spec, inventory)
+  constructor(resource: KubernetesResource, spec: YamlPart, name: string, inventory: ResourceInventory) {
+    this.volumes = new PodVolumes(resource, spec, inventory)
     this.#resource = resource
     this.#spec = spec
     this.#name = name
@@ -34,7 +34,7 @@ export class Pod {
     const image = part.at("image")
     const resolved = (text: string): string => withOrdinal(text, this.#name, [...variables.values()])
     // Kubernetes leaves an unknown `$(NAME)` as it is, and a shell then runs it as a command.
-    const words = (key: string) => textsIn(part.at(key)).map((word) => resolved(expanded(word, variables).value))
+    const words = (key: string) => textsIn(part.at(key)).map((word) => resolved(expandVariables(word, variables).value))
     const entrypoint = words("command")
     const command = words("args")
     const mounts = this.volumes.mountsOf(part)
@@ -45,9 +45,9 @@ export class Pod {
       return { file: found.file, text, firstLine: found.lineOfText(1) }
     }
     return {
-      ...placeOf(part),
+      ...locationOf(part),
       name: part.at("name")?.text ?? this.#resource.name,
-      ...(image?.text !== undefined && { image: { ...placeOf(image), text: image.text } }),
+      ...(image?.text !== undefined && { image: { ...locationOf(image), text: image.text } }),
       ...(entrypoint.length > 0 && { entrypoint }),
       ...(command.length > 0 && { command }),
       variables: [...variables.values()],
@@ -70,7 +70,7 @@ export class Pod {
   }
 
   /** The file that the only init container with the same volume writes. The functions of a script may run in any order. */
-  #prepared(part: YamlPart, path: string): readonly Line[] | undefined {
+  #prepared(part: YamlPart, path: string): readonly ContainerFileLine[] | undefined {
     const mount = this.volumes.mountAt(part, path)
     const [writer, other] = this.initContainers.flatMap((init) =>
       this.volumes
@@ -79,15 +79,15 @@ export class Pod {
     )
     if (!mount || !writer || other || /\(\)\s*\{|^\s*function /m.test(this.scriptOf(writer.init))) return undefined
     const inner = posix.join(writer.one.path, mount.subPath, posix.relative(mount.path, path))
-    const prepared = preparedBy(this.container(writer.init), inner)
+    const prepared = readPreparedFile(this.container(writer.init), inner)
     for (const name of prepared?.applied ?? []) this.applied.add(name)
     return prepared?.lines
   }
 
   /** `env` wins over `envFrom`, and a later entry over an earlier one (Kubernetes, `Container` in `k8s.io/api/core/v1/types.go`). */
-  #variables(part: YamlPart): ReadonlyMap<string, Variable> {
-    const variables = new Map<string, Variable>([
-      ["HOSTNAME", { name: "HOSTNAME", value: this.#name, ...placeOf(part) }],
+  #variables(part: YamlPart): ReadonlyMap<string, ContainerVariable> {
+    const variables = new Map<string, ContainerVariable>([
+      ["HOSTNAME", { name: "HOSTNAME", value: this.#name, ...locationOf(part) }],
     ])
     for (const source of part.at("envFrom")?.items ?? []) {
       const type = source.at("secretRef") ? "Secret" : "ConfigMap"
@@ -96,35 +96,35 @@ export class Pod {
       const data = this.volumes.dataOf(type, name)
       if (data === undefined)
         this.notes.push({
-          ...placeOf(source),
+          ...locationOf(source),
           gap: "unset",
           says: `${type}/${name} is not in the files, so its variables are unknown. Pass it too`,
         })
       for (const [key, value] of data ?? []) {
         const prefixed = (source.at("prefix")?.text ?? "") + key
-        variables.set(prefixed, { name: prefixed, value: value.text ?? "", ...placeOf(value) })
+        variables.set(prefixed, { name: prefixed, value: value.text ?? "", ...locationOf(value) })
       }
     }
     for (const entry of part.at("env")?.items ?? []) {
       const name = entry.at("name")?.text ?? ""
       const value = this.#valueOf(entry, variables)
-      if (value !== undefined) variables.set(name, { name, ...placeOf(entry), ...value })
+      if (value !== undefined) variables.set(name, { name, ...locationOf(entry), ...value })
     }
     return variables
   }
 
-  #valueOf(entry: YamlPart, variables: ReadonlyMap<string, Variable>): Value | undefined {
+  #valueOf(entry: YamlPart, variables: ReadonlyMap<string, ContainerVariable>): Value | undefined {
     const unknown: Value = { value: `\${${entry.at("name")?.text}}`, isUnknown: true }
     const value = entry.at("value")
     const from = entry.at("valueFrom")
-    if (value?.text !== undefined) return { ...placeOf(value), ...expanded(value.text, variables) }
+    if (value?.text !== undefined) return { ...locationOf(value), ...expandVariables(value.text, variables) }
     if (from === undefined || from.isNull) return value === undefined || value.isNull ? { value: "" } : unknown
     const key = from.at("configMapKeyRef") ?? from.at("secretKeyRef")
     if (key !== undefined) {
       const data = this.volumes.dataOf(from.at("secretKeyRef") ? "Secret" : "ConfigMap", key.at("name")?.text)
       const found = data?.get(key.at("key")?.text ?? "")
-      if (found !== undefined) return { value: found.text ?? "", ...placeOf(found) }
-      return data !== undefined && switchIn(key.at("optional")) ? undefined : unknown
+      if (found !== undefined) return { value: found.text ?? "", ...locationOf(found) }
+      return data !== undefined && parseBoolean(key.at("optional")) ? undefined : unknown
     }
     const field = this.#field(from.at("fieldRef", "fieldPath")?.text ?? "")
     return field === undefined ? unknown : { value: field }
@@ -141,10 +141,10 @@ export class Pod {
   }
 }
 
-type Value = Pick<Variable, "value" | "isUnknown"> & Partial<Pick<Variable, "file" | "line">>
+type Value = Pick<ContainerVariable, "value" | "isUnknown"> & Partial<Pick<ContainerVariable, "file" | "line">>
 
 /** Replaces `$(NAME)` by an earlier variable, and `$$` by one dollar sign. */
-function expanded(text: string, variables: ReadonlyMap<string, Variable>): Value {
+function expandVariables(text: string, variables: ReadonlyMap<string, ContainerVariable>): Value {
   let room = longestValue
   const value = text.replaceAll(/\$\$|\$\(([\w.-]+)\)/g, (all, name?: string) => {
     if (name === undefined) return "$"

@@ -1,13 +1,13 @@
-import { mistakeAt } from "../mistake.ts"
-import { type Described, type Note, placeOf, type Unused } from "../setting.ts"
+import { newInputError } from "../mistake.ts"
+import { type ClusterInput, type InputNote, locationOf, type UnusedInput } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"
 import { readConfluent } from "./confluent.ts"
 import { readLoneFiles, withEnsembles } from "./ensembles.ts"
-import { Inventory, labelOf, type Resource, titleOf } from "./inventory.ts"
+import { type KubernetesResource, labelOf, ResourceInventory, titleOf } from "./inventory.ts"
 import { readKoperator } from "./koperator.ts"
-import { distinct } from "./parts.ts"
+import { deduplicateNotes } from "./parts.ts"
 import { readStrimzi } from "./strimzi-clusters.ts"
-import { type TopicResource, topicResource, withClusters } from "./topics.ts"
+import { readTopicResource, type TopicResource, withClusters } from "./topics.ts"
 import { isOfOperator, podSpecOf, readWorkloads, workloadTypes } from "./workloads.ts"
 
 /** Whether a document is a resource of Kubernetes, or a list of them. */
@@ -28,17 +28,17 @@ const ofOperators =
  * Reads the resources of all files together, since they refer to each other. Each document is looked at once, and only kept if it
  * can matter. `used` has the files from which something was taken.
  */
-export function kubernetesResources(
+export function readKubernetesResources(
   documents: Iterable<{ readonly root: YamlPart; readonly file: string }>,
-): Described & { readonly used: readonly string[] } {
-  const inventory = new Inventory()
+): ClusterInput & { readonly used: readonly string[] } {
+  const inventory = new ResourceInventory()
   const topics: TopicResource[] = []
-  const unused: Unused[] = []
-  const leaveOut = (resource: Resource) =>
-    unused.push({ kind: "resource", name: titleOf(resource), ...placeOf(resource) })
+  const unused: UnusedInput[] = []
+  const leaveOut = (resource: KubernetesResource) =>
+    unused.push({ kind: "resource", name: titleOf(resource), ...locationOf(resource) })
   for (const { root } of documents)
     for (const resource of resourcesIn(root)) {
-      const topic = topicResource(resource, inventory.notes)
+      const topic = readTopicResource(resource, inventory.notes)
       if (topic !== undefined) topics.push(topic)
       else if (canMatter(resource)) inventory.add(slim(resource))
       else leaveOut(resource)
@@ -53,12 +53,12 @@ export function kubernetesResources(
   for (const resource of inventory.all) if (!inventory.taken.has(resource)) leaveOut(resource)
   const used = new Set([...inventory.taken, ...topics.map(({ topic }) => topic)].map(({ file }) => file))
   const all = [...withClusters(topics, inventory), ...created]
-  const notes: readonly Note[] = distinct(inventory.notes)
+  const notes: readonly InputNote[] = deduplicateNotes(inventory.notes)
   return { processes, topics: all, notes, unused, used: [...used] }
 }
 
 /** A resource, or the items of a list. The items of a typed list such as `PodList` need not repeat their kind. */
-function* resourcesIn(root: YamlPart, outerVersion = "", outerKind = "document"): Generator<Resource> {
+function* resourcesIn(root: YamlPart, outerVersion = "", outerKind = "document"): Generator<KubernetesResource> {
   const version = root.at("apiVersion")?.text ?? outerVersion
   const kind = root.at("kind")?.text ?? outerKind
   const items = root.at("items")
@@ -73,10 +73,10 @@ function* resourcesIn(root: YamlPart, outerVersion = "", outerKind = "document")
   const [cluster, id] = ["kafka_cr", "brokerId"].map((label) => root.at("metadata", "labels", label)?.text)
   const isBroker = type === "Pod" && cluster !== undefined && id !== undefined
   const namespace = root.at("metadata", "namespace")?.text || undefined
-  yield { type, name: isBroker ? `${cluster}-${id}` : name, namespace, root, ...placeOf(root) }
+  yield { type, name: isBroker ? `${cluster}-${id}` : name, namespace, root, ...locationOf(root) }
 }
 
-function canMatter(resource: Resource): boolean {
+function canMatter(resource: KubernetesResource): boolean {
   if (needed.has(resource.type) || ofOperators.test(resource.type)) return true
   if (!workloadTypes.includes(resource.type)) return false
   const mentions = (part: YamlPart): boolean =>
@@ -87,7 +87,7 @@ function canMatter(resource: Resource): boolean {
 }
 
 /** A resource without the parts that take most of the room in the output of kubectl. */
-function slim(resource: Resource): Resource {
+function slim(resource: KubernetesResource): KubernetesResource {
   const { type, root, file, line } = resource
   const only = (part: YamlPart | undefined, keys: readonly string[]): YamlPart =>
     new YamlPart(file, line, { entries: new Map([...(part?.entries ?? [])].filter(([key]) => keys.includes(key))) })
@@ -99,9 +99,9 @@ function slim(resource: Resource): Resource {
 }
 
 /** The pods of an operator get their settings in ways that their own resources do not show. */
-function refuseWithoutOperator(inventory: Inventory): void {
+function refuseWithoutOperator(inventory: ResourceInventory): void {
   if (inventory.clusters.size > 0) return
-  const isBroker = (one: Resource): boolean =>
+  const isBroker = (one: KubernetesResource): boolean =>
     isOfOperator(one) &&
     (podSpecOf(one)
       ?.at("containers")
@@ -112,7 +112,7 @@ function refuseWithoutOperator(inventory: Inventory): void {
   let kind = "kafka"
   if (labelOf(found, "kafka_cr")) kind = "kafkacluster"
   else if (labelOf(found, "strimzi.io/kind")) kind = "kafka,kafkanodepool"
-  throw mistakeAt(
+  throw newInputError(
     found,
     `expected the resource from which an operator made ${titleOf(found)}, found none. Pass the output of kubectl get ${kind} -o yaml too`,
   )

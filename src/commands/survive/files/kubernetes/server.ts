@@ -1,53 +1,53 @@
-import { type Contained, processIn } from "../containers/container.ts"
-import { mistakeAt } from "../mistake.ts"
-import { gapOf, isRelevant, type Note, placeOf } from "../setting.ts"
+import { type ContainerServer, readContainer } from "../containers/container.ts"
+import { newInputError } from "../mistake.ts"
+import { gapOf, type InputNote, isRelevant, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Inventory, type Resource, titleOf } from "./inventory.ts"
-import { idWritten, withOrdinal } from "./ordinal.ts"
-import { given, idIn, numberIn, numbersFrom } from "./parts.ts"
+import { type KubernetesResource, type ResourceInventory, titleOf } from "./inventory.ts"
+import { findWrittenId, withOrdinal } from "./ordinal.ts"
+import { numbersFrom, parseId, parseNumber, unlessNull } from "./parts.ts"
 import { Pod } from "./pod.ts"
 
 /** A container with Kafka or ZooKeeper, in pods that differ only by their ids. */
-export interface Server {
-  readonly resource: Resource
+export interface WorkloadServer {
+  readonly resource: KubernetesResource
   readonly spec: YamlPart
   readonly container: YamlPart
   /** The first of the pods. */
   readonly pod: Pod
   readonly pods: readonly string[]
-  readonly contained: Contained
+  readonly contained: ContainerServer
 }
 
 /** Whether a setting is the id of a process. */
 export const isId = (name: string): boolean => /^((broker|node)\.id|myid)$/.test(name)
 
 /** The servers that a container of a workload runs. Each pod is read alone if the first two get different settings. */
-export function serversIn(
-  resource: Resource,
+export function readServers(
+  resource: KubernetesResource,
   spec: YamlPart,
   container: YamlPart,
-  inventory: Inventory,
-): readonly Server[] {
+  inventory: ResourceInventory,
+): readonly WorkloadServer[] {
   const { type, name, root } = resource
-  const first = idIn(root.at("spec", "ordinals", "start"), "ordinals.start", 0)
+  const first = parseId(root.at("spec", "ordinals", "start"), "ordinals.start", 0)
   // The pods of other workloads have a random end to their names.
   const nameOf = (ordinal: number): string =>
     type === "Pod" ? name : `${name}-${type === "StatefulSet" ? ordinal : "pod"}`
-  const read = (podName: string): readonly Server[] => {
+  const read = (podName: string): readonly WorkloadServer[] => {
     const pod = new Pod(resource, spec, podName, inventory)
-    const contained = processIn(pod.container(container)) ?? ofSampleImage(pod.scriptOf(container))
+    const contained = readContainer(pod.container(container)) ?? ofSampleImage(pod.scriptOf(container))
     return contained === undefined ? [] : [{ resource, spec, container, pod, pods: [podName], contained }]
   }
-  const replicas = given(root.at("spec", "replicas"))
+  const replicas = unlessNull(root.at("spec", "replicas"))
   const [server] = replicas?.text === "0" ? [] : read(nameOf(first))
   if (server === undefined) return []
   if (type === "DaemonSet")
-    throw mistakeAt(
+    throw newInputError(
       resource,
       `expected a number of pods, found ${titleOf(resource)}. Pass only its pods: kubectl get pods -o yaml`,
     )
-  const pods = numbersFrom(first, replicas ? numberIn(replicas, "replicas", resource) : 1).map(nameOf)
-  const summary = ({ contained }: Server): string =>
+  const pods = numbersFrom(first, replicas ? parseNumber(replicas, "replicas", resource) : 1).map(nameOf)
+  const summary = ({ contained }: WorkloadServer): string =>
     JSON.stringify(contained.settings.filter(({ name }) => isRelevant(name) && !isId(name)).map(({ value }) => value))
   const isSame = pods
     .slice(1, 2)
@@ -57,13 +57,13 @@ export function serversIn(
 }
 
 /** The ZooKeeper images from the tutorials of Kubernetes write their own list of servers when they start. */
-const ofSampleImage = (script: string): Contained | undefined =>
+const ofSampleImage = (script: string): ContainerServer | undefined =>
   /\bstart-zookeeper\b|\bzkGenConfig\.sh/.test(script)
     ? { kind: "zookeeper", settings: [], dataFolders: [], isDataSure: false, topics: [], notes: [] }
     : undefined
 
 /** The ids of the pods, if the first two show that they count up with the pods' numbers. */
-export function idsOf(server: Server, inventory: Inventory): readonly number[] | undefined {
+export function inferIds(server: WorkloadServer, inventory: ResourceInventory): readonly number[] | undefined {
   const { resource, spec, container, pods } = server
   const idOf = (name: string): number | undefined => {
     const pod = new Pod(resource, spec, name, inventory)
@@ -73,9 +73,11 @@ export function idsOf(server: Server, inventory: Inventory): readonly number[] |
       computing && [`$(${computing.value})`, computing.value].map((text) => withOrdinal(text, name, read.variables))
     const script = [...pod.initContainers, container].map((part) => pod.scriptOf(part)).join("\n")
     const candidates = [
-      idWritten(script),
+      findWrittenId(script),
       computed?.map((text) => /^(?:echo )?(\d+)$/.exec(text)?.[1]).find((one) => one !== undefined),
-      ...["node.id", "broker.id", "myid"].map((id) => processIn(read)?.settings.find((one) => one.name === id)?.value),
+      ...["node.id", "broker.id", "myid"].map(
+        (id) => readContainer(read)?.settings.find((one) => one.name === id)?.value,
+      ),
       // Charts set the variable under a condition, which only chooses between its names.
       /\b(?:KAFKA_(?:CFG_)?(?:BROKER|NODE)|ZOO(?:KEEPER)?_(?:SERVER|MY))_ID="?(\d+)\b/.exec(script)?.[1],
     ]
@@ -89,7 +91,7 @@ export function idsOf(server: Server, inventory: Inventory): readonly number[] |
 }
 
 /** Notes for the settings that init containers write in a way that is not followed. */
-export function editsOf({ pod }: Server): readonly Note[] {
+export function noteUnappliedEdits({ pod }: WorkloadServer): readonly InputNote[] {
   return pod.initContainers.flatMap((init) => {
     const lines = pod
       .scriptOf(init)
@@ -102,12 +104,12 @@ export function editsOf({ pod }: Server): readonly Note[] {
       written.map(([, name = ""]) => name).filter((name) => isRelevant(name) && !pod.applied.has(name)),
     )
     if (names.has("process.roles"))
-      throw mistakeAt(
+      throw newInputError(
         init,
         "expected the roles, found an init container that chooses them. Pass the server.properties of each pod",
       )
     return [...names].map((name) => ({
-      ...placeOf(init),
+      ...locationOf(init),
       gap: gapOf(name),
       says: `an init container edits ${name}, and that edit is not applied. Write the value in the file to include it`,
     }))

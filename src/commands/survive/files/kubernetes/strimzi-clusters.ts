@@ -1,9 +1,25 @@
-import { mistakeAt } from "../mistake.ts"
-import { type Configured, placeOf, type Setting } from "../setting.ts"
+import { newInputError } from "../mistake.ts"
+import { type ConfiguredProcess, type InputSetting, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { annotationOf, type Inventory, labelOf, meant, type Resource, titleOf } from "./inventory.ts"
-import { given, idIn, numberIn, numbersFrom, settingAt, settingsIn, settled, textsIn } from "./parts.ts"
-import { placed } from "./zones.ts"
+import {
+  annotationOf,
+  type KubernetesResource,
+  labelOf,
+  type ResourceInventory,
+  resolveReference,
+  titleOf,
+} from "./inventory.ts"
+import {
+  numbersFrom,
+  parseId,
+  parseNumber,
+  parseSettings,
+  resolveSettings,
+  settingAt,
+  textsIn,
+  unlessNull,
+} from "./parts.ts"
+import { assignZones } from "./zones.ts"
 
 const kafkaType = "Kafka.kafka.strimzi.io"
 /** Strimzi drops these from `config` (`KafkaClusterSpec.FORBIDDEN_PREFIXES`). */
@@ -15,59 +31,63 @@ const getAll = "kubectl get kafka,kafkanodepool -o yaml prints both"
  * Reads the resources `Kafka` and `KafkaNodePool` (strimzi/strimzi-kafka-operator, `KafkaPool.java` and `NodePoolUtils.java`). The only
  * default of Strimzi that matters here is min.insync.replicas=1 (`KafkaConfiguration.java`), and Kafka has the same.
  */
-export function readStrimzi(inventory: Inventory): void {
+export function readStrimzi(inventory: ResourceInventory): void {
   const kafkas = inventory.of(kafkaType)
-  const pools = new Map(kafkas.map((kafka) => [kafka, new Map<string, Resource>()]))
+  const pools = new Map(kafkas.map((kafka) => [kafka, new Map<string, KubernetesResource>()]))
   for (const pool of inventory.of("KafkaNodePool.kafka.strimzi.io")) {
     const name = labelOf(pool, "strimzi.io/cluster")
-    const kafka = meant(name === undefined ? kafkas : inventory.of(kafkaType, name), pool)
+    const kafka = resolveReference(name === undefined ? kafkas : inventory.of(kafkaType, name), pool)
     const ofKafka = kafka && pools.get(kafka)
     const missing = `the Kafka resource ${name ?? "with the settings"} of ${titleOf(pool)}`
-    if (kafkas.length === 0) throw mistakeAt(pool, `expected ${missing}, found none. Pass it too: ${getAll}`)
+    if (kafkas.length === 0) throw newInputError(pool, `expected ${missing}, found none. Pass it too: ${getAll}`)
     if (ofKafka === undefined) inventory.note(pool, `${missing} is not in the files, so the pool is ignored`)
     const twin = ofKafka?.get(pool.name)
-    if (twin !== undefined) meant([twin, pool], { ...pool, namespace: undefined })
+    if (twin !== undefined) resolveReference([twin, pool], { ...pool, namespace: undefined })
     ofKafka?.set(pool.name, pool)
   }
   for (const [kafka, ofKafka] of pools) readCluster(kafka, [...ofKafka.values()], inventory)
 }
 
-function readCluster(resource: Resource, pools: readonly Resource[], inventory: Inventory): void {
+function readCluster(
+  resource: KubernetesResource,
+  pools: readonly KubernetesResource[],
+  inventory: ResourceInventory,
+): void {
   const { root, name } = resource
   const kafka = root.at("spec", "kafka")
   const version = versionOf(root)
-  const zookeeper = usesZooKeeper(resource, version) ? given(root.at("spec", "zookeeper")) : undefined
+  const zookeeper = usesZooKeeper(resource, version) ? unlessNull(root.at("spec", "zookeeper")) : undefined
   const common: Common = {
     kind: "broker",
     cluster: inventory.clusterOf(resource),
-    settings: settled(
-      settingsIn(kafka?.at("config")).filter((setting) => !forbidden.test(setting.name)),
+    settings: resolveSettings(
+      parseSettings(kafka?.at("config")).filter((setting) => !forbidden.test(setting.name)),
       inventory.notes,
     ),
     ...(version && { version }),
   }
   const isInPools =
     annotationOf(resource, "strimzi.io/node-pools")?.text === "enabled" ||
-    given(kafka?.at("replicas")) === undefined ||
-    given(root.at("spec", "zookeeper")) === undefined
+    unlessNull(kafka?.at("replicas")) === undefined ||
+    unlessNull(root.at("spec", "zookeeper")) === undefined
   if (isInPools) {
     refuseMissingPools(resource, pools, zookeeper === undefined)
     readPools(resource, pools, common, inventory)
   } else {
-    const ids = numbersFrom(0, numberIn(kafka?.at("replicas"), "replicas", resource))
-    runGroup(resource, { ...common, name, ids }, kafka, `${name}-kafka`, inventory)
+    const ids = numbersFrom(0, parseNumber(kafka?.at("replicas"), "replicas", resource))
+    addGroup(resource, { ...common, name, ids }, kafka, `${name}-kafka`, inventory)
     for (const pool of pools)
       inventory.note(pool, "Strimzi ignores node pools unless the Kafka resource has strimzi.io/node-pools: enabled")
   }
   if (zookeeper === undefined) return
-  const ids = numbersFrom(1, numberIn(zookeeper.at("replicas"), "replicas", zookeeper))
+  const ids = numbersFrom(1, parseNumber(zookeeper.at("replicas"), "replicas", zookeeper))
   const servers = { kind: "zookeeper", name: `${name}-zookeeper`, cluster: common.cluster, settings: [], ids } as const
-  runGroup(resource, servers, zookeeper, servers.name, inventory)
+  addGroup(resource, servers, zookeeper, servers.name, inventory)
 }
 
-type Common = Pick<Configured, "kind" | "settings" | "version"> & { readonly cluster: string }
+type Common = Pick<ConfiguredProcess, "kind" | "settings" | "version"> & { readonly cluster: string }
 
-function versionOf(root: YamlPart): Setting | undefined {
+function versionOf(root: YamlPart): InputSetting | undefined {
   const kafka = root.at("spec", "kafka")
   const ofImage = settingAt(kafka?.at("image"), "image").map((image) => ({
     ...image,
@@ -78,7 +98,7 @@ function versionOf(root: YamlPart): Setting | undefined {
 }
 
 /** `spec.zookeeper` may stay behind after a migration. The status knows best (`KafkaMetadataState.java` of 0.45). */
-function usesZooKeeper(resource: Resource, version: Setting | undefined): boolean {
+function usesZooKeeper(resource: KubernetesResource, version: InputSetting | undefined): boolean {
   const state = resource.root.at("status", "kafkaMetadataState")?.text
   if (state !== undefined) return state !== "KRaft" && state !== "PreKRaft"
   return (
@@ -86,16 +106,16 @@ function usesZooKeeper(resource: Resource, version: Setting | undefined): boolea
   )
 }
 
-function rolesOf(pool: Resource): readonly string[] {
+function rolesOf(pool: KubernetesResource): readonly string[] {
   const part = pool.root.at("spec", "roles")
   const roles = textsIn(part)
   if (roles.length > 0 && roles.every((role) => role === "broker" || role === "controller")) return roles
-  throw mistakeAt(part ?? pool, "roles: expected a list of broker, controller or both, found something else")
+  throw newInputError(part ?? pool, "roles: expected a list of broker, controller or both, found something else")
 }
 
-function refuseMissingPools(kafka: Resource, pools: readonly Resource[], isKraft: boolean): void {
+function refuseMissingPools(kafka: KubernetesResource, pools: readonly KubernetesResource[], isKraft: boolean): void {
   const refuse = (what: string): Error =>
-    mistakeAt(kafka, `expected ${what} for ${titleOf(kafka)}, found none. Pass all its pools too: ${getAll}`)
+    newInputError(kafka, `expected ${what} for ${titleOf(kafka)}, found none. Pass all its pools too: ${getAll}`)
   const names = new Set(pools.map(({ name }) => name))
   for (const listed of kafka.root.at("status", "kafkaNodePools")?.items ?? []) {
     const name = listed.at("name")?.text
@@ -106,7 +126,12 @@ function refuseMissingPools(kafka: Resource, pools: readonly Resource[], isKraft
     if (!roles.includes(role)) throw refuse(`a KafkaNodePool with ${role}s`)
 }
 
-function readPools(kafka: Resource, pools: readonly Resource[], common: Common, inventory: Inventory): void {
+function readPools(
+  kafka: KubernetesResource,
+  pools: readonly KubernetesResource[],
+  common: Common,
+  inventory: ResourceInventory,
+): void {
   const open = pools.filter(
     (pool) => !pool.root.at("status", "nodeIds") && !annotationOf(pool, "strimzi.io/next-node-ids"),
   )
@@ -115,48 +140,55 @@ function readPools(kafka: Resource, pools: readonly Resource[], common: Common, 
       kafka,
       "node ids are assumed to follow the names of the pools. kubectl get kafkanodepool -o yaml has the real ones",
     )
-  for (const [pool, ids] of idsOfPools(pools)) {
+  for (const [pool, ids] of assignPoolIds(pools)) {
     const spec = pool.root.at("spec")
-    const roles = { name: "process.roles", value: rolesOf(pool).join(","), ...placeOf(spec?.at("roles") ?? pool) }
+    const roles = { name: "process.roles", value: rolesOf(pool).join(","), ...locationOf(spec?.at("roles") ?? pool) }
     const process = { ...common, name: pool.name, ids, settings: [...common.settings, { ...roles, written: "roles" }] }
     inventory.taken.add(pool)
-    if (ids.length > 0) runGroup(kafka, process, spec, `${kafka.name}-${pool.name}`, inventory)
+    if (ids.length > 0) addGroup(kafka, process, spec, `${kafka.name}-${pool.name}`, inventory)
   }
 }
 
 /** Adds the pods of a pool, of `spec.kafka` or of `spec.zookeeper`. */
-function runGroup(
-  resource: Resource,
+function addGroup(
+  resource: KubernetesResource,
   group: Common & { readonly name: string; readonly ids: readonly number[] },
   spec: YamlPart | undefined,
   prefix: string,
-  inventory: Inventory,
+  inventory: ResourceInventory,
 ): void {
   const kafka = resource.root.at("spec", "kafka")
   const isZooKeeper = group.kind === "zookeeper"
   const template = (name: string) =>
     spec?.at("template", name) ?? (isZooKeeper ? undefined : kafka?.at("template", name))
-  const rack = given(kafka?.at("rack"))
+  const rack = unlessNull(kafka?.at("rack"))
   const variable = template("kafkaContainer")
     ?.at("env")
     ?.items.findLast((one) => rack?.at("envVarName") && one.at("name")?.text === rack.at("envVarName")?.text)
   const label = rack?.at("topologyKey")?.text
   const isController = group.settings.some(({ name, value }) => name === "process.roles" && value === "controller")
   const ephemeral = ephemeralIn(spec?.at("storage"), isController, inventory)
-  const process: Configured = {
+  const process: ConfiguredProcess = {
     ...group,
-    ...placeOf(spec?.at("replicas") ?? resource),
+    ...locationOf(spec?.at("replicas") ?? resource),
     count: group.ids.length,
-    settings: [...group.settings, ...settled(settingAt(variable?.at("value"), "broker.rack"), [])],
-    ...(ephemeral && { ephemeral: placeOf(ephemeral) }),
+    settings: [...group.settings, ...resolveSettings(settingAt(variable?.at("value"), "broker.rack"), [])],
+    ...(ephemeral && { ephemeral: locationOf(ephemeral) }),
   }
   const pods = group.ids.map((id) => `${prefix}-${isZooKeeper ? id - 1 : id}`)
-  const awareness = rack && { ...placeOf(rack), ...(label !== undefined && { labels: [label] }) }
-  inventory.run(resource, placed(process, { resource, pods, podSpec: template("pod") ?? spec, awareness }, inventory))
+  const awareness = rack && { ...locationOf(rack), ...(label !== undefined && { labels: [label] }) }
+  inventory.run(
+    resource,
+    assignZones(process, { resource, pods, podSpec: template("pod") ?? spec, awareness }, inventory),
+  )
 }
 
 /** A controller uses one volume: that with `kraftMetadata`, or that with the lowest id (`con-config-storage-kraft.adoc`). */
-function ephemeralIn(storage: YamlPart | undefined, isController: boolean, inventory: Inventory): YamlPart | undefined {
+function ephemeralIn(
+  storage: YamlPart | undefined,
+  isController: boolean,
+  inventory: ResourceInventory,
+): YamlPart | undefined {
   const all = storage?.at("type")?.text === "jbod" ? (storage.at("volumes")?.items ?? []) : [storage]
   const [lowest] = all.toSorted((a, b) => Number(a?.at("id")?.text) - Number(b?.at("id")?.text))
   const volumes = isController ? [all.find((one) => one?.at("kraftMetadata")) ?? lowest] : all
@@ -170,24 +202,24 @@ function ephemeralIn(storage: YamlPart | undefined, isController: boolean, inven
  * The node ids of the pools of one cluster (strimzi-kafka-operator, `NodeIdAssignor.java`). A pool keeps those in its status. New
  * ones come from its annotation, and then from the lowest free numbers. Pools are served in the order of their names.
  */
-function idsOfPools(pools: readonly Resource[]): ReadonlyMap<Resource, readonly number[]> {
-  const current = (pool: Resource): readonly number[] =>
-    pool.root.at("status", "nodeIds")?.items.map((id) => idIn(id, "nodeIds", 0)) ?? []
+function assignPoolIds(pools: readonly KubernetesResource[]): ReadonlyMap<KubernetesResource, readonly number[]> {
+  const current = (pool: KubernetesResource): readonly number[] =>
+    pool.root.at("status", "nodeIds")?.items.map((id) => parseId(id, "nodeIds", 0)) ?? []
   const inUse = new Set(pools.flatMap(current))
   let lowest = 0
   const assigned = pools
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map((pool) => {
-      const replicas = numberIn(pool.root.at("spec", "replicas"), "replicas", pool)
+      const replicas = parseNumber(pool.root.at("spec", "replicas"), "replicas", pool)
       const ids = new Set(current(pool))
-      for (const [from, to] of rangesIn(pool, "strimzi.io/remove-node-ids"))
+      for (const [from, to] of parseRanges(pool, "strimzi.io/remove-node-ids"))
         for (const id of [...ids].sort((a, b) => (from <= to ? a - b : b - a)))
           if (ids.size > replicas && id >= Math.min(from, to) && id <= Math.max(from, to)) ids.delete(id)
       const add = (id: number): void => {
         if (!inUse.has(id)) ids.add(id)
         inUse.add(id)
       }
-      for (const [from, to] of rangesIn(pool, "strimzi.io/next-node-ids"))
+      for (const [from, to] of parseRanges(pool, "strimzi.io/next-node-ids"))
         for (let step = 0; step <= Math.abs(to - from) && ids.size < replicas; step += 1)
           add(from + step * Math.sign(to - from))
       for (; ids.size < replicas; lowest += 1) add(lowest)
@@ -197,7 +229,7 @@ function idsOfPools(pools: readonly Resource[]): ReadonlyMap<Resource, readonly 
 }
 
 /** A list such as `[3, 10-20, 40-30]`. Strimzi ignores one that it cannot read (`NodeIdRange.java`). */
-function rangesIn(pool: Resource, annotation: string): readonly (readonly [number, number])[] {
+function parseRanges(pool: KubernetesResource, annotation: string): readonly (readonly [number, number])[] {
   const text = annotationOf(pool, annotation)?.text?.replaceAll(/\s/g, "") ?? ""
   const ranges = text
     .slice(1, -1)

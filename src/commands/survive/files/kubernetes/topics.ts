@@ -1,8 +1,14 @@
 import { groupBy } from "../../../../support/collections.ts"
-import { type ConfiguredTopic, type Note, type Place, placeOf, topicFieldsFrom } from "../setting.ts"
+import { type ConfiguredTopic, type InputLocation, type InputNote, locationOf, topicFieldsFrom } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Inventory, labelOf, meant, type Named, type Resource } from "./inventory.ts"
-import { settingAt, settled } from "./parts.ts"
+import {
+  type KubernetesResource,
+  labelOf,
+  type ResourceInventory,
+  type ResourceName,
+  resolveReference,
+} from "./inventory.ts"
+import { resolveSettings, settingAt } from "./parts.ts"
 
 /** A topic, with the resource of its cluster as far as it names one. */
 export interface TopicResource {
@@ -13,28 +19,28 @@ export interface TopicResource {
 }
 
 /** A topic with a number of replicas and a mapping of settings. With -1 replicas it has the brokers' default. */
-export function topicOf(
+export function readTopic(
   name: string,
-  at: Place,
-  copies: YamlPart | undefined,
+  at: InputLocation,
+  replicas: YamlPart | undefined,
   config: YamlPart | undefined,
-  notes: Note[],
+  notes: InputNote[],
 ): ConfiguredTopic {
-  const read = (part: YamlPart | undefined, setting: string) => settled(settingAt(part, setting), notes)[0]
-  const replicationFactor = copies?.text === "-1" ? undefined : read(copies, "replication.factor")
+  const read = (part: YamlPart | undefined, setting: string) => resolveSettings(settingAt(part, setting), notes)[0]
+  const replicationFactor = replicas?.text === "-1" ? undefined : read(replicas, "replication.factor")
   return {
     name,
-    ...placeOf(at),
+    ...locationOf(at),
     ...(replicationFactor && { replicationFactor }),
     ...topicFieldsFrom((setting) => read(config?.at(setting), setting)),
   }
 }
 
 /** Reads a `KafkaTopic` of Strimzi, of Confluent (its CRD) or of Koperator (`KafkaTopicSpec`). Undefined for other resources. */
-export function topicResource(resource: Resource, notes: Note[]): TopicResource | undefined {
+export function readTopicResource(resource: KubernetesResource, notes: InputNote[]): TopicResource | undefined {
   const spec = resource.root.at("spec")
-  const read = (type: string, [name, copies, config]: readonly [string, string, string], reference?: YamlPart) => ({
-    topic: topicOf(spec?.at(name)?.text ?? resource.name, resource, spec?.at(copies), spec?.at(config), notes),
+  const read = (type: string, [name, replicas, config]: readonly [string, string, string], reference?: YamlPart) => ({
+    topic: readTopic(spec?.at(name)?.text ?? resource.name, resource, spec?.at(replicas), spec?.at(config), notes),
     type,
     name: reference?.at("name")?.text ?? labelOf(resource, "strimzi.io/cluster"),
     namespace: reference?.at("namespace")?.text ?? resource.namespace,
@@ -52,18 +58,21 @@ export function topicResource(resource: Resource, notes: Note[]): TopicResource 
 }
 
 /** Gives each topic the name of its cluster. Topics of a cluster that is not in the files keep the name that they have for it. */
-export function withClusters(topics: readonly TopicResource[], inventory: Inventory): readonly ConfiguredTopic[] {
+export function withClusters(
+  topics: readonly TopicResource[],
+  inventory: ResourceInventory,
+): readonly ConfiguredTopic[] {
   const groups = groupBy(topics, ({ type, name, namespace }) => JSON.stringify([type, name, namespace]))
   const placed = [...groups.values()].flatMap(([first]) => (first.namespace === undefined ? [] : first))
   const namespaces = groupBy(placed, ({ name }) => name)
   const clusterOf = ({ type, name, namespace, topic }: TopicResource): string | undefined => {
     const candidates = inventory.of(type, name)
-    const reference: Named & Place = { ...topic, namespace }
+    const reference: ResourceName & InputLocation = { ...topic, namespace }
     const watching = candidates.find(
       ({ root }) =>
         namespace && root.at("spec", "entityOperator", "topicOperator", "watchedNamespace")?.text === namespace,
     )
-    const found = watching ?? meant(candidates, reference)
+    const found = watching ?? resolveReference(candidates, reference)
     if (found !== undefined || name === undefined) return found && inventory.clusters.get(found)
     const isShared = candidates.length > 0 || (namespaces.get(name)?.length ?? 0) > 1
     return isShared && namespace !== undefined ? `${namespace}/${name}` : name

@@ -1,10 +1,10 @@
 import { posix } from "node:path"
 import { YamlPart } from "../yaml-part.ts"
-import { type Inventory, isNear, type Resource } from "./inventory.ts"
-import { given } from "./parts.ts"
+import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
+import { unlessNull } from "./parts.ts"
 
 /** A volume in a container. */
-export interface Mount {
+export interface VolumeMount {
   readonly path: string
   readonly name: string
   readonly subPath: string
@@ -14,18 +14,27 @@ export interface Mount {
 type Files = ReadonlyMap<string, YamlPart>
 
 /** Kinds of volumes that do not outlive their pod. Kubernetes takes a volume without a kind for an `emptyDir`. */
-const passing = new Set(["name", "emptyDir", "ephemeral", "configMap", "secret", "projected", "downwardAPI", "image"])
+const ephemeralKinds = new Set([
+  "name",
+  "emptyDir",
+  "ephemeral",
+  "configMap",
+  "secret",
+  "projected",
+  "downwardAPI",
+  "image",
+])
 
 /** The volumes of a pod, with the files that ConfigMaps and Secrets put in them. */
-export class Volumes {
+export class PodVolumes {
   /** The ConfigMaps and Secrets that were looked into. */
-  readonly opened = new Set<Resource>()
-  readonly #resource: Resource
+  readonly opened = new Set<KubernetesResource>()
+  readonly #resource: KubernetesResource
   readonly #spec: YamlPart
-  readonly #inventory: Inventory
+  readonly #inventory: ResourceInventory
   readonly #volumes: ReadonlyMap<string | undefined, YamlPart>
 
-  constructor(resource: Resource, spec: YamlPart, inventory: Inventory) {
+  constructor(resource: KubernetesResource, spec: YamlPart, inventory: ResourceInventory) {
     this.#resource = resource
     this.#spec = spec
     this.#inventory = inventory
@@ -34,7 +43,7 @@ export class Volumes {
 
   /** The keys of a ConfigMap or a Secret, if it is in the files. */
   dataOf(type: "ConfigMap" | "Secret", name: string | undefined): Files | undefined {
-    const near = this.#inventory.of(type, name ?? "").filter((one) => isNear(one, this.#resource))
+    const near = this.#inventory.of(type, name ?? "").filter((one) => mayShareNamespace(one, this.#resource))
     const found = near.find(({ namespace }) => namespace === this.#resource.namespace) ?? near[0]
     if (found === undefined) return undefined
     this.opened.add(found)
@@ -47,7 +56,7 @@ export class Volumes {
   }
 
   /** The mounts of a container, the deepest first. */
-  mountsOf(container: YamlPart): readonly Mount[] {
+  mountsOf(container: YamlPart): readonly VolumeMount[] {
     const mounts = (container.at("volumeMounts")?.items ?? []).map((part) => ({
       path: posix.resolve("/", part.at("mountPath")?.text ?? ""),
       name: part.at("name")?.text ?? "",
@@ -58,12 +67,12 @@ export class Volumes {
   }
 
   /** The mount that has a path of a container. */
-  mountAt(container: YamlPart, path: string): Mount | undefined {
+  mountAt(container: YamlPart, path: string): VolumeMount | undefined {
     return this.mountsOf(container).find((mount) => `${posix.resolve("/", path)}/`.startsWith(`${mount.path}/`))
   }
 
   /** The path of a mount, and those of the known files in it. A volume that starts empty has no paths. */
-  pathsIn({ path, name, subPath }: Mount): readonly string[] {
+  pathsIn({ path, name, subPath }: VolumeMount): readonly string[] {
     if (this.#volumes.get(name)?.at("emptyDir") && this.#sharing(name).length === 0) return []
     const files = subPath === "" ? [...this.#filesIn(name).keys()] : []
     return [path, ...files.map((file) => posix.join(path, file))]
@@ -88,14 +97,16 @@ export class Volumes {
   }
 
   /** Whether the volume of a mount outlives the pod. A claim template wins over a volume of the same name. */
-  isLasting({ name }: Mount): boolean {
+  isLasting({ name }: VolumeMount): boolean {
     const claims = this.#resource.root.at("spec", "volumeClaimTemplates")?.items ?? []
     if (claims.some((claim) => claim.at("metadata", "name")?.text === name)) return true
-    return [...(this.#volumes.get(name)?.entries ?? [])].some(([kind, source]) => !passing.has(kind) && !source.isNull)
+    return [...(this.#volumes.get(name)?.entries ?? [])].some(
+      ([kind, source]) => !ephemeralKinds.has(kind) && !source.isNull,
+    )
   }
 
   /** The mounts of the init containers that mount a volume. */
-  #sharing(name: string): readonly Mount[] {
+  #sharing(name: string): readonly VolumeMount[] {
     return (this.#spec.at("initContainers")?.items ?? [])
       .map((init) => this.mountsOf(init))
       .filter((mounts) => mounts.some((one) => one.name === name))
@@ -106,7 +117,7 @@ export class Volumes {
     const volume = this.#volumes.get(name)
     const sources = volume?.at("projected", "sources")?.items ?? (volume ? [volume] : [])
     const files = sources.flatMap((source) => {
-      const secret = given(source.at("secret"))
+      const secret = unlessNull(source.at("secret"))
       const reference = secret ?? source.at("configMap")
       const data = this.dataOf(
         secret ? "Secret" : "ConfigMap",

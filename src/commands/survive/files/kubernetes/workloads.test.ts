@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { linesOf, notesOf, readResources, resource } from "../../../../../test/kubernetes.ts"
-import { yamlDocuments } from "../yaml-part.ts"
+import { parseYamlDocuments } from "../yaml-part.ts"
 import { isResource } from "./resources.ts"
 
 const env = (values: Readonly<Record<string, string | object>>) =>
@@ -25,7 +25,7 @@ function set(container: object = {}, pod: object = {}, name = "kafka", kind = "S
 
 test("a resource has a version and a kind", () => {
   expect(
-    yamlDocuments("{ apiVersion: v1, kind: List }\n---\n{ apiVersion: v2, name: chart }", "a").map(isResource),
+    parseYamlDocuments("{ apiVersion: v1, kind: List }\n---\n{ apiVersion: v2, name: chart }", "a").map(isResource),
   ).toEqual([true, false])
 })
 

@@ -1,10 +1,17 @@
 import { parseImage } from "../../../../formats/spec/images.ts"
-import { type Configured, type ConfiguredTopic, isRelevant, type Note, type Place, placeOf } from "../setting.ts"
+import {
+  type ConfiguredProcess,
+  type ConfiguredTopic,
+  type InputLocation,
+  type InputNote,
+  isRelevant,
+  locationOf,
+} from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Inventory, isNear, labelOf, type Resource } from "./inventory.ts"
+import { type KubernetesResource, labelOf, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
 import { addressesOf } from "./network.ts"
-import { editsOf, idsOf, isId, type Server, serversIn } from "./server.ts"
-import { placed } from "./zones.ts"
+import { inferIds, isId, noteUnappliedEdits, readServers, type WorkloadServer } from "./server.ts"
+import { assignZones } from "./zones.ts"
 
 /** The kinds of resources that have pods. */
 export const workloadTypes = [
@@ -17,26 +24,27 @@ export const workloadTypes = [
 ]
 
 /** The specification of the pods of a workload. */
-export const podSpecOf = ({ type, root }: Resource): YamlPart | undefined =>
+export const podSpecOf = ({ type, root }: KubernetesResource): YamlPart | undefined =>
   type === "Pod" ? root.at("spec") : root.at("spec", "template", "spec")
 
-const ownersOf = ({ root }: Resource): readonly YamlPart[] => root.at("metadata", "ownerReferences")?.items ?? []
+const ownersOf = ({ root }: KubernetesResource): readonly YamlPart[] =>
+  root.at("metadata", "ownerReferences")?.items ?? []
 
 /** Whether an operator made a workload. Its settings are then in the operator's resource. */
-export const isOfOperator = (resource: Resource): boolean =>
+export const isOfOperator = (resource: KubernetesResource): boolean =>
   ["strimzi.io/kind", "kafka_cr", "platform.confluent.io/type"].some((label) => labelOf(resource, label)) ||
   ownersOf(resource).some((owner) =>
     /^[\w.]*(strimzi\.io|confluent\.io|banzaicloud\.io|pravega\.io)\//.test(owner.at("apiVersion")?.text ?? ""),
   )
 
 /** Reads the workloads that run Kafka or ZooKeeper. It returns the topics that their images create. */
-export function readWorkloads(inventory: Inventory): readonly ConfiguredTopic[] {
+export function readWorkloads(inventory: ResourceInventory): readonly ConfiguredTopic[] {
   const workloads = workloadTypes
     .flatMap((type) => inventory.of(type))
     .filter((one) => !isOfOperator(one) && !isCovered(one, inventory))
   const servers = workloads.flatMap((resource) => {
     const spec = podSpecOf(resource)
-    return spec?.at("containers")?.items.flatMap((part) => serversIn(resource, spec, part, inventory)) ?? []
+    return spec?.at("containers")?.items.flatMap((part) => readServers(resource, spec, part, inventory)) ?? []
   })
   // Names of hosts do not tell apart copies of the same manifests in several namespaces.
   const isRepeated = servers.some(({ resource }) => inventory.of(resource.type, resource.name).length > 1)
@@ -45,40 +53,40 @@ export function readWorkloads(inventory: Inventory): readonly ConfiguredTopic[] 
     const hasOwnZooKeeper = servers.some((one) => one.resource === resource && one.contained.kind !== contained.kind)
     const name = [isRepeated && resource.namespace, hasOwnZooKeeper && resource.name].filter(Boolean).join("/")
     const cluster = name === "" ? {} : { cluster: name }
-    run(ofEnsemble(server, inventory), cluster, inventory)
+    addServer(limitIfStandalone(server, inventory), cluster, inventory)
     return contained.topics.map((topic) => ({ ...topic, ...cluster }))
   })
 }
 
 /** Whether a workload is counted with its owner, or has ended. The name of a ReplicaSet is that of its Deployment and a hash. */
-function isCovered(resource: Resource, inventory: Inventory): boolean {
+function isCovered(resource: KubernetesResource, inventory: ResourceInventory): boolean {
   if (/^(Succeeded|Failed)$/.test(resource.root.at("status", "phase")?.text ?? "")) return true
   return ownersOf(resource).some((owner) => {
     const kind = owner.at("kind")?.text ?? ""
     const name = owner.at("name")?.text ?? ""
     const owners =
       kind === "ReplicaSet" ? inventory.of("Deployment", name.replace(/-\w+$/, "")) : inventory.of(kind, name)
-    return kind === "Job" || owners.some((one) => isNear(one, resource))
+    return kind === "Job" || owners.some((one) => mayShareNamespace(one, resource))
   })
 }
 
 /** The settings and variables that a note is about. */
-const namesIn = ({ says }: Note): readonly string[] =>
+const namesIn = ({ says }: InputNote): readonly string[] =>
   (says.match(/\w+(?:\.\w+)*/g) ?? []).filter((word) => isRelevant(word) || /^[A-Z]+_\w*[A-Z]$/.test(word))
 
 const isRack = (name: string): boolean => /^broker\.rack$|_RACK$|^RACK_/.test(name)
 
-const isUnlisted = ({ pods, contained: { kind, settings } }: Server): boolean =>
+const isUnlisted = ({ pods, contained: { kind, settings } }: WorkloadServer): boolean =>
   kind === "zookeeper" && pods.length > 1 && !settings.some(({ name }) => name.startsWith("server."))
 
 /** The number of servers in the list that the images from the tutorials of Kubernetes write. */
-function sizeStated({ pod, container }: Server): number {
+function sizeStated({ pod, container }: WorkloadServer): number {
   const variable = pod.container(container).variables.findLast(({ name }) => name === "ZK_REPLICAS")
   return Number(/--servers[= ](\d+)/.exec(pod.scriptOf(container))?.[1] ?? variable?.value)
 }
 
 /** Left to itself, the official image of ZooKeeper starts a standalone server in each pod. Then one pod is all that counts. */
-function ofEnsemble(server: Server, inventory: Inventory): Server {
+function limitIfStandalone(server: WorkloadServer, inventory: ResourceInventory): WorkloadServer {
   if (!isUnlisted(server)) return server
   const { pod, pods, container } = server
   const { image, variables, mounted } = pod.container(container)
@@ -95,31 +103,35 @@ function ofEnsemble(server: Server, inventory: Inventory): Server {
   return { ...server, pods: pods.slice(0, 1) }
 }
 
-function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: Inventory): void {
+function addServer(
+  server: WorkloadServer,
+  cluster: Pick<ConfiguredProcess, "cluster">,
+  inventory: ResourceInventory,
+): void {
   const { resource, spec, container, pod, pods, contained } = server
   const { kind, version } = contained
   inventory.take(resource.type, resource.name, resource)
-  const ids = idsOf(server, inventory)
-  const edited = editsOf(server)
+  const ids = inferIds(server, inventory)
+  const edited = noteUnappliedEdits(server)
   const isAutomatic = contained.settings.some(({ name, value }) => name === "broker.id" && value === "-1")
   const own = contained.settings.filter(({ name }) => !isId(name))
   const kafkaId = own.some(({ name }) => name === "process.roles") ? "node.id" : "broker.id"
   const id = kind === "zookeeper" ? "myid" : kafkaId
   const ephemeral = ephemeralOf(server, inventory)
-  const process: Configured = {
+  const process: ConfiguredProcess = {
     kind,
     name: resource.name,
     count: pods.length,
     ...cluster,
-    ...placeOf(resource.root.at("spec", "replicas") ?? resource),
-    settings: ids?.length === 1 ? [...own, { name: id, value: String(ids[0]), ...placeOf(container) }] : own,
+    ...locationOf(resource.root.at("spec", "replicas") ?? resource),
+    settings: ids?.length === 1 ? [...own, { name: id, value: String(ids[0]), ...locationOf(container) }] : own,
     ...addressesOf(server, ids, inventory),
     ...(ids && { ids }),
     ...(version && { version }),
-    ...(ephemeral && { ephemeral: placeOf(ephemeral) }),
+    ...(ephemeral && { ephemeral: locationOf(ephemeral) }),
   }
   // A cluster's id is a Secret in most charts, and the addresses show as well which pods belong together.
-  const isAnswered = (name: string): boolean =>
+  const isResolved = (name: string): boolean =>
     /CLUSTER_ID$|^cluster\.id$/.test(name) ||
     (ids !== undefined && (isId(name) || /(BROKER|NODE|SERVER|MY)_ID(_COMMAND)?$/.test(name))) ||
     (id === "broker.id" && name.endsWith("QUORUM_VOTERS"))
@@ -127,7 +139,7 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
   const awareness = notes.find((note) => namesIn(note).some(isRack) && !note.says.includes("no effect"))
   for (const note of notes) {
     const names = namesIn(note)
-    const isCovered = names.every((name) => isAnswered(name) || (note === awareness && isRack(name)))
+    const isCovered = names.every((name) => isResolved(name) || (note === awareness && isRack(name)))
     if (names.length === 0 || !isCovered) inventory.notes.push(note)
   }
   if (
@@ -149,13 +161,16 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
     )
   inventory.run(
     resource,
-    placed(process, { resource, pods, podSpec: spec, awareness: awareness && placeOf(awareness) }, inventory),
+    assignZones(process, { resource, pods, podSpec: spec, awareness: awareness && locationOf(awareness) }, inventory),
   )
   for (const { type, name } of pod.volumes.opened) inventory.take(type, name, resource)
 }
 
 /** The place that shows that the data does not outlive the pod. */
-function ephemeralOf({ pod, container, contained }: Server, inventory: Inventory): Place | undefined {
+function ephemeralOf(
+  { pod, container, contained }: WorkloadServer,
+  inventory: ResourceInventory,
+): InputLocation | undefined {
   const { volumes } = pod
   const isLasting = (folder: string): boolean => {
     const mount = volumes.mountAt(container, folder)

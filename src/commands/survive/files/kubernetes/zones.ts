@@ -1,7 +1,7 @@
 import { groupBy } from "../../../../support/collections.ts"
-import { type Configured, type Place, placeOf, type Setting } from "../setting.ts"
+import { type ConfiguredProcess, type InputLocation, type InputSetting, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { type Inventory, meant, type Resource } from "./inventory.ts"
+import { type KubernetesResource, type ResourceInventory, resolveReference } from "./inventory.ts"
 import { settingAt, textsIn } from "./parts.ts"
 
 /** The labels that give the zone of a node (Kubernetes, `k8s.io/api/core/v1/well_known_labels.go`). */
@@ -15,7 +15,10 @@ const unawareOfZones =
   "the brokers are in known zones, but broker.rack is not set, so Kafka may put all replicas of a partition in one zone. Pass the output of kafka-topics --describe to check the real placement"
 
 /** The zone to which `nodeSelector` or a required node affinity pins a pod. Terms are alternatives, so all must agree. */
-export function pinnedZone(pod: YamlPart | undefined, labels: readonly string[] = zoneLabels): YamlPart | undefined {
+export function findPinnedZone(
+  pod: YamlPart | undefined,
+  labels: readonly string[] = zoneLabels,
+): YamlPart | undefined {
   const selected = labels.map((label) => pod?.at("nodeSelector", label)).find((one) => one?.text !== undefined)
   if (selected !== undefined) return selected
   const required = pod?.at("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
@@ -37,15 +40,15 @@ export function pinnedZone(pod: YamlPart | undefined, labels: readonly string[] 
  * The labels of an operator's racks that tell some pods apart. A label that no pod is pinned to is left out, if all are pinned to
  * another one that is finer than a region. A zone lies in one region, so leaving out the region changes nothing.
  */
-export function rackLabels(
+export function selectRackLabels(
   list: YamlPart | undefined,
   pods: readonly (YamlPart | undefined)[],
-  inventory: Inventory,
+  inventory: ResourceInventory,
 ): readonly string[] {
   const labels = textsIn(list)
   const isRegion = (label: string): boolean => label.endsWith("/region")
-  const pinned = labels.filter((label) => pods.some((pod) => pinnedZone(pod, [label])))
-  const isWhole = pinned.every((label) => pods.every((pod) => pinnedZone(pod, [label])))
+  const pinned = labels.filter((label) => pods.some((pod) => findPinnedZone(pod, [label])))
+  const isWhole = pinned.every((label) => pods.every((pod) => findPinnedZone(pod, [label])))
   if (list === undefined || !isWhole || pinned.every(isRegion) || inventory.of("Node").length > 0) return labels
   const open = labels.filter((label) => !pinned.includes(label) && !isRegion(label))
   if (open.length > 0)
@@ -57,29 +60,33 @@ export function rackLabels(
 }
 
 /** Where the pods of a process run. */
-export interface Placement {
-  readonly resource: Resource
+export interface PodPlacement {
+  readonly resource: KubernetesResource
   /** The name of each pod, in the order of the ids. */
   readonly pods: readonly string[]
   /** The part with `affinity` and `nodeSelector`. */
   readonly podSpec: YamlPart | undefined
   /** Set if the brokers get their rack from their nodes, with the labels for that if they are known. */
-  readonly awareness?: (Place & { readonly labels?: readonly string[] }) | undefined
+  readonly awareness?: (InputLocation & { readonly labels?: readonly string[] }) | undefined
 }
 
 /** Gives processes their zones, from the nodes of their pods or from the zone that they are pinned to. */
-export function placed(process: Configured, placement: Placement, inventory: Inventory): readonly Configured[] {
+export function assignZones(
+  process: ConfiguredProcess,
+  placement: PodPlacement,
+  inventory: ResourceInventory,
+): readonly ConfiguredProcess[] {
   const { resource, pods, podSpec, awareness } = placement
   if (process.count === 0 || process.settings.some(({ name }) => name === "broker.rack")) return [process]
   const labels = awareness?.labels ?? zoneLabels
   // Several labels of an operator together make the rack, while those for zones are alternatives.
   const choices = awareness?.labels === undefined ? [labels] : labels.map((label) => [label])
-  const settings = pods.map((pod): Setting | undefined => {
+  const settings = pods.map((pod): InputSetting | undefined => {
     const node = nodeOf(pod, resource, inventory)
     const parts = choices.map(
       (names) =>
         names.map((name) => node?.root.at("metadata", "labels", name)).find((one) => one?.text !== undefined) ??
-        pinnedZone(podSpec, names),
+        findPinnedZone(podSpec, names),
     )
     const isKnown = parts.every((part) => part?.text !== undefined && !/[${]/.test(part.text))
     const [setting] = isKnown ? settingAt(parts[0], awareness === undefined ? "zone" : "broker.rack", "zone") : []
@@ -90,7 +97,7 @@ export function placed(process: Configured, placement: Placement, inventory: Inv
   const roles = process.settings.find(({ name }) => name === "process.roles")?.value ?? "broker"
   if (process.kind === "broker" && roles.includes("broker")) {
     const known = settings.find((one) => one !== undefined)
-    if (awareness !== undefined && racks.has("")) inventory.note(placeOf(awareness), unknownZones)
+    if (awareness !== undefined && racks.has("")) inventory.note(locationOf(awareness), unknownZones)
     if (awareness === undefined && known !== undefined) inventory.note(known, unawareOfZones)
   }
   return [...racks.values()].map((indices) => {
@@ -105,8 +112,12 @@ export function placed(process: Configured, placement: Placement, inventory: Inv
   })
 }
 
-function nodeOf(name: string, resource: Resource, inventory: Inventory): Resource | undefined {
-  const pod = meant(inventory.of("Pod", name), resource)
+function nodeOf(
+  name: string,
+  resource: KubernetesResource,
+  inventory: ResourceInventory,
+): KubernetesResource | undefined {
+  const pod = resolveReference(inventory.of("Pod", name), resource)
   const node = inventory.take("Node", pod?.root.at("spec", "nodeName")?.text, { ...resource, namespace: undefined })
   if (pod !== undefined && node !== undefined) inventory.taken.add(pod)
   return node

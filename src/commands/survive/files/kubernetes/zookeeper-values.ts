@@ -1,9 +1,9 @@
-import { mistakeAt } from "../mistake.ts"
-import type { Described } from "../setting.ts"
+import { newInputError } from "../mistake.ts"
+import type { ClusterInput } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
-import { pods } from "./bitnami-values.ts"
-import { merged, Values, valueAt } from "./helm-values.ts"
-import { settingsIn } from "./parts.ts"
+import { readPods } from "./bitnami-values.ts"
+import { HelmValues, mergeValues, valueAt } from "./helm-values.ts"
+import { parseSettings } from "./parts.ts"
 
 const ownKeys = ["minServerId", "fourlwCommandsWhitelist", "listenOnAllIPs", "allowAnonymousLogin", "auth.quorum"]
 
@@ -13,13 +13,13 @@ export const isZooKeeperValues = (root: YamlPart): boolean =>
   ownKeys.some((key) => valueAt(root, key))
 
 /** Reads those values (bitnami/charts, `bitnami/zookeeper`). Later files win, as with `helm -f`. */
-export function zooKeeperValues(roots: readonly YamlPart[]): Described {
-  const values = new Values(roots.reduce(merged))
+export function readZooKeeperValues(roots: readonly YamlPart[]): ClusterInput {
+  const values = new HelmValues(roots.reduce(mergeValues))
   const list = values.at("extraEnvVars")?.items.find((one) => one.at("name")?.text === "ZOO_SERVERS")
   const says = "this may replace the chart's list of servers. Pass the output of helm template to be sure"
   values.note(list ?? values.at("configuration", "config", "existingConfigmap"), says, "voters")
-  const [found] = pods(values, "", { count: 1, firstId: 1 }, settingsIn(values.at("configuration", "config")))
-  if (found === undefined) throw mistakeAt(values.root, "expected a replicaCount above 0, found 0")
+  const [found] = readPods(values, "", { count: 1, firstId: 1 }, parseSettings(values.at("configuration", "config")))
+  if (found === undefined) throw newInputError(values.root, "expected a replicaCount above 0, found 0")
   const { cluster: _, ...servers } = found
   return { processes: [{ ...servers, kind: "zookeeper", name: "zookeeper" }], notes: values.notes }
 }

@@ -1,13 +1,13 @@
 // Sources: apache/kafka, BrokerApiVersionsCommand.java with `Node.toString`, and `listEndpoints` in ClusterTool.java.
-import type { Seen } from "./seen.ts"
-import type { Transcript } from "./transcript.ts"
+import type { ClusterCollector } from "./seen.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 const versionsLine = /^\S+:\d+ \(id: (\d{1,10}) rack: (.{1,255}?)(?: isFenced: (true|false))?\)(?: ->(.*))?$/
 const endpointRow = /^(\d{1,10})\s+\S+\s+\d{1,5}\s+(\S.{0,255}?)\s+(?:(fenced|unfenced)\s+)?(broker|controller)$/
 
 /** Reads the current line if it names a node in `kafka-broker-api-versions` or in `kafka-cluster list-endpoints`. */
-export function readBrokerList(lines: Transcript, seen: Seen): boolean {
-  if (/^\S+:\d+ \(id: \d/.test(lines.current)) return readVersions(lines, seen)
+export function readBrokerList(lines: TerminalTranscript, collector: ClusterCollector): boolean {
+  if (/^\S+:\d+ \(id: \d/.test(lines.current)) return readVersions(lines, collector)
   if (!/^\d+\s+\S+\s+\d+\s/.test(lines.current)) return false
   const { place } = lines
   const row = lines.unwrapped(
@@ -20,13 +20,13 @@ export function readBrokerList(lines: Transcript, seen: Seen): boolean {
   }
   const [, id, rack = "null", state, role] = row
   const node = { id: Number(id), ...place, ...(rack !== "null" && { rack }) }
-  if (role === "controller") seen.registered.set(node.id, { ...node, role: "controller" })
-  else seen.process({ ...node, role: "broker", isUp: state !== "fenced" })
-  if (state === "fenced" || role === "controller") seen.kraft ??= place
+  if (role === "controller") collector.registered.set(node.id, { ...node, role: "controller" })
+  else collector.process({ ...node, role: "broker", isUp: state !== "fenced" })
+  if (state === "fenced" || role === "controller") collector.kraft ??= place
   return true
 }
 
-function readVersions(lines: Transcript, seen: Seen): true {
+function readVersions(lines: TerminalTranscript, collector: ClusterCollector): true {
   const { place } = lines
   const head = lines.unwrapped(
     (text) =>
@@ -39,6 +39,6 @@ function readVersions(lines: Transcript, seen: Seen): true {
   const [, id, rack = "null", isFenced, answer = ""] = head
   // A broker that gave the tool no answer may still run: the cluster has just listed it.
   const state = answer.includes("ERROR") ? {} : { isUp: isFenced !== "true" }
-  seen.process({ id: Number(id), role: "broker", ...place, ...state, ...(rack !== "null" && { rack }) })
+  collector.process({ id: Number(id), role: "broker", ...place, ...state, ...(rack !== "null" && { rack }) })
   return true
 }

@@ -1,13 +1,20 @@
 // `kafka-configs --describe`. Source: apache/kafka, ConfigCommand.scala of 0.10.2, 2.2, 2.5 and 3.9.
 import { cached } from "../../../../support/collections.ts"
-import { mistakeAt } from "../mistake.ts"
-import { isRelevant, isTopicDefault, isUsedAnywhere, type Place, type Setting, topicSettings } from "../setting.ts"
-import type { Seen } from "./seen.ts"
-import { pairsIn } from "./seen-topics.ts"
-import type { Transcript } from "./transcript.ts"
+import { newInputError } from "../mistake.ts"
+import {
+  type InputLocation,
+  type InputSetting,
+  isRelevant,
+  isTopicDefault,
+  isUsedAnywhere,
+  topicSettings,
+} from "../setting.ts"
+import type { ClusterCollector } from "./seen.ts"
+import { splitPairs } from "./seen-topics.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 /** The owner of some settings. `kind` is `topic`, `broker` or one that does not matter, such as `user`. */
-interface Entity extends Place {
+interface Entity extends InputLocation {
   readonly kind: string
   /** Absent for the defaults of its kind. */
   readonly name: string | undefined
@@ -22,23 +29,23 @@ const entryStart = /^[a-zA-Z][\w.-]*=/
 
 /** Reads the headings of `kafka-configs --describe` and the settings under them. */
 export class ConfigsReader {
-  readonly #seen: Seen
+  readonly #collector: ClusterCollector
   /** The values of the settings without a heading. */
   readonly #loose = new Map<string, string>()
   #entity: Entity | undefined
 
-  constructor(seen: Seen) {
-    this.#seen = seen
+  constructor(collector: ClusterCollector) {
+    this.#collector = collector
   }
 
   /** Reads the current line if it is a heading or a setting. */
-  read(lines: Transcript): boolean {
+  read(lines: TerminalTranscript): boolean {
     if (headingStart.test(lines.current)) return this.#readHeading(lines)
     if (!entryStart.test(lines.current)) return false
     if (this.#entity === undefined && !lines.current.includes(" sensitive=")) return false
     const { place, current } = lines
     const name = current.slice(0, current.indexOf("="))
-    const entry = lines.unwrapped(entryIn, continuesEntry)
+    const entry = lines.unwrapped(parseEntry, continuesEntry)
     if (!isRelevant(name) && !(entry && isUsedAnywhere(name))) return true
     if (entry === undefined) throw lines.unreadable(`${name} with sensitive= and synonyms={…}`)
     const setting = {
@@ -51,7 +58,7 @@ export class ConfigsReader {
     else this.#take(this.#entity, [setting], true)
     const ofBrokers = entry.synonyms.find(([source, key]) => source?.includes("BROKER") && key === name)?.[2]
     if (this.#entity?.kind === "topic" && isTopicDefault(name) && ofBrokers)
-      this.#seen.behindTopic({ name, value: ofBrokers, ...place })
+      this.#collector.behindTopic({ name, value: ofBrokers, ...place })
     return true
   }
 
@@ -61,28 +68,28 @@ export class ConfigsReader {
   }
 
   /** `grep` drops the headings. A value that comes from a broker is the brokers' default, also in the output for a topic. */
-  #takeLoose(setting: Setting, source: string): void {
+  #takeLoose(setting: InputSetting, source: string): void {
     const { name, value, file, line } = setting
     const isOfBroker = /BROKER|^DEFAULT/.test(source) || !topicSettings.includes(name)
     const isSame = cached(this.#loose, name, () => value) === value
     if (isTopicDefault(name) && !(isOfBroker && isSame))
-      throw mistakeAt(
+      throw newInputError(
         setting,
         `expected a line such as "All configs for topic NAME are:" before ${name}, found none. Pass the whole output of kafka-configs --describe`,
       )
     if (!isTopicDefault(name)) {
-      this.#seen.unused.set(name, { kind: "setting", name, file, line })
+      this.#collector.unused.set(name, { kind: "setting", name, file, line })
       return
     }
-    cached(this.#seen.defaults, name, () => setting)
-    this.#seen.note(
+    cached(this.#collector.defaults, name, () => setting)
+    this.#collector.note(
       setting,
       "these lines of kafka-configs do not name their broker, so their defaults for topics are assumed for all brokers. Pass the whole output to be sure",
       null,
     )
   }
 
-  #readHeading(lines: Transcript): true {
+  #readHeading(lines: TerminalTranscript): true {
     const { place } = lines
     const found = lines.unwrapped(
       (text) => heading.exec(text) ?? headingOfDefaults.exec(text) ?? oneLine.exec(text) ?? undefined,
@@ -93,7 +100,7 @@ export class ConfigsReader {
     const [whole, kind = "", name, pairs = ""] = found
     const entity = { ...place, kind: kind.replace(/s$/, ""), name: name === "<default>" ? undefined : name }
     this.#entity = whole.endsWith("are:") ? entity : undefined
-    const settings = pairsIn(pairs).flatMap((pair) => {
+    const settings = splitPairs(pairs).flatMap((pair) => {
       const [name = "", value = ""] = pair.split("=")
       return isUsedAnywhere(name) ? [{ name, value, ...place }] : []
     })
@@ -102,23 +109,23 @@ export class ConfigsReader {
   }
 
   /** `isAnswer` says that the settings come from the process itself, which therefore runs. */
-  #take({ kind, name, file, line }: Entity, shown: readonly Setting[], isAnswer: boolean): void {
-    const seen = this.#seen
+  #take({ kind, name, file, line }: Entity, shown: readonly InputSetting[], isFromProcess: boolean): void {
+    const collector = this.#collector
     // With --all, Kafka shows these values for settings that are not set.
     const settings = shown.filter(({ value }) => !["", "null", "-1"].includes(value))
-    if (kind === "topic" && name !== undefined) seen.topics.settings(name, settings, { file, line })
+    if (kind === "topic" && name !== undefined) collector.topics.settings(name, settings, { file, line })
     if (kind !== "broker") return
-    if (name === undefined) for (const setting of settings) seen.defaults.set(setting.name, setting)
+    if (name === undefined) for (const setting of settings) collector.defaults.set(setting.name, setting)
     else if (/^\d{1,10}$/.test(name)) {
       const rack = settings.find((one) => one.name === "broker.rack")?.value
-      seen.kraft ??= settings.some((one) => one.name === "process.roles") ? { file, line } : undefined
-      seen.process({
+      collector.kraft ??= settings.some((one) => one.name === "process.roles") ? { file, line } : undefined
+      collector.process({
         id: Number(name),
         role: "broker",
         file,
         line,
         settings,
-        ...(isAnswer && { isUp: true }),
+        ...(isFromProcess && { isUp: true }),
         ...(rack && { rack }),
       })
     }
@@ -139,7 +146,7 @@ interface Entry {
 }
 
 /** The first synonym is the source of the value. */
-function entryIn(text: string): Entry | undefined {
+function parseEntry(text: string): Entry | undefined {
   const marks = /sensitive=(?:true|false)\s*synonyms=\{([A-Z_]*)/.exec(text)
   if (marks === null) return undefined
   const items = text.slice(text.indexOf("{", marks.index) + 1).replaceAll(/\s/g, "")

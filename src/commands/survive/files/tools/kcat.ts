@@ -1,12 +1,12 @@
 // `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and `metadata_print_json` in json.c.
 
 import * as z from "zod"
-import { mistakeAt } from "../mistake.ts"
-import type { ObservedPartition, Place } from "../setting.ts"
-import type { Seen } from "./seen.ts"
-import { partial } from "./seen.ts"
-import { isWhole } from "./seen-topics.ts"
-import type { Transcript } from "./transcript.ts"
+import { newInputError } from "../mistake.ts"
+import type { InputLocation, ObservedPartition } from "../setting.ts"
+import type { ClusterCollector } from "./seen.ts"
+import { partialListingNote } from "./seen.ts"
+import { isConsistent } from "./seen-topics.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 const partitionLine =
   /^partition ?(\d{1,9}), ?leader ?(-1|\d{1,10}), ?replicas:([\d, ]*?), ?isrs:([\d ]*(?:, ?\d+)*)(?:, ?([A-Z][a-z]+: ?[A-Za-z -]+))?$/
@@ -15,20 +15,20 @@ const expectedPartition = "a partition of a topic, with its leader and ISR among
 
 /** Reads the lines of one run of `kcat -L`, and the runs after it. */
 export class KcatReader {
-  readonly #seen: Seen
+  readonly #collector: ClusterCollector
   /** The brokers that the current run lists. Only running brokers are in Kafka's metadata. */
   readonly #brokers = new Set<number>()
   readonly #down = new Set<number>()
   #brokerCount: number | undefined
-  #topicsLeft: { count: number; readonly place: Place } | undefined
+  #topicsLeft: { count: number; readonly place: InputLocation } | undefined
   #topic: string | undefined
 
-  constructor(seen: Seen) {
-    this.#seen = seen
+  constructor(collector: ClusterCollector) {
+    this.#collector = collector
   }
 
   /** Reads the current line if it is one of kcat's. */
-  read(lines: Transcript): boolean {
+  read(lines: TerminalTranscript): boolean {
     const { current, place } = lines
     if (/^partition \d+,/.test(current)) return this.#readPartition(lines)
     if (current.startsWith("{") && /^\{\s*"(?:originating_broker|brokers)"/.test(lines.rest.trimStart()))
@@ -45,7 +45,8 @@ export class KcatReader {
 
   /** Ends the current run. */
   end(): void {
-    if (this.#topicsLeft !== undefined && this.#topicsLeft.count > 0) this.#seen.note(this.#topicsLeft.place, cutOff)
+    if (this.#topicsLeft !== undefined && this.#topicsLeft.count > 0)
+      this.#collector.note(this.#topicsLeft.place, cutOff)
     this.#topicsLeft = undefined
     this.#topic = undefined
     this.#brokerCount = undefined
@@ -59,22 +60,22 @@ export class KcatReader {
   }
 
   /** The output is cut off until it has counted its topics. */
-  #beginText(brokerCount: number, place: Place): void {
+  #beginText(brokerCount: number, place: InputLocation): void {
     this.#begin(brokerCount)
     this.#topicsLeft = { count: 1, place }
   }
 
-  #countTopics(count: number, place: Place): void {
-    if (this.#brokers.size < (this.#brokerCount ?? 0)) this.#seen.note(place, cutOff)
+  #countTopics(count: number, place: InputLocation): void {
+    if (this.#brokers.size < (this.#brokerCount ?? 0)) this.#collector.note(place, cutOff)
     this.#topicsLeft = { count, place }
   }
 
-  #broker(id: number, place: Place): void {
+  #broker(id: number, place: InputLocation): void {
     this.#brokers.add(id)
-    this.#seen.process({ id, role: "broker", isUp: true, ...place })
+    this.#collector.process({ id, role: "broker", isUp: true, ...place })
   }
 
-  #readTopic(lines: Transcript): void {
+  #readTopic(lines: TerminalTranscript): void {
     const { place } = lines
     const [, name = "", count] =
       lines.unwrapped(
@@ -86,13 +87,14 @@ export class KcatReader {
     this.#heading(name, Number(count), place)
   }
 
-  #heading(name: string, partitionCount: number, place: Place): void {
+  #heading(name: string, partitionCount: number, place: InputLocation): void {
     this.#topic = name
-    if (partitionCount > 0) this.#seen.topics.heading(name, { ...place, partitionCount })
-    else this.#seen.note(place, "kcat shows an error instead of the partitions of a topic. That topic is not checked")
+    if (partitionCount > 0) this.#collector.topics.heading(name, { ...place, partitionCount })
+    else
+      this.#collector.note(place, "kcat shows an error instead of the partitions of a topic. That topic is not checked")
   }
 
-  #readPartition(lines: Transcript): true {
+  #readPartition(lines: TerminalTranscript): true {
     const { place } = lines
     const found = lines.unwrapped(
       (text) => {
@@ -108,16 +110,16 @@ export class KcatReader {
   }
 
   #whole(index: number, leader: number, all: string, inSync: string): ObservedPartition | undefined {
-    const replicas = this.#seen.topics.ids(all)
-    const isr = this.#seen.topics.ids(inSync)
+    const replicas = this.#collector.topics.ids(all)
+    const isr = this.#collector.topics.ids(inSync)
     const partition = replicas && isr && { index, leader: leader < 0 ? null : leader, replicas, isr }
-    return partition && isWhole(partition) ? partition : undefined
+    return partition && isConsistent(partition) ? partition : undefined
   }
 
-  #partition(topic: string, partition: ObservedPartition, error: string | undefined, place: Place): void {
-    this.#seen.topics.partition(topic, partition, place)
+  #partition(topic: string, partition: ObservedPartition, error: string | undefined, place: InputLocation): void {
+    this.#collector.topics.partition(topic, partition, place)
     if (error?.includes("Replica not available"))
-      this.#seen.note(
+      this.#collector.note(
         place,
         "kcat may leave out replicas that are down. Pass the output of kafka-topics --describe instead",
       )
@@ -125,24 +127,24 @@ export class KcatReader {
     for (const id of partition.replicas) {
       if (this.#brokers.has(id) || this.#down.has(id)) continue
       this.#down.add(id)
-      this.#seen.process({ id, role: "broker", isUp: false, ...place })
+      this.#collector.process({ id, role: "broker", isUp: false, ...place })
     }
   }
 
-  #readJson(lines: Transcript): true {
+  #readJson(lines: TerminalTranscript): true {
     const { place, rest } = lines
     const end = endOfObject(rest)
-    const { brokers, topics, query } = checked(listing, parsed(rest.slice(0, end).replaceAll("\n", "")), place)
-    if ((query?.topic ?? "*") !== "*") this.#seen.note(place, partial)
+    const { brokers, topics, query } = validate(listing, tryParseJson(rest.slice(0, end).replaceAll("\n", "")), place)
+    if ((query?.topic ?? "*") !== "*") this.#collector.note(place, partialListingNote)
     this.#begin(brokers.length)
     for (const { id } of brokers) this.#broker(id, place)
     for (const one of topics) {
-      const { topic, partitions } = checked(listedTopic, one, place)
+      const { topic, partitions } = validate(listedTopic, one, place)
       this.#heading(topic, partitions.length, place)
       for (const { partition: index, leader, replicas, isrs, error } of partitions) {
         const partition = this.#whole(index, leader, listOf(replicas), listOf(isrs))
         if (partition === undefined)
-          throw mistakeAt(place, `expected ${expectedPartition}, found another partition ${index} of ${topic}`)
+          throw newInputError(place, `expected ${expectedPartition}, found another partition ${index} of ${topic}`)
         this.#partition(topic, partition, error, place)
       }
     }
@@ -172,16 +174,16 @@ const listedTopic = z.object({
 
 const listOf = (list: z.infer<typeof ids>): string => list.map(({ id }) => id).join()
 
-function checked<T>(schema: z.ZodType<T>, value: unknown, place: Place): T {
+function validate<T>(schema: z.ZodType<T>, value: unknown, place: InputLocation): T {
   const { data } = schema.safeParse(value)
   if (data !== undefined) return data
-  throw mistakeAt(
+  throw newInputError(
     place,
     "expected the JSON of kcat -L -J, found JSON that is truncated or edited. Pass the whole output",
   )
 }
 
-function parsed(json: string): unknown {
+function tryParseJson(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch {

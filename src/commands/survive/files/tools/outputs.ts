@@ -1,12 +1,12 @@
-import { type Described, isRelevant } from "../setting.ts"
+import { type ClusterInput, isRelevant } from "../setting.ts"
 import { readBrokerList } from "./broker-list.ts"
 import { ConfigsReader } from "./configs.ts"
 import { KcatReader } from "./kcat.ts"
 import { QuorumReader } from "./quorum.ts"
 import { ReplicaListReader } from "./replica-list.ts"
-import { partial, Seen } from "./seen.ts"
+import { ClusterCollector, partialListingNote } from "./seen.ts"
 import { readTopicList } from "./topic-list.ts"
-import { plain, Transcript } from "./transcript.ts"
+import { TerminalTranscript, toPlainText } from "./transcript.ts"
 
 const signs = new RegExp(
   [
@@ -25,7 +25,7 @@ const signs = new RegExp(
 
 /** Whether a text has output of one of Kafka's tools outside its comments. */
 export function isToolOutput(written: string): boolean {
-  const text = plain(written)
+  const text = toPlainText(written)
   signs.lastIndex = 0
   for (;;) {
     const at = signs.exec(text)?.index
@@ -43,32 +43,41 @@ const strayData = /\b(?:Isr|isrs|PartitionCount|ReplicationFactor):|\bLeader: ?\
 
 /** Reads what Kafka's tools and kcat printed about one running cluster, as it was saved or copied from a terminal. */
 export class ToolOutputs {
-  readonly #seen = new Seen()
+  readonly #collector = new ClusterCollector()
 
   /** Reads one file, which may have the output of several tools. False if it has none. */
   read(text: string, file: string): boolean {
-    const seen = this.#seen
-    const lines = new Transcript(plain(text), file)
-    const readers = [new ReplicaListReader(seen), new KcatReader(seen), new ConfigsReader(seen), new QuorumReader(seen)]
+    const collector = this.#collector
+    const lines = new TerminalTranscript(toPlainText(text), file)
+    const readers = [
+      new ReplicaListReader(collector),
+      new KcatReader(collector),
+      new ConfigsReader(collector),
+      new QuorumReader(collector),
+    ]
     let hasData = false
     while (lines.advance()) {
       const { current } = lines
-      if (!current.startsWith("Topic:")) noteSelection(lines, seen)
+      if (!current.startsWith("Topic:")) noteSelection(lines, collector)
       if (current === "" || logLine.test(current)) continue
       if (!current.startsWith("Topic:") && commandLine.test(current) && !strayData.test(current))
         for (const reader of readers) reader.end()
       else if (current.startsWith("#")) continue
-      else if (readTopicList(lines, seen) || readBrokerList(lines, seen) || readers.some((one) => one.read(lines)))
+      else if (
+        readTopicList(lines, collector) ||
+        readBrokerList(lines, collector) ||
+        readers.some((one) => one.read(lines))
+      )
         hasData = true
-      else checkOther(lines, seen)
+      else checkOther(lines, collector)
     }
     for (const reader of readers) reader.end()
     return hasData
   }
 
   /** The cluster that all files show together. */
-  described(): Described {
-    return this.#seen.described()
+  described(): ClusterInput {
+    return this.#collector.described()
   }
 }
 
@@ -79,24 +88,24 @@ const omission =
 const loggedFailure = /^\S+ \S+ ERROR \S*Exception/
 
 /** The command, or a mark between the lines, may show that a listing is not whole. */
-function noteSelection({ current, place }: Transcript, seen: Seen): void {
+function noteSelection({ current, place }: TerminalTranscript, collector: ClusterCollector): void {
   const start = current.slice(0, 1000)
-  if (selecting.test(start)) seen.note(place, partial)
-  if (omission.test(start)) seen.note(place, "lines of the output are missing here. Pass the whole output")
+  if (selecting.test(start)) collector.note(place, partialListingNote)
+  if (omission.test(start)) collector.note(place, "lines of the output are missing here. Pass the whole output")
   if (failure.test(start) || loggedFailure.test(start))
-    seen.note(place, "a tool reported an error, so its output may be incomplete. Run it again")
+    collector.note(place, "a tool reported an error, so its output may be incomplete. Run it again")
 }
 
 /** Prompts and remarks are skipped, but no line that may hold a fact. */
-function checkOther(lines: Transcript, seen: Seen): void {
+function checkOther(lines: TerminalTranscript, collector: ClusterCollector): void {
   const { current, place } = lines
   if (strayData.test(current) || /partition \d+, leader|"originating_broker"/.test(current))
     throw lines.unreadable("a whole line of kafka-topics --describe or kcat -L")
   if (current.startsWith("Topic:") || "Topic".startsWith(current))
-    seen.note(place, "a topic's line is truncated. Pass the whole output")
+    collector.note(place, "a topic's line is truncated. Pass the whole output")
   const hasSetting = current.split(",").some((part) => isRelevant(/^([\w.]+) ?=/.exec(part)?.[1] ?? ""))
   if (hasSetting || current.includes(" synonyms={"))
-    seen.note(
+    collector.note(
       place,
       "a setting in the tool output belongs to no topic or broker, and is ignored. Pass properties as a separate file",
     )

@@ -1,8 +1,8 @@
 // `kafka-metadata-quorum describe`. Source: apache/kafka, MetadataQuorumCommand.java.
-import { mistakeAt } from "../mistake.ts"
-import type { Observed, Place } from "../setting.ts"
-import type { Seen } from "./seen.ts"
-import type { Transcript } from "./transcript.ts"
+import { newInputError } from "../mistake.ts"
+import type { InputLocation, ObservedProcess } from "../setting.ts"
+import type { ClusterCollector } from "./seen.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 /** The default of `controller.quorum.fetch.timeout.ms`. A running replica fetches several times within it. */
 const fetchTimeout = 2000
@@ -12,7 +12,7 @@ const replicaRow =
   /^(\d{1,10})\s+(?:[\w-]{22}\s+)?(-?\d+)\s+(-?\d+)\s+(-?\d+)( ms ago)?\s+(-?\d+)(?: ms ago)?\s*(Leader|Follower|Observer)$/
 
 /** How far a node follows the quorum. Its times are negated if they are ages, so that a later time is always greater. */
-export interface Progress {
+export interface VoterProgress {
   readonly status: string
   readonly endOffset: number
   readonly lag: number
@@ -21,25 +21,25 @@ export interface Progress {
 }
 
 /** A row of `--replication`. */
-interface Replica extends Progress, Place {
+interface Replica extends VoterProgress, InputLocation {
   readonly id: number
 }
 
 /** Reads the lines of `--status` and the table of `--replication`. */
 export class QuorumReader {
-  readonly #seen: Seen
+  readonly #collector: ClusterCollector
   readonly #status = new Map<string, number>()
-  #statusPlace: Place | undefined
+  #statusPlace: InputLocation | undefined
   #replicas: Replica[] = []
   /** Set while the rows of a table are expected. */
-  #table: Place | undefined
+  #table: InputLocation | undefined
 
-  constructor(seen: Seen) {
-    this.#seen = seen
+  constructor(collector: ClusterCollector) {
+    this.#collector = collector
   }
 
   /** Reads the current line if it belongs to one of the two outputs. */
-  read(lines: Transcript): boolean {
+  read(lines: TerminalTranscript): boolean {
     const { current, place } = lines
     if (/^NodeId\s+(?:DirectoryId\s+)?LogEndOffset/.test(current)) {
       this.end()
@@ -50,9 +50,9 @@ export class QuorumReader {
     const [, name, value = ""] = statusLine.exec(current) ?? []
     if (name === undefined) return false
     if (name === "ClusterId") this.#takeClusterId(value, place)
-    else if (name === "CurrentVoters") this.#takeVoters(idsIn(lines), place)
+    else if (name === "CurrentVoters") this.#takeVoters(parseIds(lines), place)
     else if (name.endsWith("Observers"))
-      for (const id of idsIn(lines)) this.#seen.process({ id, role: "observer", ...place })
+      for (const id of parseIds(lines)) this.#collector.process({ id, role: "observer", ...place })
     else {
       this.#status.set(name, Number(value))
       this.#statusPlace ??= place
@@ -63,18 +63,18 @@ export class QuorumReader {
   /** Ends the output of one command. */
   end(): void {
     if (this.#statusPlace !== undefined)
-      this.#seen.note(this.#statusPlace, "the quorum status has no CurrentVoters line. Pass the whole output")
+      this.#collector.note(this.#statusPlace, "the quorum status has no CurrentVoters line. Pass the whole output")
     this.#statusPlace = undefined
     if (this.#table !== undefined && this.#replicas.length === 0)
-      this.#seen.note(this.#table, "the quorum's replication table has no rows. Pass the whole output")
+      this.#collector.note(this.#table, "the quorum's replication table has no rows. Pass the whole output")
     this.#table = undefined
     const replicas = this.#replicas
     const [leader] = replicas
     if (leader === undefined) return
     this.#replicas = []
     if (leader.status !== "Leader")
-      throw mistakeAt(leader, "expected the leader in the first row, found another node. Pass the whole table")
-    const observed = (replica: Replica): Observed => {
+      throw newInputError(leader, "expected the leader in the first row, found another node. Pass the whole table")
+    const observed = (replica: Replica): ObservedProcess => {
       const { id, status, file, line } = replica
       const isUp = keepsUp(replica, leader)
       return {
@@ -86,37 +86,41 @@ export class QuorumReader {
       }
     }
     const all = replicas.map(observed)
-    this.#seen.voters(
+    this.#collector.voters(
       all.filter(({ role }) => role === "controller"),
       { file: leader.file, line: leader.line },
     )
     // A node that got a new disk is listed with its old directory too.
     const running = new Set(all.filter(({ role, isUp }) => role === "observer" && isUp).map(({ id }) => id))
-    for (const one of all) if (one.role === "observer" && (one.isUp || !running.has(one.id))) this.#seen.process(one)
+    for (const one of all)
+      if (one.role === "observer" && (one.isUp || !running.has(one.id))) this.#collector.process(one)
   }
 
-  #takeClusterId(id: string, place: Place): void {
-    if ((this.#seen.clusterId ?? id) !== id)
-      throw mistakeAt(place, "expected the output of one cluster, found a second ClusterId. Pass one cluster at a time")
-    this.#seen.clusterId = id
+  #takeClusterId(id: string, place: InputLocation): void {
+    if ((this.#collector.clusterId ?? id) !== id)
+      throw newInputError(
+        place,
+        "expected the output of one cluster, found a second ClusterId. Pass one cluster at a time",
+      )
+    this.#collector.clusterId = id
   }
 
-  #takeVoters(ids: readonly number[], place: Place): void {
+  #takeVoters(ids: readonly number[], place: InputLocation): void {
     this.#statusPlace = undefined
     this.end()
     const lag = this.#status.get("MaxFollowerLag")
     const lagTime = this.#status.get("MaxFollowerLagTimeMs") ?? -1
     const allKeepUp = lagTime < 0 ? lag === 0 : lagTime <= fetchTimeout
-    if (!allKeepUp && lag !== undefined) this.#seen.laggingVoter = place
+    if (!allKeepUp && lag !== undefined) this.#collector.laggingVoter = place
     const isUp = (id: number): boolean => allKeepUp || id === this.#status.get("LeaderId")
-    this.#seen.voters(
+    this.#collector.voters(
       ids.map((id) => ({ id, role: "controller", ...place, ...(isUp(id) && { isUp: true }) })),
       place,
     )
     this.#status.clear()
   }
 
-  #readRow(lines: Transcript): true {
+  #readRow(lines: TerminalTranscript): true {
     const { place } = lines
     const row = lines.unwrapped(
       (text) => replicaRow.exec(text) ?? undefined,
@@ -142,7 +146,7 @@ export class QuorumReader {
 }
 
 /** A voter that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node lags. */
-export function keepsUp(replica: Progress, leader: Progress): boolean | undefined {
+export function keepsUp(replica: VoterProgress, leader: VoterProgress): boolean | undefined {
   if (replica === leader) return true
   if (replica.endOffset < 0) return false
   if (leader.fetched === undefined) return replica.lag === 0 ? true : undefined
@@ -151,7 +155,7 @@ export function keepsUp(replica: Progress, leader: Progress): boolean | undefine
 }
 
 /** The ids in `[1,2,3]`, or from 3.9 on in `[{"id": 1, "directoryId": …}, …]`. */
-function idsIn(lines: Transcript): readonly number[] {
+function parseIds(lines: TerminalTranscript): readonly number[] {
   const ids = lines.unwrapped(
     (text) => {
       const list = text.slice(text.indexOf(":") + 1).replaceAll(/\s/g, "")

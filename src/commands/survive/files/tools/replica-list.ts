@@ -1,9 +1,9 @@
 import * as z from "zod"
 import { groupBy } from "../../../../support/collections.ts"
-import { mistakeAt } from "../mistake.ts"
-import type { Place } from "../setting.ts"
-import type { Seen } from "./seen.ts"
-import type { Transcript } from "./transcript.ts"
+import { newInputError } from "../mistake.ts"
+import type { InputLocation } from "../setting.ts"
+import type { ClusterCollector } from "./seen.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 // `confluent kafka replica list` and `replica status list`, as a table or as JSON. Source: confluentinc/cli, the expected
 // outputs in `test/fixtures/output/kafka/replica`.
@@ -23,7 +23,7 @@ const row = z.object({
   observer: flag.optional(),
 })
 
-type Replica = z.infer<typeof row> & Place
+type Replica = z.infer<typeof row> & InputLocation
 
 /** One name for a column and its field, in all releases: `In ISR` and `is_in_isr`, `Broker ID` and `broker`. */
 const keyOf = (name: string): string =>
@@ -36,16 +36,16 @@ const expected = "a replica with its topic, partition and broker, and whether it
 
 /** Reads the replicas that Confluent's CLI lists, one in each row. */
 export class ReplicaListReader {
-  readonly #seen: Seen
+  readonly #collector: ClusterCollector
   #columns: readonly string[] = []
   #replicas: Replica[] = []
 
-  constructor(seen: Seen) {
-    this.#seen = seen
+  constructor(collector: ClusterCollector) {
+    this.#collector = collector
   }
 
   /** Reads the current line if it belongs to such a list. */
-  read(lines: Transcript): boolean {
+  read(lines: TerminalTranscript): boolean {
     const { current } = lines
     if (current.startsWith("[") && /^\s*\[\s*\{[^}]{0,1000}"is_in_isr"/.test(lines.rest)) return this.#readJson(lines)
     if (!current.includes("|")) return false
@@ -68,9 +68,9 @@ export class ReplicaListReader {
       const place = { file: replicas[0].file, line: replicas[0].line }
       const partitions = groupBy(replicas, (one) => one.partition)
       const partitionCount = replicas.reduce((most, one) => Math.max(most, one.partition + 1), 0)
-      this.#seen.topics.heading(name, { ...place, partitionCount, tool: "Confluent's CLI" })
+      this.#collector.topics.heading(name, { ...place, partitionCount, tool: "Confluent's CLI" })
       if (new Set([...partitions.values()].map(({ length }) => length)).size > 1)
-        this.#seen.note(
+        this.#collector.note(
           place,
           "the partitions of a topic differ in their number of rows. Pass the whole output",
           "anything",
@@ -79,27 +79,34 @@ export class ReplicaListReader {
         const ids = (test: (one: Replica) => boolean): number[] => [
           ...new Set(all.filter(test).map((one) => one.broker)),
         ]
-        const copies = ids((one) => one.inisr || one.leader || one.observer !== true)
+        const replicaIds = ids((one) => one.inisr || one.leader || one.observer !== true)
         const [leader = null] = ids((one) => one.leader)
-        if (copies.length > 0)
-          this.#seen.topics.partition(name, { index, leader, replicas: copies, isr: ids((one) => one.inisr) }, place)
+        if (replicaIds.length > 0)
+          this.#collector.topics.partition(
+            name,
+            { index, leader, replicas: replicaIds, isr: ids((one) => one.inisr) },
+            place,
+          )
       }
     }
     this.#replicas = []
     this.#columns = []
   }
 
-  #take(fields: readonly (readonly [string, unknown])[], lines: Transcript): void {
+  #take(fields: readonly (readonly [string, unknown])[], lines: TerminalTranscript): void {
     const { data } = row.safeParse(Object.fromEntries(fields.map(([name, value]) => [keyOf(name), String(value)])))
     if (data === undefined) throw lines.unreadable(expected)
-    this.#seen.clusterId ||= data.cluster || undefined
-    if (data.cluster && data.cluster !== this.#seen.clusterId)
-      throw mistakeAt(lines.place, "expected the output of one cluster, found a second one. Pass one cluster at a time")
+    this.#collector.clusterId ||= data.cluster || undefined
+    if (data.cluster && data.cluster !== this.#collector.clusterId)
+      throw newInputError(
+        lines.place,
+        "expected the output of one cluster, found a second one. Pass one cluster at a time",
+      )
     this.#replicas.push({ ...data, ...lines.place })
   }
 
   /** No value in that JSON has a bracket. */
-  #readJson(lines: Transcript): true {
+  #readJson(lines: TerminalTranscript): true {
     const end = lines.rest.indexOf("]")
     let items: readonly unknown[]
     try {

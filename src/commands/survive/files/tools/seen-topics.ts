@@ -1,12 +1,12 @@
-import { mistakeAt } from "../mistake.ts"
+import { newInputError } from "../mistake.ts"
 import {
   type ConfiguredTopic,
-  type Gap,
+  type InputGap,
+  type InputLocation,
+  type InputSetting,
   type ObservedPartition,
-  type Place,
-  type Setting,
   topicFieldsFrom,
-  type Unused,
+  type UnusedInput,
 } from "../setting.ts"
 
 /** These bound the memory that a huge or corrupt input can take. */
@@ -14,36 +14,36 @@ const idsMax = 1000
 const cachedListsMax = 1_000_000
 
 /** The first line of a topic in `kafka-topics --describe` or `kcat -L`. */
-export interface Heading extends Place {
+export interface TopicHeading extends InputLocation {
   readonly partitionCount: number
   readonly id?: string
   readonly replicationFactor?: string
   /** Absent if the tool shows no settings. */
-  readonly settings?: readonly Setting[]
+  readonly settings?: readonly InputSetting[]
   /** The tool, if it shows no settings and is not kcat. */
   readonly tool?: string
   readonly isDeleted?: boolean
 }
 
-interface Topic extends Place {
+interface Topic extends InputLocation {
   readonly name: string
-  heading?: Heading
+  heading?: TopicHeading
   /** By index, with gaps. */
   readonly partitions: ObservedPartition[]
   /** From `kafka-configs`. */
-  settings?: readonly Setting[]
+  settings?: readonly InputSetting[]
   hasObservers?: true
 }
 
 const twice = "the outputs show a topic more than once, in different states. The last one is used. Pass one state"
 
 /** The topics that the outputs of tools have shown. */
-export class SeenTopics {
+export class TopicCollector {
   readonly #topics = new Map<string, Topic>()
   readonly #lists = new Map<string, readonly number[]>()
-  readonly #note: (place: Place, says: string, gap?: Gap) => void
+  readonly #note: (place: InputLocation, says: string, gap?: InputGap) => void
 
-  constructor(note: (place: Place, says: string, gap?: Gap) => void) {
+  constructor(note: (place: InputLocation, says: string, gap?: InputGap) => void) {
     this.#note = note
   }
 
@@ -60,7 +60,7 @@ export class SeenTopics {
     return ids
   }
 
-  heading(name: string, heading: Heading): void {
+  heading(name: string, heading: TopicHeading): void {
     const topic = this.#topic(name, heading)
     const known = topic.heading
     topic.heading = known === undefined ? heading : { ...known, ...heading }
@@ -71,7 +71,7 @@ export class SeenTopics {
     }
     if (known === undefined) return
     if (known.id !== undefined && heading.id !== undefined && known.id !== heading.id)
-      throw mistakeAt(
+      throw newInputError(
         heading,
         `expected the output of one cluster, found topic ${name} with another TopicId than at ${known.file}:${known.line}. Pass one cluster at a time`,
       )
@@ -81,7 +81,7 @@ export class SeenTopics {
     if (topic.partitions.length > heading.partitionCount) topic.partitions.length = heading.partitionCount
   }
 
-  partition(name: string, partition: ObservedPartition, place: Place, hasObservers = false): void {
+  partition(name: string, partition: ObservedPartition, place: InputLocation, hasObservers = false): void {
     const topic = this.#topic(name, place)
     const known = topic.partitions[partition.index]
     if (known !== undefined && stateOf(known) !== stateOf(partition)) this.#note(place, twice)
@@ -90,7 +90,7 @@ export class SeenTopics {
   }
 
   /** Takes the settings that `kafka-configs` shows for a topic. */
-  settings(name: string, settings: readonly Setting[], place: Place): void {
+  settings(name: string, settings: readonly InputSetting[], place: InputLocation): void {
     const topic = this.#topic(name, place)
     const earlier = [...(topic.settings ?? []), ...(topic.heading?.settings ?? [])]
     if (settings.some((one) => contradicts(earlier, one))) this.#note(place, twice)
@@ -98,9 +98,9 @@ export class SeenTopics {
   }
 
   /** The topics, with a note for each kind of gap in them. */
-  described(): { readonly topics: readonly ConfiguredTopic[]; readonly unused: readonly Unused[] } {
+  described(): { readonly topics: readonly ConfiguredTopic[]; readonly unused: readonly UnusedInput[] } {
     const topics: ConfiguredTopic[] = []
-    const unused: Unused[] = []
+    const unused: UnusedInput[] = []
     for (const topic of this.#topics.values()) {
       const { name, file, line, heading } = topic
       if (heading?.isDeleted) unused.push({ kind: "deleted topic", name, file, line })
@@ -115,13 +115,15 @@ export class SeenTopics {
     const partitions = Object.values(topic.partitions)
     this.#noteGaps(topic, partitions.length)
     const fewest = partitions.reduce((least, { replicas }) => Math.min(least, replicas.length), Infinity)
-    const copies = (hasObservers ? undefined : heading?.replicationFactor) ?? (partitions[0] && String(fewest))
+    const replicaCount = (hasObservers ? undefined : heading?.replicationFactor) ?? (partitions[0] && String(fewest))
     const settings = [...(topic.settings ?? []), ...(heading?.settings ?? [])]
     return {
       name,
       file,
       line,
-      ...(copies !== undefined && { replicationFactor: { name: "ReplicationFactor", value: copies, file, line } }),
+      ...(replicaCount !== undefined && {
+        replicationFactor: { name: "ReplicationFactor", value: replicaCount, file, line },
+      }),
       ...topicFieldsFrom((wanted) => settings.find(isNamed(wanted))),
       ...(partitions.length > 0 && { partitions }),
     }
@@ -150,7 +152,7 @@ export class SeenTopics {
       )
   }
 
-  #topic(name: string, { file, line }: Place): Topic {
+  #topic(name: string, { file, line }: InputLocation): Topic {
     const known = this.#topics.get(name)
     if (known !== undefined) return known
     const topic = { name, file, line, partitions: [] }
@@ -160,15 +162,15 @@ export class SeenTopics {
 }
 
 /** Splits `a=1,b=2`. A value may have a comma too, as in `cleanup.policy=compact,delete`. */
-export const pairsIn = (text: string): readonly string[] =>
+export const splitPairs = (text: string): readonly string[] =>
   text.split(/,(?! ?(?:compact|delete)\s*(?:,|$))/).map((pair) => pair.trim())
 
 /** Whether the leader and the ISR are among the replicas. A line that was cut off or changed often fails this. */
-export const isWhole = ({ leader, replicas, isr }: ObservedPartition): boolean =>
+export const isConsistent = ({ leader, replicas, isr }: ObservedPartition): boolean =>
   replicas.length > 0 && (leader === null || replicas.includes(leader)) && isr.every((id) => replicas.includes(id))
 
-const isNamed = (wanted: string) => (setting: Setting) => setting.name === wanted
-const contradicts = (settings: readonly Setting[] | undefined, { name, value }: Setting): boolean =>
+const isNamed = (wanted: string) => (setting: InputSetting) => setting.name === wanted
+const contradicts = (settings: readonly InputSetting[] | undefined, { name, value }: InputSetting): boolean =>
   settings?.some((other) => other.name === name && other.value !== value) ?? false
-const valuesOf = (settings: readonly Setting[]): string => settings.map(({ name, value }) => name + value).join()
+const valuesOf = (settings: readonly InputSetting[]): string => settings.map(({ name, value }) => name + value).join()
 const stateOf = ({ leader, replicas, isr }: ObservedPartition): string => `${leader} ${replicas} ${[...isr].sort()}`

@@ -1,33 +1,42 @@
-import type { Described, Gap, Note, Observed, Place, Setting, Unused } from "../setting.ts"
-import { SeenTopics } from "./seen-topics.ts"
+import type {
+  ClusterInput,
+  InputGap,
+  InputLocation,
+  InputNote,
+  InputSetting,
+  ObservedProcess,
+  UnusedInput,
+} from "../setting.ts"
+import { TopicCollector } from "./seen-topics.ts"
 
-export const partial = "the command lists only some of the topics or partitions. Pass the output for all topics"
+export const partialListingNote =
+  "the command lists only some of the topics or partitions. Pass the output for all topics"
 
 /** The running cluster, as far as the outputs of tools have shown it. If two outputs differ, the later one wins with a note. */
-export class Seen {
-  readonly topics = new SeenTopics((place, says, gap) => this.note(place, says, gap))
-  readonly defaults = new Map<string, Setting>()
+export class ClusterCollector {
+  readonly topics = new TopicCollector((place, says, gap) => this.note(place, says, gap))
+  readonly defaults = new Map<string, InputSetting>()
   /** The settings that belong to no known broker, by name. */
-  readonly unused = new Map<string, Unused>()
+  readonly unused = new Map<string, UnusedInput>()
   /** The first output that only a cluster without ZooKeeper gives. */
-  kraft: Place | undefined
+  kraft: InputLocation | undefined
   clusterId: string | undefined
   /** Controllers that have registered. They count as voters unless an output lists the voters. */
-  readonly registered = new Map<number, Observed>()
+  readonly registered = new Map<number, ObservedProcess>()
   /** Set if an output shows that some voter lags, but not which. */
-  laggingVoter: Place | undefined
+  laggingVoter: InputLocation | undefined
   #hasVoters = false
-  readonly #behindTopics = new Map<string, Setting>()
-  readonly #processes = new Map<string, Observed>()
-  readonly #notes = new Map<string, Note>()
+  readonly #behindTopics = new Map<string, InputSetting>()
+  readonly #processes = new Map<string, ObservedProcess>()
+  readonly #notes = new Map<string, InputNote>()
 
   /** Keeps a note, at the first place that has its cause. It can make a verdict undecided, unless `gap` is null. */
-  note({ file, line }: Place, says: string, gap: Gap | null = "unseen"): void {
+  note({ file, line }: InputLocation, says: string, gap: InputGap | null = "unseen"): void {
     if (!this.#notes.has(says)) this.#notes.set(says, { file, line, says, ...(gap && { gap }) })
   }
 
   /** Takes the brokers' value that the output for a topic shows. The brokers' own output wins over it. */
-  behindTopic(setting: Setting): void {
+  behindTopic(setting: InputSetting): void {
     const { name, value } = setting
     if ((this.#behindTopics.get(name)?.value ?? value) !== value)
       this.note(setting, `the outputs disagree on the brokers' ${name}. The last one is used`)
@@ -35,7 +44,7 @@ export class Seen {
   }
 
   /** Adds to the facts about a process. */
-  process(process: Observed): void {
+  process(process: ObservedProcess): void {
     const key = `${process.role} ${process.id}`
     const known = this.#processes.get(key)
     const differs = (fact: "isUp" | "rack"): boolean =>
@@ -46,7 +55,7 @@ export class Seen {
   }
 
   /** Takes a whole list of the voters, which replaces any earlier list. */
-  voters(voters: readonly Observed[], place: Place): void {
+  voters(voters: readonly ObservedProcess[], place: InputLocation): void {
     const ids = new Set(voters.map(({ id }) => id))
     const earlier = [...this.#processes.values()].filter(({ role }) => role === "controller")
     const gone = earlier.filter(({ id }) => !ids.has(id))
@@ -59,7 +68,7 @@ export class Seen {
   }
 
   /** The result, once all outputs are read. */
-  described(): Described {
+  described(): ClusterInput {
     if (!this.#hasVoters) for (const controller of this.registered.values()) this.process(controller)
     const observed = this.#observed()
     const laggingVoter =
@@ -79,7 +88,7 @@ export class Seen {
   }
 
   /** `kafka-configs` calls a controller a broker too. Its roles show the difference. */
-  #observed(): readonly Observed[] {
+  #observed(): readonly ObservedProcess[] {
     for (const [key, process] of [...this.#processes]) {
       const roles = process.settings?.find(({ name }) => name === "process.roles")?.value
       if (process.role !== "broker" || roles !== "controller") continue

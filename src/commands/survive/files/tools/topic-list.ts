@@ -1,10 +1,10 @@
 // `kafka-topics --describe`. The fields are those of apache/kafka: `printDescription` in TopicCommand.java, TopicCommand.scala of
 // 0.8.2 to 2.3, and ListTopicCommand.scala of 0.8.0. `Offline` and `Observers` are as in confluentinc/examples,
 // `multiregion/docs/multiregion.rst`.
-import { isRelevant, type ObservedPartition, type Place, topicSettings } from "../setting.ts"
-import type { Seen } from "./seen.ts"
-import { type Heading, isWhole, pairsIn } from "./seen-topics.ts"
-import type { Transcript } from "./transcript.ts"
+import { type InputLocation, isRelevant, type ObservedPartition, topicSettings } from "../setting.ts"
+import type { ClusterCollector } from "./seen.ts"
+import { isConsistent, splitPairs, type TopicHeading } from "./seen-topics.ts"
+import type { TerminalTranscript } from "./transcript.ts"
 
 // A line is split at the names of its fields, since a copy may have any space between them, or none.
 const headingLine =
@@ -16,12 +16,15 @@ const laterField =
 const topicField = /\bTopic:/i
 
 /** Reads the current line if it describes a topic or a partition. */
-export function readTopicList(lines: Transcript, seen: Seen): boolean {
+export function readTopicList(lines: TerminalTranscript, collector: ClusterCollector): boolean {
   const start = lines.current.search(topicField)
   if (start < 0) return false
   const { place } = lines
   const isHeading = !/Partition:/i.test(lines.current)
-  const rows = lines.unwrapped((text) => rowsIn(text.slice(start), place, seen), isHeading ? ofHeading : ofPartition)
+  const rows = lines.unwrapped(
+    (text) => parseRows(text.slice(start), place, collector),
+    isHeading ? continuesHeading : continuesPartition,
+  )
   if (rows === undefined) {
     if (!/TopicId:|Partition(?:Count)?:/i.test(lines.current)) return false
     throw lines.unreadable(
@@ -31,36 +34,40 @@ export function readTopicList(lines: Transcript, seen: Seen): boolean {
     )
   }
   for (const row of rows) {
-    if ("heading" in row) takeHeading(row, seen)
-    else takePartition(row, place, seen)
+    if ("heading" in row) takeHeading(row, collector)
+    else takePartition(row, place, collector)
   }
   return true
 }
 
-const ofPartition = (next: string): boolean => !topicField.test(next) && /^[\w,:/\s-]+$/.test(next)
-const ofHeading = (next: string): boolean =>
+const continuesPartition = (next: string): boolean => !topicField.test(next) && /^[\w,:/\s-]+$/.test(next)
+const continuesHeading = (next: string): boolean =>
   !topicField.test(next) &&
   (/^[\w.,:=*"{}[\]+/-]+$/.test(next) ||
     /^[a-z]*:\s|(?:Count|Factor|Configs|Deletion|Leader|Replicas|Isr|Elr):/.test(next))
 
 /** A chat may have joined several lines into one. */
-function rowsIn(text: string, place: Place, seen: Seen): readonly (HeadingRow | PartitionRow)[] | undefined {
+function parseRows(
+  text: string,
+  place: InputLocation,
+  collector: ClusterCollector,
+): readonly (HeadingRow | PartitionRow)[] | undefined {
   const parts = text.includes("Topic:", 1) ? text.split(/(?=Topic:)/) : [text]
-  const rows = parts.map((part) => partitionIn(part, seen) ?? headingIn(part, place))
+  const rows = parts.map((part) => parsePartition(part, collector) ?? parseHeading(part, place))
   return rows.every((row) => row !== undefined) ? rows : undefined
 }
 
 interface HeadingRow {
   readonly name: string
-  readonly heading: Heading
+  readonly heading: TopicHeading
   readonly isCut: boolean
 }
 
-function headingIn(text: string, place: Place): HeadingRow | undefined {
+function parseHeading(text: string, place: InputLocation): HeadingRow | undefined {
   const [, name, id, count, replicationFactor = "", rest = ""] = headingLine.exec(text) ?? []
   if (name === undefined) return undefined
   const [written = "", deleted] = rest.split("MarkedForDeletion:")
-  const configs = pairsIn(written)
+  const configs = splitPairs(written)
   const settings = topicSettings.flatMap((name) => {
     const config = configs.find((one) => one.startsWith(`${name}=`))
     return config === undefined ? [] : [{ name, value: config.slice(name.length + 1), ...place }]
@@ -73,10 +80,10 @@ function headingIn(text: string, place: Place): HeadingRow | undefined {
   return { name, heading, isCut }
 }
 
-function takeHeading({ name, heading, isCut }: HeadingRow, seen: Seen): void {
-  seen.topics.heading(name, heading)
+function takeHeading({ name, heading, isCut }: HeadingRow, collector: ClusterCollector): void {
+  collector.topics.heading(name, heading)
   if (isCut)
-    seen.note(
+    collector.note(
       heading,
       "the Configs of a topic are truncated, so a setting may be missing. Pass the whole output",
       "topic settings",
@@ -92,19 +99,21 @@ interface PartitionRow {
 
 const noLists: PartitionRow["lists"] = new Map()
 
-function partitionIn(text: string, seen: Seen): PartitionRow | undefined {
+function parsePartition(text: string, collector: ClusterCollector): PartitionRow | undefined {
   const [, name, index, head, all = "", inSync = "", rest = ""] = partitionLine.exec(text) ?? []
   if (name === undefined) return undefined
-  const replicas = seen.topics.ids(all)
-  const isr = seen.topics.ids(inSync)
-  const lists = rest === "" ? noLists : listsIn(rest, seen)
+  const replicas = collector.topics.ids(all)
+  const isr = collector.topics.ids(inSync)
+  const lists = rest === "" ? noLists : parseLists(rest, collector)
   if (replicas === undefined || isr === undefined || lists === undefined) return undefined
   const partition = { index: Number(index), leader: Number(head) >= 0 ? Number(head) : null, replicas, isr }
   const elr = lists.get("Elr")
-  return isWhole(partition) ? { name, partition: elr?.length ? { ...partition, elr } : partition, lists } : undefined
+  return isConsistent(partition)
+    ? { name, partition: elr?.length ? { ...partition, elr } : partition, lists }
+    : undefined
 }
 
-function listsIn(text: string, seen: Seen): PartitionRow["lists"] | undefined {
+function parseLists(text: string, collector: ClusterCollector): PartitionRow["lists"] | undefined {
   const [fields = ""] = text.split(/#|\/\/|<[-=]|←/, 1)
   const [before, ...parts] = fields.split(laterField)
   if (before !== "") return undefined
@@ -113,31 +122,40 @@ function listsIn(text: string, seen: Seen): PartitionRow["lists"] | undefined {
     const name = parts[at] ?? ""
     const value = parts[at + 1]?.trim() ?? ""
     if (value === "N/A" || name === "MarkedForDeletion") continue
-    const ids = seen.topics.ids(value)
+    const ids = collector.topics.ids(value)
     if (ids === undefined) return undefined
     lists.set(name.replace(" ", ""), ids)
   }
   return lists
 }
 
-function takePartition({ name, partition, lists }: PartitionRow, place: Place, seen: Seen): void {
+function takePartition(
+  { name, partition, lists }: PartitionRow,
+  place: InputLocation,
+  collector: ClusterCollector,
+): void {
   // Both are N/A unless the broker answers DescribeTopicPartitions, and only KRaft brokers do (KafkaApis.scala of 3.9).
-  if (lists.has("Elr") && lists.has("LastKnownElr")) seen.kraft ??= place
+  if (lists.has("Elr") && lists.has("LastKnownElr")) collector.kraft ??= place
   if (lists.get("AddingReplicas")?.length || lists.get("RemovingReplicas")?.length)
-    seen.note(
+    collector.note(
       place,
       "a partition is being reassigned. Both its old and its new replicas are counted. Run this again afterwards",
       null,
     )
   const observers = lists.get("Observers")?.filter((id) => !partition.isr.includes(id) && id !== partition.leader) ?? []
-  for (const id of observers) seen.process({ id, role: "broker", ...place })
-  for (const id of lists.get("Offline") ?? []) seen.process({ id, role: "broker", isUp: false, ...place })
+  for (const id of observers) collector.process({ id, role: "broker", ...place })
+  for (const id of lists.get("Offline") ?? []) collector.process({ id, role: "broker", isUp: false, ...place })
   const replicas = observers.length > 0 ? partition.replicas.filter((id) => !observers.includes(id)) : []
   if (replicas.length > 0)
-    seen.note(
+    collector.note(
       place,
       "observers outside the ISR do not count as replicas. Their automatic promotion is not modelled",
       null,
     )
-  seen.topics.partition(name, replicas.length > 0 ? { ...partition, replicas } : partition, place, replicas.length > 0)
+  collector.topics.partition(
+    name,
+    replicas.length > 0 ? { ...partition, replicas } : partition,
+    place,
+    replicas.length > 0,
+  )
 }

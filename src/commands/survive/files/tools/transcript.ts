@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util"
-import { mistakeAt } from "../mistake.ts"
-import type { Place } from "../setting.ts"
+import { newInputError } from "../mistake.ts"
+import type { InputLocation } from "../setting.ts"
 
 /** The marks of a quotation, the service that `docker compose` puts first, and the time of `kubectl logs --timestamps`. */
 const margin = /^(?:>[> ]{0,20})?(?:[\w.-]{1,80} +\|(?:\s|$))?(?:\d{4}-\d\d-\d\dT[\d:.]+Z\s)?/
@@ -9,13 +9,13 @@ const partsTried = 6
 const partsMost = 100
 
 /** A text without colours, and with plain spaces for those that web pages and chats put in. */
-export function plain(text: string): string {
+export function toPlainText(text: string): string {
   const uncoloured = text.includes("\x1b") ? stripVTControlCharacters(text) : text
   return uncoloured.replaceAll(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ").replaceAll(/[\u200b\ufeff]/g, "")
 }
 
 /** Text from a terminal, read line by line. Only the current line is held apart from the text. */
-export class Transcript {
+export class TerminalTranscript {
   /** The current line, without margin, indentation and the backticks of Markdown. */
   current = ""
   line = 0
@@ -29,7 +29,7 @@ export class Transcript {
     this.file = file
   }
 
-  get place(): Place {
+  get place(): InputLocation {
     return { file: this.file, line: this.line }
   }
 
@@ -84,7 +84,7 @@ export class Transcript {
   /** The error for a current line that looks like data and cannot be read. */
   unreadable(expected: string): Error {
     const says = `expected ${expected}, found a line that is truncated or edited. Pass the output as the tool prints it`
-    return mistakeAt(this.place, says)
+    return newInputError(this.place, says)
   }
 
   #endOfLine(start: number): number {

@@ -1,31 +1,38 @@
 import { joinTruncated } from "../../../../support/nearest.ts"
-import { type Configured, placeOf } from "../../files/setting.ts"
-import { addressIn, controllersOf, votersIn } from "../addresses.ts"
+import { type ConfiguredProcess, locationOf } from "../../files/setting.ts"
+import { controllersOf, parseAddress, votersIn } from "../addresses.ts"
 import { idsOf } from "../parts.ts"
-import { itemsOf, rolesOf, settingOf } from "../values.ts"
-import { certain, isApart, isLoopback, type Member, type Mistake, suspected } from "./member.ts"
+import { rolesOf, settingOf, splitItems } from "../values.ts"
+import {
+  isApart,
+  isLoopback,
+  newCertainError,
+  newSuspectedError,
+  type QuorumConfigError,
+  type QuorumMember,
+} from "./member.ts"
 
 /** The processes of a KRaft cluster, checked as `KafkaConfig.validateValues` does at startup. */
-export function kraftMembers(processes: readonly Configured[]): readonly Member[] {
+export function checkKraftMembers(processes: readonly ConfiguredProcess[]): readonly QuorumMember[] {
   return processes.flatMap((process) => {
     const setting = settingOf(process, "controller.quorum.voters")
-    const place = placeOf(setting ?? process)
+    const place = locationOf(setting ?? process)
     const entries = votersIn(process).flatMap(({ id, host, port }) =>
       id === undefined ? [] : { id, host, ports: [port], ...place },
     )
     const { name, count } = process
     const { isController } = rolesOf(process)
     const listener = controllerListenerOf(process)
-    const mistakeOf = (id: number): Mistake | undefined => {
-      if (entries.length === 0) return inBootstrapServers(process, processes)
+    const findError = (id: number): QuorumConfigError | undefined => {
+      if (entries.length === 0) return checkBootstrapServers(process, processes)
       const isListed = entries.some((entry) => entry.id === id)
       if (isListed && !isController)
-        return certain(
+        return newCertainError(
           place,
           `${name} does not start: its id ${id} is among the voters, but it lacks the controller role`,
         )
       if (!isListed && isController)
-        return certain(
+        return newCertainError(
           place,
           `${name} does not start: its id ${id} is not among the voters (${joinTruncated(
             entries.map((one) => String(one.id)),
@@ -34,29 +41,32 @@ export function kraftMembers(processes: readonly Configured[]): readonly Member[
         )
       const isHidden = isController && isLoopback(listener) && processes.some((other) => isApart(process, other))
       return isHidden
-        ? suspected(place, `${name} listens for the quorum at ${listener}, which other containers cannot reach`)
+        ? newSuspectedError(place, `${name} listens for the quorum at ${listener}, which other containers cannot reach`)
         : undefined
     }
-    const ports = entries.every((entry) => entry.ports[0]) ? itemsOf(addressIn(listener).port) : []
+    const ports = entries.every((entry) => entry.ports[0]) ? splitItems(parseAddress(listener).port) : []
     const ids = idsOf(process)
     return (ids.length === 0 ? [undefined] : ids)
       .slice(0, count)
-      .map((id) => ({ process, id, entries, ports, mistake: id === undefined ? undefined : mistakeOf(id) }))
+      .map((id) => ({ process, id, entries, ports, configError: id === undefined ? undefined : findError(id) }))
   })
 }
 
 /** The host and port of the first controller listener. Empty if the files do not show it. */
-function controllerListenerOf(process: Configured): string {
-  const [name = "CONTROLLER"] = itemsOf(settingOf(process, "controller.listener.names")?.value.toUpperCase())
+function controllerListenerOf(process: ConfiguredProcess): string {
+  const [name = "CONTROLLER"] = splitItems(settingOf(process, "controller.listener.names")?.value.toUpperCase())
   const listeners = settingOf(process, "listeners")
-  const found = itemsOf(listeners?.suppliedBy ? "" : listeners?.value).find((one) =>
+  const found = splitItems(listeners?.suppliedBy ? "" : listeners?.value).find((one) =>
     one.toUpperCase().startsWith(`${name}://`),
   )
   return found?.split("://")[1] ?? ""
 }
 
 /** A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside DNS. */
-function inBootstrapServers(process: Configured, all: readonly Configured[]): Mistake | undefined {
+function checkBootstrapServers(
+  process: ConfiguredProcess,
+  all: readonly ConfiguredProcess[],
+): QuorumConfigError | undefined {
   const setting = settingOf(process, "controller.quorum.bootstrap.servers")
   if (setting === undefined || !isApart(process)) return undefined
   const hosts = controllersOf(process).map(({ host }) => host)
@@ -64,5 +74,5 @@ function inBootstrapServers(process: Configured, all: readonly Configured[]): Mi
     /[.:$]|^localhost$/.test(host) || all.some(({ network }) => network?.isAt(host, undefined) ?? true)
   return hosts.some(mayExist)
     ? undefined
-    : suspected(setting, `the input has no server at ${joinTruncated(hosts, 7)}, so the quorum may not form`)
+    : newSuspectedError(setting, `the input has no server at ${joinTruncated(hosts, 7)}, so the quorum may not form`)
 }

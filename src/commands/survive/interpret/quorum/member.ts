@@ -1,7 +1,7 @@
-import type { Configured, Place } from "../../files/setting.ts"
+import type { ConfiguredProcess, InputLocation } from "../../files/setting.ts"
 
 /** A server as a list of voters has it. */
-export interface Entry extends Place {
+export interface VoterEntry extends InputLocation {
   readonly id: number
   /** `localhost` stands for loopback and wildcard addresses. */
   readonly host: string
@@ -9,32 +9,40 @@ export interface Entry extends Place {
 }
 
 /** A reason why a server cannot take part in its quorum. */
-export interface Mistake {
-  readonly place: Place
+export interface QuorumConfigError {
+  readonly place: InputLocation
   readonly says: string
   /** False if something outside the input, such as DNS or a script, can make it work. */
   readonly isCertain: boolean
 }
 
 /** One running process of ZooKeeper or Kafka, with its own view of the quorum. */
-export interface Member {
-  readonly process: Configured
+export interface QuorumMember {
+  readonly process: ConfiguredProcess
   /** Undefined if the files do not show it. */
   readonly id: number | undefined
-  readonly entries: readonly Entry[]
+  readonly entries: readonly VoterEntry[]
   /** The ports at which it listens for the quorum. Empty if they are not known. */
   readonly ports: readonly string[]
   /** What is wrong with its own configuration. */
-  readonly mistake: Mistake | undefined
+  readonly configError: QuorumConfigError | undefined
 }
 
-export const certain = (place: Place, says: string): Mistake => ({ place, says, isCertain: true })
+export const newCertainError = (place: InputLocation, says: string): QuorumConfigError => ({
+  place,
+  says,
+  isCertain: true,
+})
 
-export const suspected = (place: Place, says: string): Mistake => ({ place, says, isCertain: false })
+export const newSuspectedError = (place: InputLocation, says: string): QuorumConfigError => ({
+  place,
+  says,
+  isCertain: false,
+})
 
 /** A server that listens at such an address is reachable only from its own machine or container. */
 export const isLoopback = (address: string): boolean => /^(localhost|127\.[\d.]+|\[::1\]):/i.test(address)
 
 /** Whether a process has a loopback interface that the other one does not share. */
-export const isApart = (one: Configured, other?: Configured): boolean =>
+export const isApart = (one: ConfiguredProcess, other?: ConfiguredProcess): boolean =>
   one.network !== undefined && one.network.stack !== (other?.network?.stack ?? "host")

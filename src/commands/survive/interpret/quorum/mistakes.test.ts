@@ -2,17 +2,17 @@ import { expect, test } from "vitest"
 import {
   combined,
   compose,
+  interpretAll,
   kraftNodes,
-  meanings,
   threeServers,
   zooServers,
 } from "../../../../../test/operator-files.ts"
-import { mistakesOf } from "../../layout.ts"
+import { configErrorsOf } from "../../layout.ts"
 
 const found = (...texts: readonly string[]): string =>
-  meanings(texts)
+  interpretAll(texts)
     .flatMap(({ layout, doubts }) => [
-      ...mistakesOf(layout).map((says) => `✗ ${says}`),
+      ...configErrorsOf(layout).map((says) => `✗ ${says}`),
       ...doubts.map(({ says }) => `? ${says}`),
     ])
     .join("\n")

@@ -1,13 +1,21 @@
 import { compareVersions } from "../../../../formats/spec/versions.ts"
 import { joinTruncated } from "../../../../support/nearest.ts"
 import { truncateLine } from "../../../../support/text.ts"
-import { type Configured, placeOf, type Setting } from "../../files/setting.ts"
-import { addressIn, peersOf, serverLines } from "../addresses.ts"
+import { type ConfiguredProcess, type InputSetting, locationOf } from "../../files/setting.ts"
+import { parseAddress, peersOf, serverLines } from "../addresses.ts"
 import { numberIn, serverIds, settingOf } from "../values.ts"
-import { certain, type Entry, isApart, isLoopback, type Member, type Mistake, suspected } from "./member.ts"
+import {
+  isApart,
+  isLoopback,
+  newCertainError,
+  newSuspectedError,
+  type QuorumConfigError,
+  type QuorumMember,
+  type VoterEntry,
+} from "./member.ts"
 
 /** The servers of an ensemble, checked as `QuorumPeerConfig` and `QuorumPeer` do at startup. */
-export function zooKeeperMembers(processes: readonly Configured[]): readonly Member[] {
+export function checkZooKeeperMembers(processes: readonly ConfiguredProcess[]): readonly QuorumMember[] {
   const isStandalone = processes.every((one) => serverLines(one).length < 2)
   return processes.flatMap((process) => {
     const entries = serverLines(process).map(entryOf)
@@ -18,97 +26,104 @@ export function zooKeeperMembers(processes: readonly Configured[]): readonly Mem
         id: entries[0]?.id ?? 1,
         entries: [],
         ports: [],
-        mistake: withoutClients(process, undefined, processes),
+        configError: checkClientPort(process, undefined, processes),
       }
-    return idsOf(process).map((id): Member => {
+    return idsOf(process).map((id): QuorumMember => {
       const found = [
-        inList(process),
-        inFile(process),
-        inId(process, id),
-        withoutClients(process, id, processes),
-        inOwnAddress(process, id, processes),
-        onOneMachine(process, processes),
+        checkServerList(process),
+        checkFile(process),
+        checkId(process, id),
+        checkClientPort(process, id, processes),
+        checkOwnAddress(process, id, processes),
+        checkSharedMachine(process, processes),
       ]
-      const mistake = found.find((one) => one?.isCertain) ?? found.find(Boolean)
-      return { process, id, entries, ports: entries.find((one) => one.id === id)?.ports ?? [], mistake }
+      const configError = found.find((one) => one?.isCertain) ?? found.find(Boolean)
+      return { process, id, entries, ports: entries.find((one) => one.id === id)?.ports ?? [], configError }
     })
   })
 }
 
 /** A `myid` file in a volume wins over an image's default id. So that default counts only if it fits the server's address. */
-function idsOf(process: Configured): readonly (number | undefined)[] {
+function idsOf(process: ConfiguredProcess): readonly (number | undefined)[] {
   const myid = settingOf(process, "myid")
   if (myid?.suppliedBy === undefined) return serverIds(process)
-  const { host } = addressIn(settingOf(process, `server.${myid.value}`)?.value ?? "")
+  const { host } = parseAddress(settingOf(process, `server.${myid.value}`)?.value ?? "")
   return host === "localhost" || process.network?.isAt(host, undefined) ? serverIds(process) : [undefined]
 }
 
-const entryOf = (line: Setting): Entry => ({
+const entryOf = (line: InputSetting): VoterEntry => ({
   id: numberIn(line),
-  host: addressIn(line.value).host,
+  host: parseAddress(line.value).host,
   ports: /^(?:\[[^\]]*\]|[^:]*):(\d+):(\d+)/.exec(line.value)?.slice(1) ?? [],
-  ...placeOf(line),
+  ...locationOf(line),
 })
 
 const serverAddress = /^(\[[^\]]*\]|[^:]*):\d+:\d+(:(observer|participant))?:?$/i
 const clientAddress = /^((\[[^\]]*\]:|[^:]*:)?\d+)?$/
 
-function isWellFormed({ value }: Setting): boolean {
+function isWellFormed({ value }: InputSetting): boolean {
   const [own = "", ...ofClients] = value.trim().split(";")
   return own.split("|").every((one) => serverAddress.test(one)) && ofClients.every((one) => clientAddress.test(one))
 }
 
-function inList(process: Configured): Mistake | undefined {
+function checkServerList(process: ConfiguredProcess): QuorumConfigError | undefined {
   const { name, version } = process
   const all = serverLines(process)
-  if (all.length < 2) return certain(process, `${name} lists no other server, so it runs standalone, with its own data`)
+  if (all.length < 2)
+    return newCertainError(process, `${name} lists no other server, so it runs standalone, with its own data`)
   const lines = all.filter(({ value }) => !value.includes("$"))
   const malformed = lines.find((line) => !isWellFormed(line))
   if (malformed !== undefined)
-    return certain(
+    return newCertainError(
       malformed,
       `${name} does not start: expected host:port:port for ${malformed.name}, found ${truncateLine(malformed.value, 80)}`,
     )
   const tooNew = version && compareVersions(version.value, "3.5") < 0 && lines.find(({ value }) => value.includes(";"))
-  if (tooNew) return certain(tooNew, `${name} does not start: a client port after ";" needs ZooKeeper 3.5`)
+  if (tooNew) return newCertainError(tooNew, `${name} does not start: a client port after ";" needs ZooKeeper 3.5`)
   const sockets = lines.map(entryOf).flatMap(({ host, ports }) => ports.map((port) => `${host}:${port}`))
   const shared = sockets.find((one, index) => sockets.indexOf(one) < index)
   const isOneAddress = new Set(sockets).size <= 2
   return shared === undefined
     ? undefined
-    : (isOneAddress ? certain : suspected)(lines[0] ?? process, `the list of servers has ${shared} more than once`)
+    : (isOneAddress ? newCertainError : newSuspectedError)(
+        lines[0] ?? process,
+        `the list of servers has ${shared} more than once`,
+      )
 }
 
 /** Whether the settings come from a whole `zoo.cfg`, and not from variables or a dynamic file alone. */
-const hasFile = (process: Configured): boolean =>
+const hasFile = (process: ConfiguredProcess): boolean =>
   process.settings.some(({ name, suppliedBy, written }) => name === "dataDir" && (suppliedBy ?? written) === undefined)
 
-function inFile(process: Configured): Mistake | undefined {
-  const first = (prefix: string): Setting | undefined => process.settings.find(({ name }) => name.startsWith(prefix))
+function checkFile(process: ConfiguredProcess): QuorumConfigError | undefined {
+  const first = (prefix: string): InputSetting | undefined =>
+    process.settings.find(({ name }) => name.startsWith(prefix))
   const weight = first("group.") ? undefined : first("weight.")
   if (weight !== undefined)
-    return suspected(
+    return newSuspectedError(
       weight,
       `${weight.name} needs each voter in a group. From 3.5 on, ZooKeeper does not start without that`,
     )
   const missing = hasFile(process) && ["initLimit", "syncLimit"].find((name) => !settingOf(process, name))
-  return missing ? certain(process, `${process.name} does not start: ${missing} is not set`) : undefined
+  return missing ? newCertainError(process, `${process.name} does not start: ${missing} is not set`) : undefined
 }
 
-function inId(process: Configured, id: number | undefined): Mistake | undefined {
+function checkId(process: ConfiguredProcess, id: number | undefined): QuorumConfigError | undefined {
   const { name, network } = process
   if (id === undefined)
-    return network && suspected(process, `the files do not show that ${name} gets an id of its own for each server`)
+    return (
+      network && newSuspectedError(process, `the files do not show that ${name} gets an id of its own for each server`)
+    )
   const listed = serverLines(process).map(numberIn)
   if (listed.includes(id)) return undefined
-  return certain(
+  return newCertainError(
     settingOf(process, "myid") ?? process,
     `${name} does not start: its id ${id} is not in its list of servers (${joinTruncated(listed.map(String), 8)})`,
   )
 }
 
 /** ZooKeeper has no default client port, and treats 0 as none. */
-function lacksClientPort(process: Configured, id: number | undefined): boolean {
+function lacksClientPort(process: ConfiguredProcess, id: number | undefined): boolean {
   const lines = serverLines(process).filter((line) => numberIn(line) === (id ?? numberIn(line)))
   if (lines.length === 0 || lines.some(({ value }) => /[;$]/.test(value)) || settingOf(process, "secureClientPort"))
     return false
@@ -117,7 +132,11 @@ function lacksClientPort(process: Configured, id: number | undefined): boolean {
 }
 
 /** Such a server still votes, so the ensemble is certainly useless only if all are like that. */
-function withoutClients(process: Configured, id: number | undefined, all: readonly Configured[]): Mistake | undefined {
+function checkClientPort(
+  process: ConfiguredProcess,
+  id: number | undefined,
+  all: readonly ConfiguredProcess[],
+): QuorumConfigError | undefined {
   if (!lacksClientPort(process, id)) return undefined
   const isCertain = all.every((one) => lacksClientPort(one, serverIds(one)[0]))
   return {
@@ -128,14 +147,18 @@ function withoutClients(process: Configured, id: number | undefined, all: readon
 }
 
 /** A server binds to the host in its own line (`QuorumCnxManager.Listener`). */
-function inOwnAddress(process: Configured, id: number | undefined, all: readonly Configured[]): Mistake | undefined {
+function checkOwnAddress(
+  process: ConfiguredProcess,
+  id: number | undefined,
+  all: readonly ConfiguredProcess[],
+): QuorumConfigError | undefined {
   const { name, network } = process
   const line = settingOf(process, `server.${id}`)
   if (!line || !isApart(process) || /^(true|yes)$/i.test(settingOf(process, "quorumListenOnAllIPs")?.value ?? ""))
     return undefined
-  const { host } = addressIn(line.value)
+  const { host } = parseAddress(line.value)
   if (network?.proxies?.includes(host.split(".")[0] ?? host))
-    return suspected(
+    return newSuspectedError(
       line,
       `${name} cannot listen at ${host}, the address of a Service. Make the Service headless, or set quorumListenOnAllIPs`,
     )
@@ -144,7 +167,7 @@ function inOwnAddress(process: Configured, id: number | undefined, all: readonly
       ? isLoopback(line.value) && all.some((other) => isApart(process, other))
       : !network?.isAt(host, id) && !network?.isAt(network.extraHosts?.get(host) ?? host, id)
   return isWrong
-    ? suspected(
+    ? newSuspectedError(
         line,
         `${name} must listen at ${host} as server ${id}, but the input does not give it that address on its network`,
       )
@@ -152,10 +175,13 @@ function inOwnAddress(process: Configured, id: number | undefined, all: readonly
 }
 
 /** Servers on one machine need their own client ports and data folders. */
-function onOneMachine(process: Configured, all: readonly Configured[]): Mistake | undefined {
+function checkSharedMachine(
+  process: ConfiguredProcess,
+  all: readonly ConfiguredProcess[],
+): QuorumConfigError | undefined {
   if (process.network !== undefined || new Set(peersOf(process).map(({ host }) => host)).size > 1) return undefined
   const shared = process.settings
     .filter(({ name, value }) => name === "clientPort" || (name === "dataDir" && value.startsWith("/")))
     .find(({ name, value }) => all.some((other) => other !== process && settingOf(other, name)?.value === value))
-  return shared && suspected(shared, `several servers on one machine have ${shared.name}=${shared.value}`)
+  return shared && newSuspectedError(shared, `several servers on one machine have ${shared.name}=${shared.value}`)
 }

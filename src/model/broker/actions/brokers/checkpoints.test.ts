@@ -1,6 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, goOn, isOf, recordsAt, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  isOf,
+  recordsAt,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
@@ -12,10 +19,10 @@ describe("the high watermark of a replica", () => {
       { ...threeReplicas(), prompt: ["clients", "zookeeper", "control"] },
       { records: 1, brokerCrashes: 2 },
     )
-    const written = goOn(model, run(model, model.initial, produce), { hold: isOf(3, "CheckpointHighWatermarks") })
+    const written = runUntil(model, run(model, model.initial, produce), { hold: isOf(3, "CheckpointHighWatermarks") })
     expect([1, 2, 3].map((id) => written.checkpoints[id]?.["orders-0"])).toEqual([1, 1, 0])
     const back = (broker: number) =>
-      goOn(model, run(model, written, crash(broker)), {
+      runUntil(model, run(model, written, crash(broker)), {
         healing: true,
         hold: ({ action }) => action === "HandleFetch",
         until: ({ replicas, brokers }) =>
@@ -27,7 +34,7 @@ describe("the high watermark of a replica", () => {
 
   test("is not written before the broker has received its first LeaderAndIsr", () => {
     const model = clusterOf({ ...threeReplicas(), start: "cold" })
-    const held = goOn(model, model.initial, { hold: ({ action }) => action === "HandleLeaderAndIsr" })
+    const held = runUntil(model, model.initial, { hold: ({ action }) => action === "HandleLeaderAndIsr" })
     expect(held.checkpoints).toEqual({ 1: {}, 2: {}, 3: {} })
   })
 })

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { consumersReadWhatStays } from "../../../../../properties/kafka/consumers-read-what-stays.ts"
-import { clusterOf, controllerOf, goOn, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
 
 const produce = (acks: "1" | "all") => ["Produce", { client: 1, partition: "orders-0", acks }] as const
@@ -9,9 +9,9 @@ const consume = { client: 1, partition: "orders-0" }
 test("a consumer reads only records that every in-sync replica has", () => {
   const model = clusterOf(threeReplicas(), { records: 1 })
   const slow = ({ action }: { readonly action: string }) => action === "HandleFetch"
-  const appended = goOn(model, run(model, model.initial, produce("1")), { hold: slow })
+  const appended = runUntil(model, run(model, model.initial, produce("1")), { hold: slow })
   expect(canRun(model, appended, "Consume", consume)).toBe(false)
-  const read = goOn(model, appended)
+  const read = runUntil(model, appended)
   expect(read.history.consumed["orders-0"]).toEqual([{ topicId: 1, offset: 0, value: 1 }])
   expect(read.clients.client1?.positions).toEqual({ "orders-0": 1 })
   expect(canRun(model, read, "Consume", consume)).toBe(false)
@@ -20,17 +20,21 @@ test("a consumer reads only records that every in-sync replica has", () => {
 test("under the wrong behaviour it reads to the end of the log", () => {
   const model = clusterOf(threeReplicas({ consumerReads: "logEnd" }), { records: 1 })
   const slow = ({ action }: { readonly action: string }) => action === "HandleFetch"
-  const appended = goOn(model, run(model, model.initial, produce("1")), { hold: slow })
+  const appended = runUntil(model, run(model, model.initial, produce("1")), { hold: slow })
   expect(appended.history.consumed["orders-0"]).toHaveLength(1)
 })
 
 test("a consumer that is refused for its leader epoch refreshes its metadata and reads on", () => {
   const model = clusterOf({ ...threeReplicas(), start: "restarted" }, { preferredElections: 1, records: 2 })
   const controller = controllerOf(model.initial)
-  const read = goOn(model, run(model, model.initial, produce("all")))
-  const moved = goOn(model, run(model, read, ["ElectPreferredLeader", { broker: controller, partition: "orders-0" }]), {
-    hold: ({ action }) => action === "Consume",
-  })
+  const read = runUntil(model, run(model, model.initial, produce("all")))
+  const moved = runUntil(
+    model,
+    run(model, read, ["ElectPreferredLeader", { broker: controller, partition: "orders-0" }]),
+    {
+      hold: ({ action }) => action === "Consume",
+    },
+  )
   expect(moved.clients.client1?.metadata?.partitions["orders-0"]?.leader).toBe(2)
   const refused = run(
     model,
@@ -40,9 +44,9 @@ test("a consumer that is refused for its leader epoch refreshes its metadata and
     ["HandleConsumerFetchResponse", { broker: 2, client: 1 }],
   )
   expect(refused.clients.client1?.stale).toBe(true)
-  const refreshed = goOn(model, refused)
+  const refreshed = runUntil(model, refused)
   expect(refreshed.clients.client1?.metadata?.partitions["orders-0"]).toMatchObject({ leader: 1, leaderEpoch: 1 })
-  const more = goOn(model, run(model, refreshed, produce("all")))
+  const more = runUntil(model, run(model, refreshed, produce("all")))
   expect(more.history.consumed["orders-0"]?.map(({ value }) => value)).toEqual([1, 2])
   expect(consumersReadWhatStays.broken(more)).toBeNull()
 })
@@ -51,7 +55,7 @@ test("a client does not request metadata that is older than its own", () => {
   const model = clusterOf({ ...threeReplicas(), start: "restarted" }, { preferredElections: 1, cuts: 1, records: 1 })
   const controller = controllerOf(model.initial)
   const late = [1, 2, 3].find((broker) => broker !== controller && broker !== 1) ?? 0
-  const moved = goOn(
+  const moved = runUntil(
     model,
     run(
       model,

@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest"
 import { consumersNoticeTruncation } from "../../../../../properties/kafka/consumers-notice-truncation.ts"
 import { latestOffsetsNeverFall } from "../../../../../properties/kafka/latest-offsets-never-fall.ts"
-import { clusterOf, controllerOf, goOn, isOf, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  recordsAt,
+  runUntil,
+  threeReplicas,
+} from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
 
@@ -18,14 +25,14 @@ describe("the latest offset", () => {
     const budgets = { preferredElections: 1, records: 1, offsetLookups: 3 }
     const model = clusterOf({ ...threeReplicas(behaviour), start: "restarted", prompt }, budgets)
     const lookUp = (from: ClusterState) => run(model, from, ["LookUpLatestOffset", one])
-    const committed = goOn(model, run(model, model.initial, produce("all")), {
+    const committed = runUntil(model, run(model, model.initial, produce("all")), {
       hold: ({ action }) => action === "Consume",
       until: ({ history }) => history.acknowledged["orders-0"] !== undefined,
     })
     const lookedUp = lookUp(committed)
     const elect = ["ElectPreferredLeader", { broker: controllerOf(lookedUp), partition: "orders-0" }] as const
     const moved = run(model, lookedUp, elect, ["LookUpLatestOffset", one])
-    const refreshed = goOn(model, moved, {
+    const refreshed = runUntil(model, moved, {
       hold: ({ action }) => action !== "RequestMetadata",
     })
     return { model, lookedUp, before: refreshed, after: lookUp(refreshed) }
@@ -71,7 +78,7 @@ describe("a consumer whose records were truncated by an unclean election", () =>
       ["Consume", one],
     )
     expect(read.clients.client1).toMatchObject({ positions: { "orders-0": 1 }, lastEpochs: { "orders-0": 0 } })
-    const elected = goOn(model, run(model, read, ["CrashBroker", { broker: 2 }]), {
+    const elected = runUntil(model, run(model, read, ["CrashBroker", { broker: 2 }]), {
       hold: ({ action }) => action === "Consume" || action === "ValidatePosition",
     })
     return { model, state: run(model, elected, produce("1"), produce("1")) }
@@ -82,7 +89,7 @@ describe("a consumer whose records were truncated by an unclean election", () =>
     expect(canRun(model, state, "Consume", one)).toBe(false)
     const validated = run(model, state, ["ValidatePosition", one])
     expect(validated.clients.client1?.positions).toEqual({ "orders-0": 0 })
-    const after = goOn(model, validated)
+    const after = runUntil(model, validated)
     expect(after.clients.client1?.positions).toEqual({ "orders-0": 2 })
     expect(consumersNoticeTruncation.broken(after)).toBeNull()
   })
@@ -107,13 +114,13 @@ describe("a consumer that can read from followers", () => {
   })
 
   test("reads up to the high watermark that the follower knows", () => {
-    const committed = goOn(model, run(model, sent, produce("all")), {
+    const committed = runUntil(model, run(model, sent, produce("all")), {
       hold: ({ action }) => action === "Consume",
       until: ({ replicas }) => replicas["1/orders-0"]?.highWatermark === 1,
     })
     expect(committed.replicas["2/orders-0"]).toMatchObject({ highWatermark: 0, log: [{ value: 1 }] })
     expect(canRun(model, committed, "Consume", one)).toBe(false)
-    const after = goOn(model, committed)
+    const after = runUntil(model, committed)
     expect(after.replicas["2/orders-0"]?.highWatermark).toBe(1)
     expect(after.clients.client1).toMatchObject({ positions: { "orders-0": 1 }, preferred: { "orders-0": 2 } })
   })
@@ -124,8 +131,8 @@ describe("a consumer that can read from followers", () => {
       { records: 1, recordDeletions: 1 },
     )
     const unread = { hold: ({ action }: { action: string }) => action === "Consume" }
-    const written = goOn(retaining, run(retaining, retaining.initial, produce("all")), unread)
-    const deleted = goOn(
+    const written = runUntil(retaining, run(retaining, retaining.initial, produce("all")), unread)
+    const deleted = runUntil(
       retaining,
       run(retaining, written, ["DeleteRecords", { broker: 1, partition: "orders-0" }]),
       unread,
@@ -140,7 +147,7 @@ describe("a consumer that can read from followers", () => {
       "ShrinkIsrOfSlowFollower",
       { leader: 1, follower: 3, partition: "orders-0" },
     ])
-    const read = goOn(model, shrunk, {
+    const read = runUntil(model, shrunk, {
       hold: isOf(3, "HandleFetch"),
       until: ({ clients }) => clients.client1?.positions["orders-0"] === 1,
     })

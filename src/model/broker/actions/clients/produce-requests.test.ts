@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { idempotentRecordsAppearOnce } from "../../../../../properties/kafka/idempotent-records-appear-once.ts"
-import { clusterOf, goOn, recordsAt } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
 
 const produce = (partition: string) => ["Produce", { client: 1, partition, acks: "all" }] as const
@@ -32,7 +32,7 @@ describe("a producer with several requests under way", () => {
     expect(canRun(model, waiting, "Produce", produce("orders-1")[1])).toBe(false)
     const more = run(model, waiting, produce("orders-0"))
     expect(more.history.acknowledged["orders-0"]).toHaveLength(1)
-    const after = goOn(model, more, { healing: true })
+    const after = runUntil(model, more, { healing: true })
     expect(after.clients.client1).toMatchObject({
       pipeline: { batches: [], requests: [] },
       outstanding: { producer: null },
@@ -50,7 +50,7 @@ describe("a producer with several requests under way", () => {
 /** The leader of orders-0 has lost the second of two records. */
 function withoutTail(model: ReturnType<typeof clusterWith>) {
   const written = run(model, model.initial, produce("orders-0"), produce("orders-0"), ["CrashBroker", { broker: 1 }])
-  return goOn(model, run(model, written, ["RestartBrokerWithoutTail", { broker: 1 }]))
+  return runUntil(model, run(model, written, ["RestartBrokerWithoutTail", { broker: 1 }]))
 }
 
 /** The response of orders-1 is lost. Then orders-0 rejects a record, because it has lost the one before. */
@@ -58,7 +58,7 @@ function afterGap(epochBump: string, pipelining: boolean) {
   const model = clusterWith({ epochBump, pipelining })
   const refused = run(model, withoutTail(model), ["CutLink", answersOf2], produce("orders-1"), produce("orders-0"))
   expect(refused.clients.client1?.numbering.epoch).toBe(1)
-  return goOn(model, refused, { healing: true })
+  return runUntil(model, refused, { healing: true })
 }
 
 describe.each([false, true])("a producer that raises its epoch for one partition (pipelining: %s)", (pipelining) => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 import { paths } from "../../../zk-mode/paths.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
@@ -21,9 +21,9 @@ function alone(behaviour: Record<string, unknown> = {}) {
   const [a, b] = [1, 2, 3].filter((broker) => broker !== leader) as [number, number]
   const slow = ({ action }: { readonly action: string }) => action === "HandleFetch"
   const shrink = (follower: number) => ["ShrinkIsrOfSlowFollower", { leader, follower, partition: "orders-0" }] as const
-  const written = goOn(model, run(model, model.initial, produce("1")), { hold: slow })
-  const one = goOn(model, run(model, written, shrink(a)), { hold: slow })
-  const none = goOn(model, run(model, one, shrink(b)), { hold: slow })
+  const written = runUntil(model, run(model, model.initial, produce("1")), { hold: slow })
+  const one = runUntil(model, run(model, written, shrink(a)), { hold: slow })
+  const none = runUntil(model, run(model, one, shrink(b)), { hold: slow })
   expect(leadership(none, leader)?.isr).toEqual([leader])
   return { model, leader, slow, none }
 }
@@ -50,7 +50,7 @@ describe("a record", () => {
   test("with acks=all is acknowledged once every in-sync replica has it", () => {
     const appended = run(model, model.initial, produce("all"), ["HandleProduce", delivery])
     expect(answers(appended, leader)).toEqual([])
-    const answered = goOn(model, appended, { until: (state) => answers(state, leader).length > 0 })
+    const answered = runUntil(model, appended, { until: (state) => answers(state, leader).length > 0 })
     expect(answers(answered, leader)).toMatchObject([{ value: 1, error: null }])
     for (const broker of [1, 2, 3]) expect(recordsAt(answered, broker, "orders-0")).toEqual([1])
     expect(answered.history.acknowledged["orders-0"]).toMatchObject([{ offset: 0, value: 1 }])
@@ -60,17 +60,17 @@ describe("a record", () => {
 describe("with fewer in-sync replicas than min.insync.replicas", () => {
   test("acks=all is refused and appends nothing, and acks=1 still works", () => {
     const { model, leader, slow, none } = alone()
-    const refused = goOn(model, run(model, none, produce("all")), { hold: slow })
+    const refused = runUntil(model, run(model, none, produce("all")), { hold: slow })
     expect(recordsAt(refused, leader, "orders-0")).toEqual([1])
     expect(refused.history.acknowledged["orders-0"]).toBeUndefined()
-    const taken = goOn(model, run(model, refused, produce("1")), { hold: slow })
+    const taken = runUntil(model, run(model, refused, produce("1")), { hold: slow })
     expect(recordsAt(taken, leader, "orders-0")).toEqual([1, 3])
   })
 
   test("the high watermark waits (KAFKA-15583), and advanced in older versions", () => {
     const now = alone()
     expect(now.none.replicas[`${now.leader}/orders-0`]?.highWatermark).toBe(0)
-    expect(clusterHeals.broken(goOn(now.model, now.none))).toBeNull()
+    expect(clusterHeals.broken(runUntil(now.model, now.none))).toBeNull()
     const before = alone({ highWatermarkBelowMinIsr: "moves" })
     expect(before.none.replicas[`${before.leader}/orders-0`]?.highWatermark).toBe(1)
   })
@@ -80,11 +80,11 @@ describe("with fewer in-sync replicas than min.insync.replicas", () => {
     const leader = leaderOf(model.initial)
     const followers = [1, 2, 3].filter((broker) => broker !== leader)
     const slow = ({ action }: { readonly action: string }) => action === "HandleFetch"
-    const waiting = goOn(model, run(model, model.initial, produce("all")), { hold: slow })
+    const waiting = runUntil(model, run(model, model.initial, produce("all")), { hold: slow })
     expect(leadership(waiting, leader)?.waiting).toHaveLength(1)
     const shrunk = followers.reduce(
       (state, follower) =>
-        goOn(model, run(model, state, ["ShrinkIsrOfSlowFollower", { leader, follower, partition: "orders-0" }]), {
+        runUntil(model, run(model, state, ["ShrinkIsrOfSlowFollower", { leader, follower, partition: "orders-0" }]), {
           hold: ({ action }) => action === "HandleFetch" || action === "HandleProduceResponse",
         }),
       waiting,
@@ -99,7 +99,7 @@ describe("with fewer in-sync replicas than min.insync.replicas", () => {
     const leader = leaderOf(model.initial)
     const [a, b] = [1, 2, 3].filter((broker) => broker !== leader) as [number, number]
     const sent = run(model, model.initial, produce("all"), ["HandleProduce", { broker: leader, client: 1 }])
-    const rest = goOn(model, run(model, sent, ["RemoveBroker", { broker: a }], ["RemoveBroker", { broker: b }]))
+    const rest = runUntil(model, run(model, sent, ["RemoveBroker", { broker: a }], ["RemoveBroker", { broker: b }]))
     expect(leadership(rest, leader)).toMatchObject({ isr: [leader], waiting: [{ value: 1 }] })
     expect(rest.clients.client1?.pipeline.requests).toEqual([])
     expect(rest.history.acknowledged["orders-0"]).toBeUndefined()
@@ -109,7 +109,7 @@ describe("with fewer in-sync replicas than min.insync.replicas", () => {
 test("a producer that is refused by a former leader refreshes its metadata and finds the new one", () => {
   const model = clusterOf({ ...threeReplicas(), start: "restarted" }, { preferredElections: 1, records: 2 })
   const controller = controllerOf(model.initial)
-  const moved = goOn(
+  const moved = runUntil(
     model,
     run(model, model.initial, ["ElectPreferredLeader", { broker: controller, partition: "orders-0" }]),
     { hold: ({ action }) => action === "Consume" },
@@ -124,9 +124,9 @@ test("a producer that is refused by a former leader refreshes its metadata and f
     ["HandleProduceResponse", { broker: 2, client: 1 }],
   )
   expect(refused.clients.client1).toMatchObject({ stale: true, pipeline: { requests: [] } })
-  const found = goOn(model, refused)
+  const found = runUntil(model, refused)
   expect(found.clients.client1?.metadata?.partitions["orders-0"]?.leader).toBe(1)
-  expect(recordsAt(goOn(model, run(model, found, produce("all"))), 1, "orders-0")).toEqual([2])
+  expect(recordsAt(runUntil(model, run(model, found, produce("all"))), 1, "orders-0")).toEqual([2])
 })
 
 test("a request that times out may still have succeeded", () => {
@@ -141,7 +141,7 @@ test("a request that times out may still have succeeded", () => {
     ["RequestTimesOut", { client: 1, role: "producer" }],
   )
   expect(sent.clients.client1?.pipeline.requests).toEqual([])
-  const rest = goOn(model, sent)
+  const rest = runUntil(model, sent)
   expect(rest.history.acknowledged["orders-0"]).toMatchObject([{ value: 1 }])
   expect(acknowledgedRecordsSurvive.broken(rest)).toBeNull()
 })
@@ -150,7 +150,7 @@ test("a change of min.insync.replicas reaches every broker by a notification", (
   const model = clusterOf(threeReplicas(), { configsAltered: 1 })
   const controller = controllerOf(model.initial)
   const change = { broker: controller, topic: "orders", minInsyncReplicas: 3 }
-  const rest = goOn(model, run(model, model.initial, ["AlterMinInsyncReplicas", change]))
+  const rest = runUntil(model, run(model, model.initial, ["AlterMinInsyncReplicas", change]))
   for (const broker of [1, 2, 3]) expect(rest.brokers[broker]?.minInsyncReplicas).toEqual({ orders: 3 })
   const { nodes } = authoritativeTree(rest)
   expect(nodes[paths.topicConfig("orders")]?.data).toEqual({ minInsyncReplicas: 3 })

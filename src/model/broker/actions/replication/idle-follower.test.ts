@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, goOn, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, runUntil, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 
 /** Broker 3 has every record of an idle partition, and loses its connection to the leader. */
 function isrWithout(isrShrink: string) {
   const model = clusterOf(threeReplicas({ isrShrink }), { cuts: 1 })
   const cut = run(model, model.initial, ["CutLink", { from: "broker3", to: "broker1", inFlight: "kept" }])
-  return storedState(goOn(model, cut), "orders-0")?.isr
+  return storedState(runUntil(model, cut), "orders-0")?.isr
 }
 
 describe("a follower that has everything and cannot fetch", () => {

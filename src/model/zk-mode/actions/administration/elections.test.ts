@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, storedState } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 
 const partition = "orders-0"
@@ -19,19 +19,19 @@ const model = clusterOf(
 )
 
 test("an administrator makes a replica outside the ISR the leader, and its missing record is lost", () => {
-  const alone = goOn(model, run(model, model.initial, ["CrashBroker", { broker: 2 }]))
-  const written = goOn(model, run(model, alone, ["Produce", { client: 1, partition, acks: "all" }]))
+  const alone = runUntil(model, run(model, model.initial, ["CrashBroker", { broker: 2 }]))
+  const written = runUntil(model, run(model, alone, ["Produce", { client: 1, partition, acks: "all" }]))
   expect(() => run(model, written, ["ElectUncleanLeader", { broker: controllerOf(written), partition }])).toThrow()
 
-  const down = goOn(model, run(model, written, ["CrashBroker", { broker: 1 }]))
-  const back = goOn(model, run(model, down, ["RestartBroker", { broker: 2 }]))
+  const down = runUntil(model, run(model, written, ["CrashBroker", { broker: 1 }]))
+  const back = runUntil(model, run(model, down, ["RestartBroker", { broker: 2 }]))
   expect(storedState(back, partition)).toMatchObject({ leader: null, isr: [1] })
 
-  const elected = goOn(model, run(model, back, ["ElectUncleanLeader", { broker: controllerOf(back), partition }]))
+  const elected = runUntil(model, run(model, back, ["ElectUncleanLeader", { broker: controllerOf(back), partition }]))
   expect(storedState(elected, partition)).toMatchObject({ leader: 2, isr: [2] })
   expect(acknowledgedRecordsSurvive.broken(elected)).toMatchObject({ record: 1, broker: 2 })
 
-  const healed = goOn(model, elected, { healing: true })
+  const healed = runUntil(model, elected, { healing: true })
   expect(recordsAt(healed, 1, partition)).toEqual([])
   expect(clusterHeals.broken(healed)).toBeNull()
 })
@@ -48,7 +48,7 @@ test.each([
       { zookeeper: { servers: 1 }, kafka: { brokers: 2, topics, offlineIsr, uncleanElection } },
       { brokerCrashes: 1 },
     )
-    const dead = goOn(old, run(old, old.initial, ["CrashBroker", { broker: 2 }]))
+    const dead = runUntil(old, run(old, old.initial, ["CrashBroker", { broker: 2 }]))
     expect(storedState(dead, partition)?.isr).toEqual(isr)
   },
 )

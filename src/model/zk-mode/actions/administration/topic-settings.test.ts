@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import {
   clusterOf,
-  goOn,
   isOf,
   oneByOne,
   recordsAt,
+  runUntil,
   storedState,
   threeReplicas,
 } from "../../../../../test/drivers/cluster.ts"
@@ -48,7 +48,7 @@ test.each([
     records: 1,
   })
   const course = { hold: isOf(1, "HandleLeaderAndIsr") }
-  const created = goOn(
+  const created = runUntil(
     model,
     run(model, model.initial, ["CreateTopic", { broker: 1, topic: "orders", startIndex: 0 }]),
     course,
@@ -61,7 +61,7 @@ test.each([
   )
   const state = oneByOne(
     model,
-    goOn(model, altered, course),
+    runUntil(model, altered, course),
     ["CrashBroker", { broker: 2 }],
     ["Produce", { client: 1, partition, acks: "all" }],
   )

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../../properties/kafka/deleted-topics-stay-deleted.ts"
 import { oneControllerActs } from "../../../../../properties/kafka/one-controller-acts.ts"
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, storedState } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
@@ -42,7 +42,7 @@ const copies = (state: ClusterState, topic: string) =>
 const ask = (action: string, topic: string, from: ClusterState, more: Record<string, unknown> = {}) =>
   run(model, from, [action, { broker: controllerOf(from), topic, ...more }])
 const create = (topic: string, from: ClusterState, startIndex = 0) =>
-  goOn(model, ask("CreateTopic", topic, from, { startIndex }))
+  runUntil(model, ask("CreateTopic", topic, from, { startIndex }))
 
 describe("a new topic", () => {
   const created = create("audit", model.initial, 1)
@@ -67,10 +67,13 @@ describe("a new topic", () => {
 })
 
 describe("a deleted topic", () => {
-  const written = goOn(model, run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]))
+  const written = runUntil(
+    model,
+    run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }]),
+  )
 
   test("is gone from ZooKeeper, from every disk and from every broker's metadata", () => {
-    const deleted = goOn(model, ask("DeleteTopic", "orders", written))
+    const deleted = runUntil(model, ask("DeleteTopic", "orders", written))
     expect(nodesOf(deleted, "orders")).toEqual([])
     expect(copies(deleted, "orders")).toEqual([])
     for (const broker of [1, 2, 3, 4]) expect(deleted.metadata[broker]?.partitions).toEqual({})
@@ -80,12 +83,12 @@ describe("a deleted topic", () => {
 
   test("waits for a broker that is down, while the live replicas are deleted", () => {
     const other = [1, 2, 3].find((broker) => broker !== controllerOf(written)) ?? 0
-    const down = goOn(model, run(model, written, ["CrashBroker", { broker: other }]))
-    const waiting = goOn(model, ask("DeleteTopic", "orders", down))
+    const down = runUntil(model, run(model, written, ["CrashBroker", { broker: other }]))
+    const waiting = runUntil(model, ask("DeleteTopic", "orders", down))
     expect(nodesOf(waiting, "orders")).toContain(paths.deletion("orders"))
     expect(nodesOf(waiting, "orders")).toContain(paths.topic("orders"))
     expect(copies(waiting, "orders")).toEqual([`${other}/orders-0`])
-    const back = goOn(model, waiting, { healing: true })
+    const back = runUntil(model, waiting, { healing: true })
     expect(nodesOf(back, "orders")).toEqual([])
     expect(copies(back, "orders")).toEqual([])
     expect(deletedTopicsStayDeleted.broken(back)).toBeNull()
@@ -94,26 +97,26 @@ describe("a deleted topic", () => {
   test("is not deleted by a new controller before all its brokers are alive", () => {
     const controller = controllerOf(written)
     const other = [1, 2, 3].find((broker) => broker !== controller) ?? 0
-    const down = goOn(model, run(model, written, ["CrashBroker", { broker: other }]))
-    const marked = goOn(model, ask("DeleteTopic", "orders", down), {
+    const down = runUntil(model, run(model, written, ["CrashBroker", { broker: other }]))
+    const marked = runUntil(model, ask("DeleteTopic", "orders", down), {
       until: (state) => authoritativeTree(state).nodes[paths.deletion("orders")] !== undefined,
     })
-    const replaced = goOn(model, run(model, marked, ["CrashBroker", { broker: controller }]))
+    const replaced = runUntil(model, run(model, marked, ["CrashBroker", { broker: controller }]))
     expect(controllerOf(replaced)).not.toBe(controller)
     expect(copies(replaced, "orders")).toHaveLength(3)
-    const back = goOn(model, replaced, { healing: true })
+    const back = runUntil(model, replaced, { healing: true })
     expect(nodesOf(back, "orders")).toEqual([])
     expect(clusterHeals.broken(back)).toBeNull()
   })
 
   test("can be created again with another id, and without the old records", () => {
-    const deleted = goOn(model, ask("DeleteTopic", "orders", written))
+    const deleted = runUntil(model, ask("DeleteTopic", "orders", written))
     const again = create("orders", deleted, 2)
     expect(authoritativeTree(again).nodes[paths.topic("orders")]?.data).toMatchObject({ topicId: 2 })
     const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
-    const refused = goOn(model, run(model, again, produce))
+    const refused = runUntil(model, run(model, again, produce))
     expect(refused.clients.client1?.metadata?.partitions["orders-0"]).toMatchObject({ topicId: 2 })
-    const produced = goOn(model, run(model, refused, produce))
+    const produced = runUntil(model, run(model, refused, produce))
     const leader = storedState(produced, "orders-0")?.leader ?? 0
     expect(recordsAt(produced, leader, "orders-0")).toEqual([3])
     expect(deletedTopicsStayDeleted.broken(produced)).toBeNull()
@@ -135,7 +138,7 @@ describe("a deleted topic that a client asks for", () => {
   test("is there again, and empty, once its deletion is complete", () => {
     const { asked, request, deleted } = withoutOrders("on")
     expect(() => run(asked, deleted, ["CreateMissingTopic", request])).toThrow("not enabled")
-    const back = goOn(asked, run(asked, goOn(asked, deleted), ["CreateMissingTopic", request]))
+    const back = runUntil(asked, run(asked, runUntil(asked, deleted), ["CreateMissingTopic", request]))
     expect(authoritativeTree(back).nodes[paths.topic("orders")]?.data).toMatchObject({ topicId: 2 })
     expect(back.history.returned).toEqual(["orders"])
     expect(clusterHeals.broken(back)).toBeNull()
@@ -143,13 +146,13 @@ describe("a deleted topic that a client asks for", () => {
 
   test("stays away if brokers create no topics by themselves", () => {
     const { asked, request, deleted } = withoutOrders("off")
-    expect(() => run(asked, goOn(asked, deleted), ["CreateMissingTopic", request])).toThrow()
+    expect(() => run(asked, runUntil(asked, deleted), ["CreateMissingTopic", request])).toThrow()
   })
 })
 
 describe("an expanded topic", () => {
   const before = authoritativeTree(model.initial).nodes[paths.topic("orders")]?.data as { assignment: number[][] }
-  const expanded = goOn(model, ask("ExpandTopic", "orders", model.initial))
+  const expanded = runUntil(model, ask("ExpandTopic", "orders", model.initial))
 
   test("keeps its partitions, and has leaders for the new ones", () => {
     const after = authoritativeTree(expanded).nodes[paths.topic("orders")]?.data as { assignment: number[][] }
@@ -167,8 +170,8 @@ describe("an expanded topic", () => {
 describe("a tool that drops the topic id", () => {
   const kafka = { ...given.kafka, topicExpansion: "writtenWithoutId" }
   const old = clusterOf({ ...given, kafka }, { ...budgets, reassignments: 1, controllerMoves: 1 })
-  const expanded = goOn(old, run(old, old.initial, ["ExpandTopic", { topic: "orders" }]))
-  const moved = (from: ClusterState) => goOn(old, run(old, from, ["DeleteControllerNode", {}]))
+  const expanded = runUntil(old, run(old, old.initial, ["ExpandTopic", { topic: "orders" }]))
+  const moved = (from: ClusterState) => runUntil(old, run(old, from, ["DeleteControllerNode", {}]))
   const topicId = (state: ClusterState) => metadataInZooKeeper(state).topics.orders?.topicId
 
   test("does no harm until another controller makes up a new id, which the replicas refuse", () => {
@@ -181,14 +184,14 @@ describe("a tool that drops the topic id", () => {
 
   test("does not make the new id look like a write of the replaced controller", () => {
     const deposed = run(old, expanded, ["DeleteControllerNode", {}])
-    const elected = goOn(old, deposed, { until: (state) => metadataInZooKeeper(state).controllerEpoch === 2 })
-    const renamed = goOn(old, elected, { until: (state) => topicId(state) === 2 })
+    const elected = runUntil(old, deposed, { until: (state) => metadataInZooKeeper(state).controllerEpoch === 2 })
+    const renamed = runUntil(old, elected, { until: (state) => topicId(state) === 2 })
     expect(oneControllerActs.broken(elected, renamed, { action: "ServeRequest", choice: {} })).toBeNull()
   })
 
   test("does no harm if the controller writes the topic again, since it remembers the id", () => {
     const request = { broker: controllerOf(expanded), partition: "orders-0" }
-    const written = moved(goOn(old, run(old, expanded, ["ReverseReplicas", request])))
+    const written = moved(runUntil(old, run(old, expanded, ["ReverseReplicas", request])))
     expect(topicId(written)).toBe(1)
     expect(clusterHeals.broken(written)).toBeNull()
   })
@@ -199,11 +202,14 @@ describe("a topic that is expanded during its deletion", () => {
     const behaviour = { ...given.kafka, topicExpansion: "written", expansionInDeletion }
     const written = clusterOf({ ...given, kafka: behaviour }, budgets)
     const host = [1, 2, 3].find((broker) => broker !== controllerOf(written.initial)) ?? 0
-    const down = goOn(written, run(written, written.initial, ["CrashBroker", { broker: host }]))
-    const waiting = goOn(written, run(written, down, ["DeleteTopic", { broker: controllerOf(down), topic: "orders" }]))
-    const expanded = goOn(written, run(written, waiting, ["ExpandTopic", { topic: "orders" }]))
+    const down = runUntil(written, run(written, written.initial, ["CrashBroker", { broker: host }]))
+    const waiting = runUntil(
+      written,
+      run(written, down, ["DeleteTopic", { broker: controllerOf(down), topic: "orders" }]),
+    )
+    const expanded = runUntil(written, run(written, waiting, ["ExpandTopic", { topic: "orders" }]))
     const assignment = authoritativeTree(expanded).nodes[paths.topic("orders")]?.data as { assignment: number[][] }
-    return { assignment: assignment.assignment, back: goOn(written, expanded, { healing: true }) }
+    return { assignment: assignment.assignment, back: runUntil(written, expanded, { healing: true }) }
   }
 
   test("gets its old assignment back, and is deleted", () => {
@@ -225,9 +231,9 @@ test("without a ZooKeeper majority no topic is created", () => {
   const crashed = run(down, down.initial, ["CrashServer", { server: 1 }], ["CrashServer", { server: 2 }])
   const broker = controllerOf(crashed)
   const requested = run(down, crashed, ["CreateTopic", { broker, topic: "audit", startIndex: 0 }])
-  const rest = goOn(down, requested)
+  const rest = runUntil(down, requested)
   expect(nodesOf(rest, "audit")).toEqual([])
   expect(rest.controllers[broker]).not.toBeNull()
-  const back = goOn(down, rest, { healing: true })
+  const back = runUntil(down, rest, { healing: true })
   expect(clusterHeals.broken(back)).toBeNull()
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, storedState } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
 
@@ -18,9 +18,9 @@ describe("a broker that shuts down", () => {
   test("gives up its leaderships first, and rejoins the ISR after a restart", () => {
     const model = clusterOf(given(3), { controlledShutdowns: 1 })
     const requested = run(model, model.initial, ["ShutDownBroker", { broker: 2 }])
-    const gone = goOn(model, requested, { until: (state) => stopped(state, 2) })
+    const gone = runUntil(model, requested, { until: (state) => stopped(state, 2) })
     expect(storedState(gone, "orders-0")).toMatchObject({ leader: 1, leaderEpoch: 1, isr: [1, 3] })
-    const back = goOn(model, gone, { healing: true })
+    const back = runUntil(model, gone, { healing: true })
     expect(storedState(back, "orders-0")?.isr).toHaveLength(3)
     expect(back.controllers[controllerOf(back)]).toMatchObject({ shuttingDown: [], leaving: null })
     expect(clusterHeals.broken(back)).toBeNull()
@@ -32,7 +32,7 @@ describe("a broker that shuts down", () => {
   ])("is %s of the new leader before it stops (KAFKA-7482)", (stoppingLeader, leadership) => {
     const { zookeeper, kafka } = given(3)
     const model = clusterOf({ zookeeper, kafka: { ...kafka, stoppingLeader } }, { controlledShutdowns: 1 })
-    const answered = goOn(model, run(model, model.initial, ["ShutDownBroker", { broker: 2 }]), {
+    const answered = runUntil(model, run(model, model.initial, ["ShutDownBroker", { broker: 2 }]), {
       hold: ({ action }) => action === "HandleControlledShutdownResponse",
       until: ({ controllerRequestChannels, controlChannels }) =>
         controllerRequestChannels["broker1>broker2"]?.length === 1 && controlChannels["broker1>broker2"]?.length === 0,
@@ -40,26 +40,26 @@ describe("a broker that shuts down", () => {
     expect(storedState(answered, "orders-0")?.leader).toBe(1)
     if (leadership === null) expect(answered.replicas["2/orders-0"]?.leadership).toBeNull()
     else expect(answered.replicas["2/orders-0"]?.leadership).toMatchObject(leadership)
-    expect(clusterHeals.broken(goOn(model, answered, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, answered, { healing: true }))).toBeNull()
   })
 
   test("leaves the ISR as a follower, and stops fetching", () => {
     const model = clusterOf(given(3), { controlledShutdowns: 1 })
     const requested = run(model, model.initial, ["ShutDownBroker", { broker: 3 }])
-    const answered = goOn(model, requested, {
+    const answered = runUntil(model, requested, {
       hold: ({ action }) => action === "HandleControlledShutdownResponse",
     })
     expect(storedState(answered, "orders-0")).toMatchObject({ leader: 2, leaderEpoch: 1, isr: [2, 1] })
     expect(answered.replicas["3/orders-0"]).toMatchObject({ leaderEpoch: 0, fetcher: null })
-    expect(clusterHeals.broken(goOn(model, answered, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, answered, { healing: true }))).toBeNull()
   })
 
   test("stops even if it has the only replica, and keeps it", () => {
     const model = clusterOf(given(1), { controlledShutdowns: 1 })
-    const gone = goOn(model, run(model, model.initial, ["ShutDownBroker", { broker: 2 }]))
+    const gone = runUntil(model, run(model, model.initial, ["ShutDownBroker", { broker: 2 }]))
     expect(stopped(gone, 2)).toBe(true)
     expect(storedState(gone, "orders-0")?.isr).toEqual([2])
-    expect(clusterHeals.broken(goOn(model, gone, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, gone, { healing: true }))).toBeNull()
   })
 
   test("stops without the controller if it cannot reach it", () => {
@@ -68,7 +68,7 @@ describe("a broker that shuts down", () => {
     const cut = run(model, model.initial, ["CutLink", { from: "broker2", to: `broker${controller}`, inFlight: "kept" }])
     const gone = run(model, cut, ["ShutDownBroker", { broker: 2 }], ["StopWithoutController", { broker: 2 }])
     expect(stopped(gone, 2)).toBe(true)
-    expect(clusterHeals.broken(goOn(model, gone, { healing: true }))).toBeNull()
+    expect(clusterHeals.broken(runUntil(model, gone, { healing: true }))).toBeNull()
   })
 })
 
@@ -81,8 +81,11 @@ test.each([
     { zookeeper, kafka: { ...kafka, shutdownLookup } },
     { controlledShutdowns: 1, serverCrashes: 1, brokerCrashes: 1 },
   )
-  const alone = goOn(model, run(model, model.initial, ["CrashServer", { server: 1 }], ["CrashBroker", { broker: 1 }]))
-  const after = goOn(model, run(model, alone, ["ShutDownBroker", { broker: 2 }]))
+  const alone = runUntil(
+    model,
+    run(model, model.initial, ["CrashServer", { server: 1 }], ["CrashBroker", { broker: 1 }]),
+  )
+  const after = runUntil(model, run(model, alone, ["ShutDownBroker", { broker: 2 }]))
   expect(stopped(after, 2)).toBe(stops)
-  expect(goOn(model, after, { healing: true }).brokers[2]?.shutdown).toBeNull()
+  expect(runUntil(model, after, { healing: true }).brokers[2]?.shutdown).toBeNull()
 })

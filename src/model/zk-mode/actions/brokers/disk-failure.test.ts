@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
-import { clusterOf, controllerOf, goOn, recordsAt, storedState } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
 
@@ -14,10 +14,10 @@ function failed(diskFailure = "stopsReplica", replicationFactor = 2) {
     { zookeeper: { servers: 1 }, kafka: { brokers: 2, diskFailure, topics: { orders, payments: topic } } },
     { records: 3, diskFailures: 1, brokerCrashes: 1, topicsDeleted: 1, controllerMoves: 1, preferredElections: 1 },
   )
-  const written = goOn(model, run(model, model.initial, produce("orders-0")))
+  const written = runUntil(model, run(model, model.initial, produce("orders-0")))
   expect(storedState(written, "orders-0")?.leader).toBe(1)
   const after = run(model, written, ["FailDisk", { broker: 1, partition: "orders-0" }])
-  return { model, after, settled: goOn(model, after) }
+  return { model, after, settled: runUntil(model, after) }
 }
 
 const leaders = (state: ClusterState) => ["orders-0", "payments-0"].map((name) => storedState(state, name)?.leader)
@@ -28,15 +28,15 @@ describe("a broker with a failed disk", () => {
     expect(leaders(settled)).toEqual([2, 1])
     expect(storedState(settled, "orders-0")?.isr).toEqual([2])
     expect(clusterHeals.broken(settled)).toBeNull()
-    const more = goOn(model, run(model, settled, produce("orders-0")))
+    const more = runUntil(model, run(model, settled, produce("orders-0")))
     expect(recordsAt(more, 2, "orders-0")).toEqual([1, 2])
     expect(recordsAt(more, 1, "orders-0")).toEqual([1])
   })
 
   test("uses the disk again after a restart", () => {
     const { model, settled } = failed()
-    const written = goOn(model, run(model, settled, produce("orders-0")))
-    const back = goOn(model, run(model, written, ["CrashBroker", { broker: 1 }]), { healing: true })
+    const written = runUntil(model, run(model, settled, produce("orders-0")))
+    const back = runUntil(model, run(model, written, ["CrashBroker", { broker: 1 }]), { healing: true })
     expect(recordsAt(back, 1, "orders-0")).toEqual([1, 2])
     expect(storedState(back, "orders-0")?.isr).toEqual([2, 1])
   })
@@ -47,26 +47,26 @@ describe("a broker with a failed disk", () => {
     expect(clusterHeals.broken(settled)).toBeNull()
     const elect = { broker: controllerOf(settled), partition: "orders-0" }
     expect(() => run(model, settled, ["ElectPreferredLeader", elect])).toThrow()
-    const back = goOn(model, run(model, settled, ["CrashBroker", { broker: 1 }]), { healing: true })
+    const back = runUntil(model, run(model, settled, ["CrashBroker", { broker: 1 }]), { healing: true })
     expect(leaders(back)[0]).toBe(1)
   })
 
   test("tells a new controller too", () => {
     const { model, after } = failed()
-    const moved = goOn(model, run(model, after, ["DeleteControllerNode", {}]))
+    const moved = runUntil(model, run(model, after, ["DeleteControllerNode", {}]))
     expect(leaders(moved)).toEqual([2, 1])
   })
 
   test("keeps the topic from being deleted", () => {
     const { model, settled } = failed()
-    const deleting = goOn(
+    const deleting = runUntil(
       model,
       run(model, settled, ["DeleteTopic", { broker: controllerOf(settled), topic: "orders" }]),
     )
     expect(deleting.replicas["2/orders-0"]).toBeNull()
     expect(storedState(deleting, "orders-0")).toBeDefined()
     expect(clusterHeals.broken(deleting)).toBeNull()
-    const back = goOn(model, run(model, deleting, ["CrashBroker", { broker: 1 }]), { healing: true })
+    const back = runUntil(model, run(model, deleting, ["CrashBroker", { broker: 1 }]), { healing: true })
     expect(storedState(back, "orders-0")).toBeUndefined()
   })
 
@@ -88,10 +88,10 @@ describe("a broker with a failed disk", () => {
       },
       { records: 1, diskFailures: 1, reassignments: 1 },
     )
-    const written = goOn(model, run(model, model.initial, produce("orders-0")))
-    const failing = goOn(model, run(model, written, ["FailDisk", { broker: 2, partition: "payments-0" }]))
+    const written = runUntil(model, run(model, model.initial, produce("orders-0")))
+    const failing = runUntil(model, run(model, written, ["FailDisk", { broker: 2, partition: "payments-0" }]))
     const move = { broker: controllerOf(failing), partition: "orders-0", from: 1, to: 2 }
-    const moved = goOn(model, run(model, failing, ["ReassignReplica", move]))
+    const moved = runUntil(model, run(model, failing, ["ReassignReplica", move]))
     expect(recordsAt(moved, 2, "orders-0")).toEqual(records)
   })
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
 import { epochsNeverFall } from "../../../../../properties/kafka/epochs-never-fall.ts"
-import { clusterOf, goOn, recordsAt } from "../../../../../test/drivers/cluster.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
 import { buildTimeline } from "../../../../formats/trace/story.ts"
 import { newBroker } from "../../../broker/index.ts"
@@ -42,7 +42,7 @@ test("each client uses the new process once its own connection has closed", () =
 
 test("an old leader with another broker in its ISR acknowledges nothing", () => {
   const two = withReplicas(2)
-  const written = goOn(two, run(two, two.initial, ...replacing, produce(1)))
+  const written = runUntil(two, run(two, two.initial, ...replacing, produce(1)))
   expect(written.replaced?.[0]?.replicas["2/orders-0"]?.log).toHaveLength(1)
   expect(written.history.acknowledged).toEqual({})
 })
@@ -78,6 +78,6 @@ test("an id is free as soon as ZooKeeper's leader has proposed the end of its se
     ["ExpireSession", { client: "broker2" }],
     ["StartSecondBroker", { broker: 2 }],
   )
-  const { nodes } = authoritativeTree(goOn(finer, started, { healing: true }))
+  const { nodes } = authoritativeTree(runUntil(finer, started, { healing: true }))
   expect(nodes["/brokers/ids/2"]?.ephemeralOwner).toEqual(expect.any(Number))
 })

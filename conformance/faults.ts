@@ -10,22 +10,24 @@ import type { HistoryRecorder } from "../src/wire/recorder/history.ts"
 const kinds = ["kill", "stop", "pause"] as const
 const roles = ["leader", "follower", "controller", "coordinator"] as const
 
-export type Role = (typeof roles)[number]
-export type Fault = `${(typeof kinds)[number]}-${Role}`
+export type FaultedRole = (typeof roles)[number]
+export type RealServerFault = `${(typeof kinds)[number]}-${FaultedRole}`
 
-export const faults: readonly Fault[] = kinds.flatMap((kind) => roles.map((role): Fault => `${kind}-${role}`))
+export const faults: readonly RealServerFault[] = kinds.flatMap((kind) =>
+  roles.map((role): RealServerFault => `${kind}-${role}`),
+)
 
 /** What determines the work and the faults of a history. What servers make of them differs each time. */
-export interface Recording {
+export interface HistoryPlan {
   readonly seed: number
   /** They happen one after the other. */
-  readonly faults: readonly Fault[]
+  readonly faults: readonly RealServerFault[]
 }
 
 /** Servers that can be hit, each by the name of its process. */
-export interface Target {
+export interface FaultableServers {
   readonly processes: ServerProcesses
-  serverWith(role: Role): Promise<string | undefined>
+  serverWith(role: FaultedRole): Promise<string | undefined>
   restart(server: string): void
 }
 
@@ -33,8 +35,8 @@ export interface Target {
 const duration = 3500
 
 /** Lets a fault happen, and undoes it. */
-async function strike(target: Target, fault: Fault, history: HistoryRecorder): Promise<void> {
-  const [kind, role] = fault.split("-") as [(typeof kinds)[number], Role]
+async function injectFault(target: FaultableServers, fault: RealServerFault, history: HistoryRecorder): Promise<void> {
+  const [kind, role] = fault.split("-") as [(typeof kinds)[number], FaultedRole]
   const server = await waitFor(`a ${role}`, () => target.serverWith(role))
   history.note({ fault, server })
   const hit = target.processes[kind](server)
@@ -48,9 +50,9 @@ async function strike(target: Target, fault: Fault, history: HistoryRecorder): P
 /** Runs the second phase of `quorate test` with these faults. `target` may wait before it names the servers to hit. */
 export async function recordPhase(
   history: HistoryRecorder,
-  { seed, faults }: Recording,
+  { seed, faults }: HistoryPlan,
   workload: (assignment: WorkloadContext) => ConcurrentWorkload,
-  target: (at: FaultRound) => Promise<Target>,
+  target: (at: FaultRound) => Promise<FaultableServers>,
 ): Promise<void> {
   const timeout = 15_000
   const assignment = {
@@ -65,7 +67,7 @@ export async function recordPhase(
   const fault = async (at: FaultRound): Promise<void> => {
     const servers = await target(at)
     const next = faults[at.round - 1]
-    if (next !== undefined) await strike(servers, next, history)
+    if (next !== undefined) await injectFault(servers, next, history)
   }
   const plan = { timeout, fault, faults: Math.max(1, faults.length), shouldStop: () => false }
   const { error, outage, unfinished } = await new WorkloadRunner(workload(assignment), history, plan).run(

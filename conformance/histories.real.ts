@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../src/index.ts"
-import type { Recording } from "./faults.ts"
-import { type Recorder, startRecorder } from "./recorder.ts"
+import type { HistoryPlan } from "./faults.ts"
+import { type RealHistoryRecorder, startRecorder } from "./recorder.ts"
 
-const recordings: readonly Recording[] = [
+const recordings: readonly HistoryPlan[] = [
   { seed: 1, faults: [] },
   { seed: 2, faults: ["kill-leader"] },
   { seed: 3, faults: ["pause-follower", "stop-leader"] },
 ]
 
 describe("zookeeper-3.9.4", () => {
-  let recorder: Recorder
+  let recorder: RealHistoryRecorder
   beforeAll(async () => {
     recorder = await startRecorder("zookeeper-3.9.4")
   })

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { QuorateError } from "../src/support/errors.ts"
-import { type Fault, faults } from "./faults.ts"
+import { faults, type RealServerFault } from "./faults.ts"
 import { isRelease, releases, startRecorder } from "./recorder.ts"
 import { runCommand } from "./run-command.ts"
 
@@ -13,7 +13,7 @@ Records what clients see of three real servers on this machine while servers fai
   --seed   determines the work of the clients
   --fault  ${faults.join(", ")}; several happen one after the other`
 
-const isFault = (text: string): text is Fault => faults.some((fault) => fault === text)
+const isFault = (text: string): text is RealServerFault => faults.some((fault) => fault === text)
 
 /** `npm run record`. */
 await runCommand(async () => {

@@ -1,13 +1,13 @@
-import { KafkaCluster } from "../src/real-servers/kafka-cluster.ts"
-import { quick } from "../src/real-servers/kafka-settings.ts"
+import { RealKafkaCluster } from "../src/real-servers/kafka-cluster.ts"
+import { shortTimeouts } from "../src/real-servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "../src/real-servers/zookeeper-ensemble.ts"
 import type { HistoryRecorder } from "../src/wire/recorder/history.ts"
-import type { Recording } from "./faults.ts"
+import type { HistoryPlan } from "./faults.ts"
 import { recordKafka } from "./kafka/record.ts"
 import { recordZooKeeper } from "./zookeeper/record.ts"
 
-export interface Recorder {
-  record(recording: Recording): Promise<HistoryRecorder>
+export interface RealHistoryRecorder {
+  record(recording: HistoryPlan): Promise<HistoryRecorder>
   close(): Promise<void>
 }
 
@@ -20,12 +20,12 @@ export function isRelease(text: string): text is Release {
 }
 
 /** Starts three servers of a release, to record histories of them. Kafka 3.9.1 runs with ZooKeeper. */
-export async function startRecorder(release: Release): Promise<Recorder> {
+export async function startRecorder(release: Release): Promise<RealHistoryRecorder> {
   if (release === "zookeeper-3.9.4") {
     const ensemble = await ZooKeeperEnsemble.start()
     return { record: (recording) => recordZooKeeper(ensemble, recording), close: () => ensemble.close() }
   }
   const controllers = release === "kafka-3.9.1" ? [] : [1, 2, 3]
-  const cluster = await KafkaCluster.start({ release, brokers: [1, 2, 3], controllers, settings: quick })
+  const cluster = await RealKafkaCluster.start({ release, brokers: [1, 2, 3], controllers, settings: shortTimeouts })
   return { record: (recording) => recordKafka(cluster, recording), close: () => cluster.close() }
 }

@@ -1,6 +1,6 @@
 import { QuorateError } from "../src/support/errors.ts"
 
-function isMistakeOfUser(error: unknown): error is Error {
+function isUsageError(error: unknown): error is Error {
   if (error instanceof QuorateError) return true
   return error instanceof Error && "code" in error && `${error.code}`.startsWith("ERR_PARSE_ARGS_")
 }
@@ -10,7 +10,7 @@ export async function runCommand(work: () => Promise<void>): Promise<void> {
   try {
     await work()
   } catch (error) {
-    if (!isMistakeOfUser(error)) throw error
+    if (!isUsageError(error)) throw error
     console.error(error.message)
     process.exitCode = 64
   }

@@ -1,26 +1,26 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { surviveLive } from "../src/commands/survive/survive-live.ts"
-import { KafkaCluster } from "../src/real-servers/kafka-cluster.ts"
-import { quick } from "../src/real-servers/kafka-settings.ts"
+import { RealKafkaCluster } from "../src/real-servers/kafka-cluster.ts"
+import { shortTimeouts } from "../src/real-servers/kafka-settings.ts"
 import { waitFor } from "../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../src/real-servers/zookeeper-ensemble.ts"
 import { HistoryRecorder } from "../src/wire/recorder/history.ts"
 import type { TopicPartitionName } from "../src/wire/recorder/kafka/calls/call.ts"
 import { fetchFrom, produce } from "../src/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../src/wire/recorder/kafka/client.ts"
-import { inSync } from "./kafka/roles.ts"
-import { expectSameLive, predicted } from "./survive/predictions.ts"
+import { waitUntilInSync } from "./kafka/roles.ts"
+import { expectSameLive, predict } from "./survive/predictions.ts"
 
 let ensemble: ZooKeeperEnsemble
-let cluster: KafkaCluster
+let cluster: RealKafkaCluster
 let client: KafkaClient
 const acknowledged = new Map<TopicPartitionName, string[]>()
 
 beforeAll(async () => {
   ensemble = await ZooKeeperEnsemble.start(4)
   const zookeeper = ensemble.servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(",")
-  cluster = await KafkaCluster.start({
-    ...{ release: "kafka-3.9.1", brokers: [1, 2, 3], controllers: [], zookeeper, settings: quick },
+  cluster = await RealKafkaCluster.start({
+    ...{ release: "kafka-3.9.1", brokers: [1, 2, 3], controllers: [], zookeeper, settings: shortTimeouts },
   })
   client = new KafkaClient(cluster, new HistoryRecorder("kafka", {}, {}), "operator")
   expect(await canCreate("two", 2)).toBe(true)
@@ -71,14 +71,14 @@ const canCreate = (name: string, minInsyncReplicas: number, seconds = patience.f
   })
 
 test("the running cluster gets the answers of its files", async () => {
-  await Promise.all(["one", "two"].map((topic) => inSync(cluster, topic, 1)))
+  await Promise.all(["one", "two"].map((topic) => waitUntilInSync(cluster, topic, 1)))
   await expectSameLive(cluster, ["1 broker", "2 ZooKeeper servers"])
 })
 
 test("two of four ZooKeeper servers are down: writes go on, and no topic can be created", async () => {
   const down = ["zookeeper-3", "zookeeper-4"]
   await Promise.all(down.map((server) => ensemble.processes.kill(server)))
-  const { writes, newTopics } = predicted(cluster, "2 ZooKeeper servers")
+  const { writes, newTopics } = predict(cluster, "2 ZooKeeper servers")
   expect({ writes: await canWrite("two-0"), newTopics: await canCreate("refused", 2, patience.forFailure) }).toEqual({
     writes,
     newTopics,
@@ -91,9 +91,9 @@ test("two of four ZooKeeper servers are down: writes go on, and no topic can be 
 })
 
 test("one of three brokers is down: writes go on, and no topic with three copies can be created", async () => {
-  await inSync(cluster, "two", 1)
+  await waitUntilInSync(cluster, "two", 1)
   await cluster.processes.kill("1")
-  const { writes, newTopics } = predicted(cluster, "1 broker")
+  const { writes, newTopics } = predict(cluster, "1 broker")
   expect({ writes: await canWrite("two-0"), newTopics: await canCreate("missing", 2, patience.forFailure) }).toEqual({
     writes,
     newTopics,
@@ -107,21 +107,21 @@ test("two of three brokers are down: writes stop with min.insync.replicas=2, and
   expect(await canWrite("one-0")).toBe(true)
   await cluster.processes.kill("2")
   expect([await canWrite("one-0"), await canWrite("two-0", patience.forFailure)]).toEqual([
-    predicted(cluster, "2 brokers", "--min-isr", "1").writes,
-    predicted(cluster, "2 brokers").writes,
+    predict(cluster, "2 brokers", "--min-isr", "1").writes,
+    predict(cluster, "2 brokers").writes,
   ])
-  expect(predicted(cluster, "2 brokers").writes).toBe(false)
+  expect(predict(cluster, "2 brokers").writes).toBe(false)
 })
 
 test("once all brokers are back, every acknowledged record is there", async () => {
   for (const broker of [1, 2]) cluster.restart(broker)
   await cluster.ready()
   for (const [partition, values] of acknowledged) {
-    const [leader = 0] = await inSync(cluster, partition.slice(0, -2), 1)
+    const [leader = 0] = await waitUntilInSync(cluster, partition.slice(0, -2), 1)
     expect(await canWrite(partition)).toBe(true)
     const answer = await client.record(leader, fetchFrom(partition, 0))
     const read = answer.type === "ok" ? answer.records.map(([, value]) => value) : []
     expect(read).toEqual(expect.arrayContaining(values))
   }
-  expect(predicted(cluster, "2 brokers").keepsRecords).toBe(true)
+  expect(predict(cluster, "2 brokers").keepsRecords).toBe(true)
 })

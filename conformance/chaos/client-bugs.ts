@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import type { ApplicationProperty, ChaosOptions, FaultRun } from "../../src/commands/chaos/types.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith } from "../clients/install.ts"
+import { installProgram } from "../clients/install.ts"
 
 /** A published bug of a client library. */
 export interface ClientBug {
@@ -126,13 +126,13 @@ export const clientBugs: Readonly<Record<string, ClientBug>> = {
   ),
 }
 
-export function commandOf(
+export function installClientProgram(
   { library: name, program }: Pick<ClientBug, "library" | "program">,
   version: string,
 ): readonly string[] {
   const [file = "", ...args] = program.split(" ")
-  return [...commandWith({ name, version }, join(packageRoot, "conformance/chaos/clients", file)), ...args]
+  return [...installProgram({ name, version }, join(packageRoot, "conformance/chaos/clients", file)), ...args]
 }
 
-export const shows = ({ sign }: ClientBug, { failure }: Pick<FaultRun, "failure">): boolean =>
+export const showsBug = ({ sign }: ClientBug, { failure }: Pick<FaultRun, "failure">): boolean =>
   failure !== undefined && sign.test([failure.promise, ...failure.story, ...failure.output].join("\n"))

@@ -9,10 +9,10 @@ import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { runFaultPlan } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { listen } from "../../src/wire/listen.ts"
-import { commandWith } from "../clients/install.ts"
+import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
-import { type ClientBug, clientBugs, commandOf, shows } from "./client-bugs.ts"
-import { mistakes, testMistake } from "./mistakes.ts"
+import { type ClientBug, clientBugs, installClientProgram, showsBug } from "./client-bugs.ts"
+import { applicationBugs, testApplicationBug } from "./mistakes.ts"
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-chaos-"))
 afterAll(() => rmSync(cwd, { recursive: true }))
@@ -27,7 +27,7 @@ async function chaos(flags: string, ...command: string[]) {
 
 const examples = {
   Node: ["--output=invoices", process.execPath, join(packageRoot, "examples/chaos/invoices.mjs")],
-  Python: ["--seed=1", ...commandWith(libraries.librdkafka, join(packageRoot, "examples/chaos/shipping.py"))],
+  Python: ["--seed=1", ...installProgram(libraries.librdkafka, join(packageRoot, "examples/chaos/shipping.py"))],
 }
 
 test.concurrent.for(Object.entries(examples))(
@@ -55,7 +55,7 @@ test.concurrent.for([
   ["faulty", { failure: { promise: "same-as-baseline" } }],
   ["fixed", { verdict: "passed" }],
 ] as const)("the %s counter restores from a compacted changelog", async ([argument, result], { expect }) => {
-  const command = [...commandWith(libraries.librdkafka, join(packageRoot, "examples/chaos/counting.py")), argument]
+  const command = [...installProgram(libraries.librdkafka, join(packageRoot, "examples/chaos/counting.py")), argument]
   const plan = [
     { kind: "compact", at: "record", count: 12 },
     { kind: "kill", at: "Produce", count: 1 },
@@ -102,21 +102,24 @@ test.concurrent.for(["SIGINT", "SIGKILL"] as const)(
 test.concurrent.for(["own-offset", "latest"])(
   "the bug %s is found, and its fixed version is not blamed",
   async (name, { expect }) => {
-    const { failure, ...rest } = await testMistake(name, false, { parallel: 4, faults: ["kill", "stop"] })
-    expect(failure?.promise, JSON.stringify(rest)).toBe(mistakes[name]?.[1])
-    expect((await testMistake(name, true, { plan: failure?.plan, runs: 2 })).failure).toBeUndefined()
+    const { failure, ...rest } = await testApplicationBug(name, false, { parallel: 4, faults: ["kill", "stop"] })
+    expect(failure?.promise, JSON.stringify(rest)).toBe(applicationBugs[name]?.[1])
+    expect((await testApplicationBug(name, true, { plan: failure?.plan, runs: 2 })).failure).toBeUndefined()
   },
 )
 
 test.concurrent("on a fixed port, a second instance waits for the restart of the first", async ({ expect }) => {
   const plan = (["stop", "second-instance"] as const).map((kind) => ({ kind, at: "record", count: 1 }))
   const options = { input: "orders", output: "invoices", port: 9792 }
-  const command = [...commandWith(libraries.librdkafka, join(packageRoot, "conformance/chaos/mistakes.py")), "fixed"]
+  const command = [...installProgram(libraries.librdkafka, join(packageRoot, "conformance/chaos/mistakes.py")), "fixed"]
   expect(await runFaultPlan(command, plan, options)).toMatchObject({ verdict: "passed", fired: plan })
 })
 
 test.concurrent("transactions give exactly one output through kills and timeouts", async ({ expect }) => {
-  const command = commandOf({ library: "confluent-kafka", program: "exactly-once.py" }, libraries.librdkafka.version)
+  const command = installClientProgram(
+    { library: "confluent-kafka", program: "exactly-once.py" },
+    libraries.librdkafka.version,
+  )
   const plan = [
     { kind: "expire-transaction", at: "EndTxn", count: 2 },
     { kind: "kill", at: "Produce", count: 3 },
@@ -130,10 +133,10 @@ test("only the faulty release of a client shows its bug", async ({ expect }) => 
   const bug = clientBugs["franz-go-1217"] as ClientBug
   const runs = await Promise.all(
     bug.versions
-      .map((version) => commandOf(bug, version))
+      .map((version) => installClientProgram(bug, version))
       .map((command) => runFaultPlan(command, [{ kind: "hold-followers", at: "Produce", count: 4 }], bug.options)),
   )
-  expect(runs.map((run) => shows(bug, run))).toEqual([true, false])
+  expect(runs.map((run) => showsBug(bug, run))).toEqual([true, false])
 })
 
 test("a service that exits with code 0 when its port is taken is not blamed", async ({ expect }) => {

@@ -2,12 +2,12 @@ import { join } from "node:path"
 import { test } from "vitest"
 import { assertLocks, testLocks } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith } from "../clients/install.ts"
+import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
-import { lockBugs, lockCommand } from "../locks/bugs.ts"
+import { installLockProgram, lockBugs } from "../locks/bugs.ts"
 
-const scheduler = commandWith(libraries.kazoo, join(packageRoot, "examples/chaos/scheduler.py"))
-const turns = lockCommand(lockBugs["go-zookeeper-229"], false)
+const scheduler = installProgram(libraries.kazoo, join(packageRoot, "examples/chaos/scheduler.py"))
+const turns = installLockProgram(lockBugs["go-zookeeper-229"], false)
 
 test.concurrent("the example has two leaders, and its fixed version passes the same fault", async ({ expect }) => {
   const { failure } = await testLocks(scheduler, { faults: ["silence"], parallel: 2 })

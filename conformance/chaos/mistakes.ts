@@ -2,13 +2,13 @@ import { join } from "node:path"
 import { testApplication } from "../../src/commands/chaos/library.ts"
 import type { ApplicationProperty, ChaosOptions, ChaosReport } from "../../src/commands/chaos/types.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith } from "../clients/install.ts"
+import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 
 const clean: ChaosOptions = { properties: ["clean-rebalance"] }
 
 /** The bugs in `mistakes.py`, each with the property that it violates, and the options needed to find it. */
-export const mistakes: Readonly<
+export const applicationBugs: Readonly<
   Record<string, readonly [about: string, violates: ApplicationProperty, options?: ChaosOptions]>
 > = {
   "goes-on": ["Continues after a record failed", "at-least-once"],
@@ -25,12 +25,12 @@ export const mistakes: Readonly<
   "no-flush": ["Exits without a flush", "at-least-once"],
 }
 
-export function testMistake(name: string, isFixed: boolean, options: ChaosOptions): Promise<ChaosReport> {
-  const command = commandWith(libraries.librdkafka, join(packageRoot, "conformance/chaos/mistakes.py"))
+export function testApplicationBug(name: string, isFixed: boolean, options: ChaosOptions): Promise<ChaosReport> {
+  const command = installProgram(libraries.librdkafka, join(packageRoot, "conformance/chaos/mistakes.py"))
   return testApplication([...command, name, ...(isFixed ? ["fixed"] : [])], {
     input: "orders",
     output: ["invoices", "failures"],
-    ...mistakes[name]?.[2],
+    ...applicationBugs[name]?.[2],
     ...options,
   })
 }

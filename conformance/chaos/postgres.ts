@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
 import { ServerProcesses } from "../../src/real-servers/server-processes.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
 
 /** A private Postgres on a free loopback port, in which the user `postgres` needs no password. */
 export async function startPostgres(): Promise<{ readonly address: string; close(): Promise<void> }> {
@@ -20,7 +20,7 @@ export async function startPostgres(): Promise<{ readonly address: string; close
     const { isOk } = await servers.run("initdb", command("initdb", "-U", "postgres", "--no-sync", "--no-locale"), "env")
     if (!isOk) throw new Error("initdb failed.")
     servers.start("postgres", command("postgres", "-h", "127.0.0.1", "-p", `${port}`, "-k", "", "-F"), "env")
-    await waitFor("Postgres", () => servers.log("postgres").includes("ready to accept connections"), untilStarted)
+    await waitFor("Postgres", () => servers.log("postgres").includes("ready to accept connections"), startupPolling)
   })
   // A killed Postgres would leave its shared memory behind.
   return { address: `127.0.0.1:${port}`, close: () => servers.stop("postgres").then(() => servers.close()) }

@@ -7,7 +7,7 @@ import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { newBatch } from "../../src/wire/kafka/records/batch.ts"
 import { writeBatches } from "../../src/wire/kafka/records.ts"
 import { until } from "../../test/time.ts"
-import { commandWith, type Library } from "./install.ts"
+import { type ClientLibrary, installProgram } from "./install.ts"
 
 /* Each of these releases fetches a batch forever, if compaction has removed its last record and no other batch follows in the response. */
 const bugs = [
@@ -40,8 +40,8 @@ async function startWithTwoBatches(): Promise<ServedCluster> {
 }
 
 /** The offsets that a reader prints until it reaches the end, or has fetched too often. */
-async function offsetsRead(cluster: ServedCluster, library: Library, file: string): Promise<readonly string[]> {
-  const [program, ...args] = commandWith(library, join(packageRoot, "conformance/clients/gaps", file))
+async function offsetsRead(cluster: ServedCluster, library: ClientLibrary, file: string): Promise<readonly string[]> {
+  const [program, ...args] = installProgram(library, join(packageRoot, "conformance/clients/gaps", file))
   const spinning = cluster.at({ api: "Fetch", count: fetchesMax }, () => {})
   const child = spawn(program, [...args, cluster.bootstrapServers], { stdio: ["ignore", "pipe", "inherit"] })
   let out = ""

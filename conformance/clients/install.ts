@@ -4,7 +4,7 @@ import { basename, extname, join } from "node:path"
 import { cacheFolder } from "../../src/real-servers/jars.ts"
 
 /** A release of a client library, by its name in npm, PyPI, Go's modules or Maven Central. */
-export interface Library {
+export interface ClientLibrary {
   readonly name: string
   readonly version: string
   /** Its group in Maven Central. Default: Kafka's. */
@@ -15,7 +15,7 @@ export interface Library {
 const undeclared: Readonly<Record<string, readonly string[]>> = { "@platformatic/kafka@1.27.0": ["avsc@5"] }
 
 /** ZooKeeper brings Logback, which by default prints every debug message on stdout. */
-const pomOf = ({ group = "org.apache.kafka", name, version }: Library): string => `<project>
+const formatPom = ({ group = "org.apache.kafka", name, version }: ClientLibrary): string => `<project>
   <modelVersion>4.0.0</modelVersion><groupId>quorate</groupId><artifactId>client</artifactId><version>1</version>
   <dependencies>
     <dependency>
@@ -26,7 +26,7 @@ const pomOf = ({ group = "org.apache.kafka", name, version }: Library): string =
 </project>`
 
 /** Installs a library once, and returns the command that runs a program with it. The suffix of the program says its language. */
-export function commandWith(library: Library, source: string): readonly [string, ...string[]] {
+export function installProgram(library: ClientLibrary, source: string): readonly [string, ...string[]] {
   const { name, version } = library
   const home = join(cacheFolder(), "clients", `${name.replaceAll(/\W/g, "-")}-${version}`)
   const copy = join(home, `app-${basename(source)}`)
@@ -71,7 +71,7 @@ export function commandWith(library: Library, source: string): readonly [string,
       return [`${copy}.bin`]
     default:
       once(() => {
-        writeFileSync(join(home, "pom.xml"), pomOf(library))
+        writeFileSync(join(home, "pom.xml"), formatPom(library))
         run("mvn", "-q", "-B", "--strict-checksums", "dependency:copy-dependencies", `-DoutputDirectory=${home}`)
       })
       run("java", "-cp", join(home, "*"), "com.sun.tools.javac.Main", "-proc:none", copy)

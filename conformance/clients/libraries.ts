@@ -1,4 +1,4 @@
-import type { Library } from "./install.ts"
+import type { ClientLibrary } from "./install.ts"
 
 /** The releases that the tests use. `@platformatic/kafka` 2 needs Node 22. */
 export const libraries = {
@@ -10,4 +10,4 @@ export const libraries = {
   curator: { group: "org.apache.curator", name: "curator-recipes", version: "5.9.0" },
   kazoo: { name: "kazoo", version: "2.11.0" },
   goZooKeeper: { name: "github.com/go-zookeeper/zk", version: "v1.0.4" },
-} as const satisfies Record<string, Library>
+} as const satisfies Record<string, ClientLibrary>

@@ -4,7 +4,7 @@ import { promisify } from "node:util"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { served } from "../../test/served.ts"
-import { commandWith } from "./install.ts"
+import { installProgram } from "./install.ts"
 import { libraries } from "./libraries.ts"
 
 const loginsWith = (password: string) => ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"].map((one) => `${one}:${password}`)
@@ -17,7 +17,7 @@ test.each([
 ] as const)(
   "%s logs in over TLS, retries after an injected error, and reports a wrong password",
   async (client, file) => {
-    const [program, ...args] = commandWith(libraries[client], join(packageRoot, "conformance/clients/secure", file))
+    const [program, ...args] = installProgram(libraries[client], join(packageRoot, "conformance/clients/secure", file))
     const { cluster, values } = await served({ tls: true, users: { alice: "right" } })
     const fault = cluster.at({ api: "Produce", error: "NOT_LEADER_OR_FOLLOWER" })
     args.push(cluster.bootstrapServers, `${cluster.ca}`, ...loginsWith("right"), ...loginsWith("wrong"))

@@ -6,10 +6,10 @@ import { createInterface } from "node:readline"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { served } from "../../test/served.ts"
-import { commandWith } from "./install.ts"
+import { installProgram } from "./install.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-tools-"))
-const [java, ...args] = commandWith(
+const [java, ...args] = installProgram(
   { name: "kafka-tools", version: "4.4.0" },
   join(packageRoot, "conformance/clients/Tools.java"),
 )

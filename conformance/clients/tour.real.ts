@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { test } from "vitest"
 import { historyOf, judgeHistory, startCluster } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith } from "./install.ts"
+import { installProgram } from "./install.ts"
 import { libraries } from "./libraries.ts"
 
 /* Each program in `tour` writes r0 to r4, commits t0, aborts t1, commits t2, writes `last`, and reads in a group. It prints each step. */
@@ -20,7 +20,7 @@ const tours = (
 ).map(([client, file, protocol]) => ({
   client,
   protocol,
-  command: commandWith(libraries[client], join(packageRoot, "conformance/clients/tour", file)),
+  command: installProgram(libraries[client], join(packageRoot, "conformance/clients/tour", file)),
 }))
 
 function historyFrom(steps: readonly string[][]) {

@@ -2,22 +2,22 @@ import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
-import type { Difference, Exchange } from "./exchange.ts"
-import type { Release } from "./kafka.ts"
+import type { ComparedExchange, ResponseDifference } from "./exchange.ts"
+import type { ComparedRelease } from "./kafka.ts"
 
 interface Run {
-  readonly release: Release
-  readonly exchanges: readonly Exchange[]
+  readonly release: ComparedRelease
+  readonly exchanges: readonly ComparedExchange[]
 }
 
-export interface Allowed {
+export interface AllowedDifference {
   /** For the manual. */
   readonly fields: string
   readonly reason: string
   /** Matches a path such as `Fetch.responses[orders].partitions[0].errorCode`. */
   readonly path: RegExp
   /** Narrows the row to some values or requests. */
-  readonly when?: (difference: Difference, exchange: Exchange, run: Run) => boolean
+  readonly when?: (difference: ResponseDifference, exchange: ComparedExchange, run: Run) => boolean
   /** The servers have made different choices, so nothing can be compared from this response on. */
   readonly endsRun?: true
 }
@@ -28,13 +28,13 @@ const clockToleranceMs = 600_000
 const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < clockToleranceMs
 
 /** What Kafka has returned for the partition of a difference. */
-function batchesAt({ path }: Difference, { response }: Exchange): readonly WireBatch[] {
+function batchesAt({ path }: ResponseDifference, { response }: ComparedExchange): readonly WireBatch[] {
   const partitions = (response as KafkaResponses["Fetch"]).responses.flatMap((topic) => topic.partitions)
   const { records = null } = partitions.find((one) => path.includes(`partitions[${one.partitionIndex}]`)) ?? {}
   return readBatches(records)
 }
 
-function isBeyondLastBatch(difference: Difference, exchange: Exchange): boolean {
+function isBeyondLastBatch(difference: ResponseDifference, exchange: ComparedExchange): boolean {
   const { kafka, served } = difference
   if (typeof kafka === "number") return kafka > Number(served)
   return (
@@ -47,14 +47,14 @@ function isBeyondLastBatch(difference: Difference, exchange: Exchange): boolean 
 const hasUnstableSize = ({ deleteHorizon, compression, records, firstOffset, lastOffset }: WireBatch): boolean =>
   deleteHorizon !== undefined || (compression !== "none" && records.length <= lastOffset - firstOffset)
 
-const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
+const isOfLoggers = ({ kafka }: ResponseDifference, { response }: ComparedExchange): boolean =>
   (response as KafkaResponses["DescribeConfigs"] | undefined)?.results.some(
     ({ resourceType, configs }) => resourceType === 8 && configs.some((logger) => logger === kafka),
   ) ?? false
 
-function isNewLeader({ kafka }: Difference, exchange: Exchange, run: Run): boolean {
-  const { request, response } = exchange as Exchange<"JoinGroup">
-  const joins = run.exchanges.filter(({ api }) => api === "JoinGroup") as Exchange<"JoinGroup">[]
+function isNewLeader({ kafka }: ResponseDifference, exchange: ComparedExchange, run: Run): boolean {
+  const { request, response } = exchange as ComparedExchange<"JoinGroup">
+  const joins = run.exchanges.filter(({ api }) => api === "JoinGroup") as ComparedExchange<"JoinGroup">[]
   const last = joins.findLast(
     (one) =>
       one.request.groupId === request.groupId &&
@@ -66,7 +66,7 @@ function isNewLeader({ kafka }: Difference, exchange: Exchange, run: Run): boole
 
 /** GroupMetadata.failPendingTxnOffsetCommit drops a pending offset by its producer id, whatever the epoch. */
 function mayHaveLostOffset({ release, exchanges }: Run): boolean {
-  const commits = exchanges.filter(({ api }) => api === "TxnOffsetCommit") as Exchange<"TxnOffsetCommit">[]
+  const commits = exchanges.filter(({ api }) => api === "TxnOffsetCommit") as ComparedExchange<"TxnOffsetCommit">[]
   const sendersWith = (error: string | undefined): unknown[] =>
     commits
       .filter(({ response }) => collectErrors(response)[0]?.error === error)
@@ -84,7 +84,7 @@ const notOffered = [
 ]
 
 /** All that may differ between Kafka and a served cluster. docs/reference/serve.md shows this table. */
-export const allowed: readonly Allowed[] = [
+export const allowedDifferences: readonly AllowedDifference[] = [
   {
     fields: "Error messages",
     reason: "Clients act on the error code. The wording is Quorate's own",
@@ -164,5 +164,9 @@ export const allowed: readonly Allowed[] = [
 ]
 
 /** The row that allows a difference, if any. */
-export const rowFor = (difference: Difference, exchange: Exchange, run: Run): Allowed | undefined =>
-  allowed.find(({ path, when }) => path.test(difference.path) && (when?.(difference, exchange, run) ?? true))
+export const findAllowedDifference = (
+  difference: ResponseDifference,
+  exchange: ComparedExchange,
+  run: Run,
+): AllowedDifference | undefined =>
+  allowedDifferences.find(({ path, when }) => path.test(difference.path) && (when?.(difference, exchange, run) ?? true))

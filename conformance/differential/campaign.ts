@@ -4,16 +4,16 @@ import { generateCalls } from "../../src/oracle/strict/core/cases.ts"
 import type { CommandCall } from "../../src/oracle/strict/core/feature.ts"
 import { startCluster } from "../../src/serve/library.ts"
 import type { Api } from "../../src/wire/kafka/messages.ts"
-import type { Difference, Exchange } from "./exchange.ts"
-import { commonSettings, type Release } from "./kafka.ts"
-import { Pair } from "./pair.ts"
-import type { Subject } from "./subject.ts"
+import type { ComparedExchange, ResponseDifference } from "./exchange.ts"
+import { type ComparedRelease, commonSettings } from "./kafka.ts"
+import { ServerPair } from "./pair.ts"
+import type { DifferentialSubject } from "./subject.ts"
 
-export interface Plan {
-  readonly release: Release
+export interface CampaignPlan {
+  readonly release: ComparedRelease
   /** Of a broker that `startKafka` has started. */
   readonly port: number
-  readonly subjects: Readonly<Record<string, Subject>>
+  readonly subjects: Readonly<Record<string, DifferentialSubject>>
   readonly requests: number
   readonly seed: number
   /** Goes on after the first difference. */
@@ -25,15 +25,15 @@ export interface Plan {
 }
 
 /** A difference, with the calls and the requests that led to it. */
-export interface Finding {
-  readonly difference: Difference
+export interface DifferentialFinding {
+  readonly difference: ResponseDifference
   readonly calls: readonly CommandCall[]
-  readonly exchanges: readonly Exchange[]
+  readonly exchanges: readonly ComparedExchange[]
 }
 
-export interface Outcome {
+export interface CampaignResult {
   /** By their kinds. */
-  readonly findings: Map<string, Finding>
+  readonly findings: Map<string, DifferentialFinding>
   /** Differences that a second run of the same calls did not show. They come from Kafka's timing or its random ids. */
   readonly unrepeated: string[]
   readonly apis: Map<Api, { requests: number; readonly versions: Set<number>; readonly errors: Set<string> }>
@@ -41,14 +41,14 @@ export interface Outcome {
 }
 
 /** Plays generated runs of each subject in turn, until enough requests are compared. */
-export async function compareWithKafka(plan: Plan): Promise<Outcome> {
-  const outcome: Outcome = { findings: new Map(), unrepeated: [], apis: new Map(), requests: 0 }
+export async function compareWithKafka(plan: CampaignPlan): Promise<CampaignResult> {
+  const outcome: CampaignResult = { findings: new Map(), unrepeated: [], apis: new Map(), requests: 0 }
   const subjects = Object.values(plan.subjects)
   const isOver = (): boolean => outcome.requests >= plan.requests || (outcome.findings.size > 0 && !plan.listsAll)
   for (let run = 0; run < plan.requests && !isOver(); run += 1) {
-    const subject = subjects[run % subjects.length] as Subject
+    const subject = subjects[run % subjects.length] as DifferentialSubject
     const calls = generateCalls(subject.commands, plan.seed * seedStride + run, callsMax)
-    const { exchanges, findings } = await play(plan, subject, calls)
+    const { exchanges, findings } = await runCalls(plan, subject, calls)
     for (const exchange of exchanges) count(outcome, exchange)
     for (const [kind, { calls }] of findings) {
       if (outcome.findings.has(kind)) continue
@@ -70,20 +70,20 @@ const seedStride = 100_003
 const defaultShrinkRuns = 150
 
 /** One run, on a new served cluster. It returns the first finding of each kind. */
-async function play(
-  { release, port, set }: Plan,
-  subject: Subject,
+async function runCalls(
+  { release, port, set }: CampaignPlan,
+  subject: DifferentialSubject,
   calls: readonly CommandCall[],
-): Promise<Pick<Outcome, "findings"> & Pick<Finding, "exchanges">> {
-  const findings = new Map<string, Finding>()
-  function note({ exchanges }: Pair, played: number): void {
+): Promise<Pick<CampaignResult, "findings"> & Pick<DifferentialFinding, "exchanges">> {
+  const findings = new Map<string, DifferentialFinding>()
+  function note({ exchanges }: ServerPair, callCount: number): void {
     for (const difference of exchanges.flatMap(({ differences }) => differences))
       if (!findings.has(kindOf(difference)))
-        findings.set(kindOf(difference), { difference, calls: calls.slice(0, played), exchanges: [...exchanges] })
+        findings.set(kindOf(difference), { difference, calls: calls.slice(0, callCount), exchanges: [...exchanges] })
   }
-  function* watched(pair: Pair): Generator<CommandCall> {
-    for (const [played, call] of calls.entries()) {
-      note(pair, played)
+  function* watchCalls(pair: ServerPair): Generator<CommandCall> {
+    for (const [callCount, call] of calls.entries()) {
+      note(pair, callCount)
       if (pair.hasDiverged) return
       pair.age = call.age
       yield call
@@ -91,8 +91,8 @@ async function play(
   }
   const cluster = await startCluster({ brokers: 1, controllers: 1, kafka: release, set: { ...commonSettings, ...set } })
   try {
-    const pair = await Pair.open(release, port, cluster)
-    await subject.play(pair, watched(pair)).finally(() => pair.close())
+    const pair = await ServerPair.open(release, port, cluster)
+    await subject.play(pair, watchCalls(pair)).finally(() => pair.close())
     note(pair, calls.length)
     return { findings, exchanges: pair.exchanges }
   } finally {
@@ -102,15 +102,15 @@ async function play(
 
 /** Plays the calls again, and shrinks them if they show the same kind of difference. */
 async function reproduce(
-  plan: Plan,
-  subject: Subject,
+  plan: CampaignPlan,
+  subject: DifferentialSubject,
   kind: string,
   calls: readonly CommandCall[],
-): Promise<Finding | undefined> {
-  let smallest: Finding | undefined
+): Promise<DifferentialFinding | undefined> {
+  let smallest: DifferentialFinding | undefined
   let left = plan.shrinks ?? defaultShrinkRuns
   async function attempt(fewer: readonly CommandCall[]): Promise<readonly CommandCall[] | undefined> {
-    const found = (await play(plan, subject, fewer)).findings.get(kind)
+    const found = (await runCalls(plan, subject, fewer)).findings.get(kind)
     smallest = found ?? smallest
     left -= 1
     return found?.calls
@@ -120,12 +120,12 @@ async function reproduce(
 }
 
 /** The same for all differences in one field, except that each pair of error codes is a kind of its own. */
-function kindOf({ path, kafka, served }: Difference): string {
+function kindOf({ path, kafka, served }: ResponseDifference): string {
   const field = path.replaceAll(/\[.*?\](?=\.|$)/gs, "")
   return /errorCode$/i.test(field) ? `${field} ${kafka}/${served}` : field
 }
 
-function count(outcome: Outcome, { api, version, response, isHeld }: Exchange): void {
+function count(outcome: CampaignResult, { api, version, response, isHeld }: ComparedExchange): void {
   if (isHeld) return
   const row = outcome.apis.get(api) ?? { requests: 0, versions: new Set(), errors: new Set() }
   outcome.apis.set(api, row)

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { readBatches, writeBatch } from "../../src/wire/kafka/records.ts"
-import { allowed } from "./allowed.ts"
-import { differencesIn } from "./compare.ts"
-import { Ids } from "./ids.ts"
+import { allowedDifferences } from "./allowed.ts"
+import { findDifferences } from "./compare.ts"
+import { IdMapping } from "./ids.ts"
 
-const paths = (kafka: object, served: object, ids = new Ids()): string[] =>
-  differencesIn({ path: "", kafka, served }, ids, (name) => name === "foreign").map(({ path }) => path)
+const paths = (kafka: object, served: object, ids = new IdMapping()): string[] =>
+  findDifferences({ path: "", kafka, served }, ids, (name) => name === "foreign").map(({ path }) => path)
 
 test("entries are paired by their names, and their order is a difference of its own", () => {
   const kafka = [{ name: "a", size: 1 }, { name: "b", size: 2 }, { name: "foreign" }]
@@ -19,7 +19,7 @@ test("entries are paired by their names, and their order is a difference of its 
 })
 
 test("ids are mapped one to one", () => {
-  const ids = new Ids()
+  const ids = new IdMapping()
   const differs = (kafka: bigint, served: bigint) =>
     paths({ producerId: kafka }, { producerId: served }, ids).length > 0
   expect([differs(7n, 1n), differs(7n, 1n), differs(1n, 2n)]).toEqual([false, false, false])
@@ -33,6 +33,6 @@ test("records are compared field by field", () => {
 })
 
 test("the manual lists exactly the allowed differences", () => {
-  const rows = allowed.map(({ fields, reason }) => `| ${fields} | ${reason} |\n`)
+  const rows = allowedDifferences.map(({ fields, reason }) => `| ${fields} | ${reason} |\n`)
   expect(readFileSync("docs/reference/serve.md", "utf8")).toContain(`|---|---|\n${rows.join("")}\n`)
 })

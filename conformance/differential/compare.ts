@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from "node:util"
 import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
 import { uuid } from "../../src/wire/kafka/fields.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
-import type { Difference } from "./exchange.ts"
-import { type Ids, isId } from "./ids.ts"
+import type { ResponseDifference } from "./exchange.ts"
+import { type IdMapping, isId } from "./ids.ts"
 
 /** The fields that tell the entries of a list apart. The first that has a value names the entry. */
 const keyFields = [
@@ -29,7 +29,7 @@ const isStruct = (value: unknown): value is MessageStruct =>
   typeof value === "object" && value !== null && !Buffer.isBuffer(value)
 
 /** Kafka shuffles the results of DeleteTopics, which can have one name several times. */
-function unshuffled(results: unknown): readonly MessageStruct[] {
+function sortResults(results: unknown): readonly MessageStruct[] {
   const idRank = ({ topicId }: MessageStruct): number => (topicId === uuid.fallback ? 1 : 0)
   return (results as MessageStruct[]).toSorted(
     (a, b) => Number(a.errorCode) - Number(b.errorCode) || idRank(a) - idRank(b),
@@ -37,14 +37,18 @@ function unshuffled(results: unknown): readonly MessageStruct[] {
 }
 
 /** Compares every field of two responses. `isForeign` tells the names that other runs have left on Kafka. */
-export function differencesIn(responses: Difference, ids: Ids, isForeign: (name: string) => boolean): Difference[] {
-  function compare(path: string, field: string, kafka: unknown, served: unknown): Difference[] {
+export function findDifferences(
+  responses: ResponseDifference,
+  ids: IdMapping,
+  isForeign: (name: string) => boolean,
+): ResponseDifference[] {
+  function compare(path: string, field: string, kafka: unknown, served: unknown): ResponseDifference[] {
     if (field === "records" && Buffer.isBuffer(kafka) && Buffer.isBuffer(served))
       return [
         ...compareLists(path, readBatches(kafka), readBatches(served)),
         ...compare(`${path}.size`, "", kafka.length, served.length),
       ]
-    if (path === "DeleteTopics.responses") return compareLists(path, unshuffled(kafka), unshuffled(served))
+    if (path === "DeleteTopics.responses") return compareLists(path, sortResults(kafka), sortResults(served))
     if (Array.isArray(kafka) && Array.isArray(served)) return compareLists(path, kafka, served)
     if (isStruct(kafka) && isStruct(served)) {
       // Different errors explain the other differences of an entry.
@@ -55,9 +59,9 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
     return isSame ? [] : [{ path, kafka, served }]
   }
 
-  function compareLists(path: string, kafka: readonly unknown[], served: readonly unknown[]): Difference[] {
-    const theirs = byKey("kafka", kafka)
-    const ours = byKey("served", served)
+  function compareLists(path: string, kafka: readonly unknown[], served: readonly unknown[]): ResponseDifference[] {
+    const theirs = indexByKey("kafka", kafka)
+    const ours = indexByKey("served", served)
     const keys = [...new Set([...theirs.keys(), ...ours.keys()])]
     const order = {
       path: `${path}.order`,
@@ -70,7 +74,7 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
     ]
   }
 
-  function byKey(side: "kafka" | "served", entries: readonly unknown[]): Map<string, unknown> {
+  function indexByKey(side: "kafka" | "served", entries: readonly unknown[]): Map<string, unknown> {
     const keyOf = (entry: MessageStruct): unknown =>
       keyFields
         .map((field) => (isId(field) ? ids.known(side, entry[field]) : entry[field]))

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { errorCode } from "../../src/wire/kafka/errors.ts"
 import { compareWithKafka } from "./campaign.ts"
 import { releases, startKafka } from "./kafka.ts"
-import { findingsText } from "./report.ts"
+import { formatFindings } from "./report.ts"
 import { idempotence } from "./subjects/idempotence.ts"
 import { subjects } from "./subjects/index.ts"
 
 describe.each(releases)("Kafka %s", (release) => {
-  let kafka: KafkaCluster
+  let kafka: RealKafkaCluster
   beforeAll(async () => {
     kafka = await startKafka(release)
   })
@@ -22,7 +22,7 @@ describe.each(releases)("Kafka %s", (release) => {
       requests: 80,
       seed: 1,
     })
-    expect(findingsText(outcome)).toBe("")
+    expect(formatFindings(outcome)).toBe("")
     expect(outcome.requests).toBeGreaterThanOrEqual(80)
   })
 

@@ -1,7 +1,7 @@
 import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 
 /** A request that both servers got. */
-export interface Exchange<A extends Api = Api> {
+export interface ComparedExchange<A extends Api = Api> {
   readonly api: A
   readonly version: number
   readonly request: KafkaRequests[A]
@@ -9,10 +9,10 @@ export interface Exchange<A extends Api = Api> {
   isHeld: boolean
   /** Kafka's response. Undefined while it is held, and if Kafka sends none. */
   response?: KafkaResponses[A] | undefined
-  differences: readonly Difference[]
+  differences: readonly ResponseDifference[]
 }
 
-export interface Difference {
+export interface ResponseDifference {
   /** Such as `Fetch.responses[orders].partitions[0].errorCode`. */
   readonly path: string
   /** Undefined for an entry that only the other server lists. */

@@ -9,7 +9,7 @@ const idFields =
 export const isId = (field: string): boolean => idFields.test(field)
 
 /** Pairs each id of Kafka with one of the served cluster, so that a wrong or a reused id is still a difference. */
-export class Ids {
+export class IdMapping {
   readonly #served = new Map<unknown, unknown>()
   readonly #kafka = new Map<unknown, unknown>()
 

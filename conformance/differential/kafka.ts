@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { isRetriable } from "../../src/commands/test/kafka/refusal.ts"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 
 export const releases = ["4.4.0", "3.9.1"] as const
-export type Release = (typeof releases)[number]
+export type ComparedRelease = (typeof releases)[number]
 
 /** The broker settings of both servers. */
 export const commonSettings = {
@@ -41,8 +41,8 @@ export const commonSettings = {
 }
 
 /** One KRaft broker whose responses depend on the order of the requests, and as little as possible on time. */
-export const startKafka = (release: Release): Promise<KafkaCluster> =>
-  KafkaCluster.start({
+export const startKafka = (release: ComparedRelease): Promise<RealKafkaCluster> =>
+  RealKafkaCluster.start({
     release: `kafka-${release}`,
     brokers: [1],
     controllers: [1],
@@ -62,21 +62,21 @@ export async function ask<A extends Api>(
 }
 
 /** Whether `startKafka` has started the broker at a port with that release. The test would delete the topics of any other. */
-export async function isTestBroker(port: number, release: Release): Promise<boolean> {
+export async function isTestBroker(port: number, release: ComparedRelease): Promise<boolean> {
   const kafka = await KafkaConnection.open({ host: "127.0.0.1", port }).catch(() => undefined)
   if (kafka === undefined) return false
-  const folder = await logDirOf(kafka).finally(() => kafka.close())
+  const folder = await fetchLogDir(kafka).finally(() => kafka.close())
   const hasTransactionVersion = kafka.levelOf("transaction.version") > 0
   const isOfRelease = hasTransactionVersion === (release === "4.4.0")
   return isOfRelease && folder.includes("quorate-servers-")
 }
 
-async function logDirOf(kafka: KafkaConnection): Promise<string> {
+async function fetchLogDir(kafka: KafkaConnection): Promise<string> {
   const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: ["log.dirs"] }]
   return `${(await ask(kafka, "DescribeConfigs", { resources })).results[0]?.configs[0]?.value}`
 }
 
-const often = { pause: 1 }
+const fastPolling = { pause: 1 }
 
 /** Makes a server create its internal topics, and waits until it has loaded them and has producer ids. */
 export async function awaitCoordinators(server: KafkaConnection): Promise<void> {
@@ -88,7 +88,7 @@ export async function awaitCoordinators(server: KafkaConnection): Promise<void> 
     const results = [...groups, ...transactionStates, await ask(server, "InitProducerId", {})]
     return !results.some(({ errorCode }) => isRetriable({ error: errorName(errorCode) }))
   }
-  await waitFor("the coordinators", isReady, often)
+  await waitFor("the coordinators", isReady, fastPolling)
 }
 
 /** Kafka responds to EndTxn before it writes the markers. */
@@ -97,7 +97,7 @@ export async function awaitMarkers(kafka: KafkaConnection, id: string): Promise<
     const { transactionStates } = await ask(kafka, "DescribeTransactions", { transactionalIds: [id] })
     return !transactionStates[0]?.transactionState.startsWith("Prepare")
   }
-  await waitFor(`the markers of ${id}`, isComplete, often)
+  await waitFor(`the markers of ${id}`, isComplete, fastPolling)
 }
 
 /** Lets Kafka's cleaner make one pass over partition 0, which ends at `end`. No log is dirty enough for the ratio 1. */
@@ -108,7 +108,7 @@ export async function cleanOnce(kafka: KafkaConnection, topic: string, end: numb
     ]
     await ask(kafka, "IncrementalAlterConfigs", { resources })
   }
-  const checkpoints = join(await logDirOf(kafka), "cleaner-offset-checkpoint")
+  const checkpoints = join(await fetchLogDir(kafka), "cleaner-offset-checkpoint")
   await setRatio("0")
   await waitFor("the cleaner", () => readFileSync(checkpoints, "utf8").includes(`${topic} 0 ${end}\n`), { pause: 10 })
   await setRatio("1")
@@ -128,6 +128,6 @@ export async function awaitMetadata(kafka: KafkaConnection, client: string): Pro
       const { entries } = await ask(kafka, "DescribeClientQuotas", { components: [{ entityType, match: client }] })
       return (entries?.length === 0) === remove
     }
-    await waitFor("the broker's metadata", isShown, often)
+    await waitFor("the broker's metadata", isShown, fastPolling)
   }
 }

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util"
 import { z } from "zod"
 import { compareWithKafka } from "./campaign.ts"
 import { isTestBroker, releases, startKafka } from "./kafka.ts"
-import { findingsText, summaryText } from "./report.ts"
+import { formatFindings, formatSummary } from "./report.ts"
 import { subjects } from "./subjects/index.ts"
 
 const usage = `Usage: npm run differential -- [OPTIONS]
@@ -60,6 +60,6 @@ else {
   const chosen = Object.entries(subjects).filter(([name]) => subject?.includes(name) ?? true)
   const plan = { ...given, release, port, listsAll, subjects: Object.fromEntries(chosen) }
   const outcome = await compareWithKafka(plan).finally(() => kafka?.close())
-  process.stdout.write(`${findingsText(outcome)}\n\n${summaryText(outcome)}\n`.trimStart())
+  process.stdout.write(`${formatFindings(outcome)}\n\n${formatSummary(outcome)}\n`.trimStart())
   process.exitCode = outcome.findings.size > 0 ? 1 : 0
 }

@@ -8,16 +8,16 @@ import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
 import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 import { commonVersions } from "../../src/wire/kafka/negotiation.ts"
-import { rowFor } from "./allowed.ts"
-import { differencesIn } from "./compare.ts"
-import type { Exchange } from "./exchange.ts"
-import { Ids } from "./ids.ts"
-import { ask, awaitCoordinators, awaitMarkers, awaitMetadata, type Release } from "./kafka.ts"
+import { findAllowedDifference } from "./allowed.ts"
+import { findDifferences } from "./compare.ts"
+import type { ComparedExchange } from "./exchange.ts"
+import { IdMapping } from "./ids.ts"
+import { ask, awaitCoordinators, awaitMarkers, awaitMetadata, type ComparedRelease } from "./kafka.ts"
 
 type Both<Value> = Readonly<Record<"kafka" | "served", Value>>
 
 /** The versions in which a request makes sense. */
-export interface Versions {
+export interface RequestVersionLimits {
   readonly min?: number
   readonly max?: number
 }
@@ -38,25 +38,25 @@ const goesToController = /^(Create|DeleteTopics|Elect|Update)|Alter/
 const onlyReads = /Describe|List|Fetch|^(Metadata|ApiVersions|FindCoordinator|OffsetForLeaderEpoch)$/
 
 /** Kafka and a served cluster during one run. Each request goes to both, and its caller sees only Kafka's ids and responses. */
-export class Pair {
-  readonly release: Release
+export class ServerPair {
+  readonly release: ComparedRelease
   readonly cluster: ServedCluster
   /** For requests that are not compared. */
   readonly aside: Both<KafkaConnection>
-  readonly exchanges: Exchange[] = []
+  readonly exchanges: ComparedExchange[] = []
   /** Chooses the versions of the current call: 0 is the newest. */
   age = 0
   readonly #divergence = new AbortController()
   readonly #diverged = once(this.#divergence.signal, "abort")
   readonly #prefix = `run${randomBytes(4).toString("hex")}-`
   readonly #addresses: Both<Address>
-  readonly #ids = new Ids()
+  readonly #ids = new IdMapping()
   readonly #idle: Both<KafkaConnection>[] = []
-  readonly #inFlight = new Map<Exchange, InFlight>()
+  readonly #inFlight = new Map<ComparedExchange, InFlight>()
   #turn: Promise<unknown> = Promise.resolve()
 
   private constructor(
-    release: Release,
+    release: ComparedRelease,
     cluster: ServedCluster,
     addresses: Both<Address>,
     aside: Both<KafkaConnection>,
@@ -67,12 +67,12 @@ export class Pair {
     this.aside = aside
   }
 
-  static async open(release: Release, kafkaPort: number, cluster: ServedCluster): Promise<Pair> {
+  static async open(release: ComparedRelease, kafkaPort: number, cluster: ServedCluster): Promise<ServerPair> {
     const host = "127.0.0.1"
     const addresses = { kafka: { host, port: kafkaPort }, served: { host, port: Number(new URL(cluster.url).port) } }
     const aside = await connect(addresses)
     await Promise.all(Object.values(aside).map(awaitCoordinators))
-    return new Pair(release, cluster, addresses, aside)
+    return new ServerPair(release, cluster, addresses, aside)
   }
 
   /** The servers may be in different states, so further requests are not sent. */
@@ -86,7 +86,7 @@ export class Pair {
   }
 
   /** The version that a request of the current call gets. Undefined if the servers share none. */
-  version(api: Api, { min = 0, max = Number.POSITIVE_INFINITY }: Versions = {}): number | undefined {
+  version(api: Api, { min = 0, max = Number.POSITIVE_INFINITY }: RequestVersionLimits = {}): number | undefined {
     const ranges = Object.values(this.aside).map(({ offered }) => commonVersions(offered, api) ?? ([0, -1] as const))
     const first = Math.max(min, ...ranges.map((range) => range[0]))
     const last = Math.min(max, ...ranges.map((range) => range[1]))
@@ -97,7 +97,7 @@ export class Pair {
   async call<A extends Api>(
     api: A,
     request: KafkaRequests[A],
-    versions?: Versions,
+    versions?: RequestVersionLimits,
   ): Promise<KafkaResponses[A] | undefined> {
     const exchange = await this.send(api, request, versions)
     if (exchange?.isHeld) {
@@ -108,11 +108,15 @@ export class Pair {
   }
 
   /** Sends a request that the servers may hold. Its exchange is complete as soon as the request that releases it is. */
-  send<A extends Api>(api: A, request: KafkaRequests[A], versions?: Versions): Promise<Exchange<A> | undefined> {
+  send<A extends Api>(
+    api: A,
+    request: KafkaRequests[A],
+    versions?: RequestVersionLimits,
+  ): Promise<ComparedExchange<A> | undefined> {
     const version = this.version(api, versions)
     return this.#inTurn(async () => {
       if (version === undefined || this.hasDiverged) return undefined
-      const exchange: Exchange<A> = { api, version, request, isHeld: true, differences: [] }
+      const exchange: ComparedExchange<A> = { api, version, request, isHeld: true, differences: [] }
       const connections = this.#idle.pop() ?? (await connect(this.#addresses))
       const kafka = transmit(connections.kafka, exchange)
       const served = transmit(connections.served, { ...exchange, request: this.#ids.translate(request) })
@@ -162,13 +166,13 @@ export class Pair {
     for (const [exchange, flight] of this.#inFlight) if (flight.isDue) await this.#compare(exchange, flight)
   }
 
-  async #compare(exchange: Exchange, { connections, responses }: InFlight): Promise<void> {
+  async #compare(exchange: ComparedExchange, { connections, responses }: InFlight): Promise<void> {
     const late = sleep(lagMax, "no response", { ref: false })
     const kafka = await Promise.race([responses.kafka, late])
     const served = await Promise.race([responses.served, late])
-    const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
+    const all = findDifferences({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
     exchange.response = typeof kafka === "string" ? undefined : (kafka as KafkaResponses[Api])
-    const rows = all.map((one) => rowFor(one, exchange, this))
+    const rows = all.map((one) => findAllowedDifference(one, exchange, this))
     if (rows.some((row) => row?.endsRun)) this.#divergence.abort()
     if (!this.hasDiverged) exchange.differences = all.filter((_, index) => rows[index] === undefined)
     exchange.isHeld = false
@@ -179,7 +183,12 @@ export class Pair {
   }
 
   /** Waits for the work that Kafka does after its response. */
-  async #awaitEffects({ api, version, request, response = {} as KafkaResponses[Api] }: Exchange): Promise<void> {
+  async #awaitEffects({
+    api,
+    version,
+    request,
+    response = {} as KafkaResponses[Api],
+  }: ComparedExchange): Promise<void> {
     const { transactionalId, validateOnly, allowAutoTopicCreation } = request as MessageStruct
     const mayCreate =
       api === "Metadata" && (version < 4 || allowAutoTopicCreation) && collectErrors(response).length > 0
@@ -207,7 +216,10 @@ function disconnect({ kafka, served }: Both<KafkaConnection>): void {
 }
 
 /** After a write with acks=0, the next request shows whether the server has kept the connection. */
-async function transmit(server: KafkaConnection, { api, version, request }: Exchange): Promise<object | string> {
+async function transmit(
+  server: KafkaConnection,
+  { api, version, request }: ComparedExchange,
+): Promise<object | string> {
   const isSilent = (request as MessageStruct).acks === 0 && server.sendOnly(api, request, { version })
   const response = await (isSilent ? server.call("Metadata", { topics: [] }) : server.call(api, request, { version }))
   if (typeof response === "string") return server.failure?.kind === "garbled" ? server.failure.message : response

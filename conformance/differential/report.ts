@@ -1,46 +1,47 @@
 import { inspect } from "node:util"
 import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import type { Finding, Outcome } from "./campaign.ts"
-import type { Exchange } from "./exchange.ts"
+import type { CampaignResult, DifferentialFinding } from "./campaign.ts"
+import type { ComparedExchange } from "./exchange.ts"
 import { runPrefix } from "./pair.ts"
 
 /** A finding that is not shrunk shows only its last calls and requests. */
 const linesMax = 8
 
-const shown = (value: unknown): string =>
+const formatValue = (value: unknown): string =>
   inspect(value, { depth: null, breakLength: Infinity, compact: true, maxStringLength: 80 })
     .replaceAll(/<Buffer((?: \w\w){8})[^>]+>/g, "<Buffer$1 …>")
     .slice(0, 600)
 
-function formatResponse({ response, isHeld }: Exchange): string {
+function formatResponse({ response, isHeld }: ComparedExchange): string {
   if (response === undefined) return isHeld ? "held" : "no response"
   const errors = collectErrors(response).map(({ error }) => error)
   return errors.join() || "ok"
 }
 
-function exchangeLine(exchange: Exchange): string {
+function formatExchange(exchange: ComparedExchange): string {
   const { api, version, request, differences } = exchange
-  return `  ${differences.length > 0 ? "✗" : " "} ${api} v${version} ${shown(request)} → ${formatResponse(exchange)}`
+  return `  ${differences.length > 0 ? "✗" : " "} ${api} v${version} ${formatValue(request)} → ${formatResponse(exchange)}`
 }
 
-function findingText({ difference: { path, kafka, served }, calls, exchanges }: Finding): string {
-  const value = (one: unknown): string => (/errorCode$/i.test(path) && one ? errorName(Number(one)) : shown(one))
+function formatFinding({ difference: { path, kafka, served }, calls, exchanges }: DifferentialFinding): string {
+  const value = (one: unknown): string => (/errorCode$/i.test(path) && one ? errorName(Number(one)) : formatValue(one))
   return [
     `${path}: Kafka ${value(kafka)}, served ${value(served)}`,
     `  Calls: ${calls.length}`,
-    ...calls.slice(-linesMax).map((call) => `    ${shown(call)}`),
+    ...calls.slice(-linesMax).map((call) => `    ${formatValue(call)}`),
     `  Requests, with Kafka's responses: ${exchanges.length}`,
-    ...exchanges.slice(-linesMax).map(exchangeLine),
+    ...exchanges.slice(-linesMax).map(formatExchange),
   ]
     .join("\n")
     .replaceAll(new RegExp(runPrefix, "g"), "")
 }
 
-export const findingsText = ({ findings }: Outcome): string => [...findings.values()].map(findingText).join("\n\n")
+export const formatFindings = ({ findings }: CampaignResult): string =>
+  [...findings.values()].map(formatFinding).join("\n\n")
 
 /** What was compared, so that a run without differences shows how much it means. */
-export function summaryText({ apis, requests, findings, unrepeated }: Outcome): string {
+export function formatSummary({ apis, requests, findings, unrepeated }: CampaignResult): string {
   const errors = new Set([...apis.values()].flatMap((row) => [...row.errors]))
   const rows = [...apis].map(
     ([api, row]) =>

@@ -1,15 +1,15 @@
 import fc from "fast-check"
 import type { CommandCall, CommandGenerator } from "../../src/oracle/strict/core/feature.ts"
-import type { Pair } from "./pair.ts"
+import type { ServerPair } from "./pair.ts"
 
 /** The commands that one run mixes. Each file in `subjects` exports one or more. */
-export interface Subject {
+export interface DifferentialSubject {
   readonly commands: ReadonlyMap<string, CommandGenerator>
   /** Sends the requests of each call before it takes the next one. */
-  play(pair: Pair, calls: Iterable<CommandCall>): Promise<void>
+  play(pair: ServerPair, calls: Iterable<CommandCall>): Promise<void>
 }
 
-export interface Step<State> extends CommandGenerator {
+export interface DifferentialStep<State> extends CommandGenerator {
   play(state: State, call: CommandCall): Promise<unknown>
 }
 
@@ -18,7 +18,7 @@ export function step<State, Arguments>(
   weight: number,
   takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
   play: (state: State, given: Arguments) => Promise<unknown>,
-): Step<State> {
+): DifferentialStep<State> {
   return {
     weight,
     takes: takes as CommandGenerator["takes"],
@@ -27,7 +27,10 @@ export function step<State, Arguments>(
 }
 
 /** `begin` prepares a run, and returns what its client remembers. */
-export function subject<State>(begin: (pair: Pair) => Promise<State>, steps: Record<string, Step<State>>): Subject {
+export function subject<State>(
+  begin: (pair: ServerPair) => Promise<State>,
+  steps: Record<string, DifferentialStep<State>>,
+): DifferentialSubject {
   return {
     commands: new Map(Object.entries(steps)),
     async play(pair, calls) {

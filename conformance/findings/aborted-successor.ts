@@ -1,9 +1,9 @@
-import type { Outcome } from "./finding.ts"
-import type { Story } from "./one-broker.ts"
+import type { FindingResult } from "./finding.ts"
+import type { ProducerScript } from "./one-broker.ts"
 import { broker } from "./producer-steps.ts"
 
 /** While a transaction is open, the coordinator does not check the epoch that an InitProducerId names. */
-export const abortedSuccessor: Story<Outcome> = {
+export const abortedSuccessor: ProducerScript<FindingResult> = {
   says: "Real Kafka lets a fenced producer abort the transaction of its successor.",
   control: "the successor begins its transaction after the request of the fenced producer, and commits it",
   async play(steps, isControl) {
@@ -16,11 +16,11 @@ export const abortedSuccessor: Story<Outcome> = {
     await successor.begin()
     if (!(await steps.write(successor, "orders", "b1"))) throw new Error("Kafka rejected the record of the successor.")
     if (!isControl) await raise()
-    const isBroken = !(await steps.end(successor, "commit"))
+    const isViolated = !(await steps.end(successor, "commit"))
 
     // `judge` allows a commit that fails, so the history decides nothing here.
     const { logs } = await steps.judge()
-    const result = isBroken ? "violated: the successor cannot commit." : "allowed: the successor has committed."
-    return { isBroken, result: [result], logs }
+    const result = isViolated ? "violated: the successor cannot commit." : "allowed: the successor has committed."
+    return { isViolated, result: [result], logs }
   },
 }

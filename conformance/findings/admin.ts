@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { Settings } from "../../src/real-servers/server-processes.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import type { KafkaRequests } from "../../src/wire/kafka/messages.ts"
 
@@ -16,15 +16,15 @@ const setOperation = 0
 
 interface TopicOptions {
   readonly partitions?: number
-  readonly settings?: Settings
+  readonly settings?: ServerProperties
 }
 
 /** Admin calls to one broker, which must be running. Calls about a partition mean partition 0. */
 export class KafkaAdmin {
-  readonly #cluster: KafkaCluster
+  readonly #cluster: RealKafkaCluster
   readonly #broker: number
 
-  constructor(cluster: KafkaCluster, broker: number) {
+  constructor(cluster: RealKafkaCluster, broker: number) {
     this.#cluster = cluster
     this.#broker = broker
   }

@@ -2,13 +2,13 @@ import { type ChildProcess, spawn } from "node:child_process"
 import { join } from "node:path"
 import { createInterface } from "node:readline"
 import { setTimeout as sleep } from "node:timers/promises"
-import { jarsOf } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../src/real-servers/jars.ts"
 import { javaProgram } from "../../src/real-servers/java.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { KafkaAdmin } from "./admin.ts"
-import type { Finding } from "./finding.ts"
-import { oneBroker } from "./one-broker.ts"
+import type { ReproducibleFinding } from "./finding.ts"
+import { startOneBroker } from "./one-broker.ts"
 
 /** A short session only saves time. */
 const settings = {
@@ -20,13 +20,13 @@ const settings = {
 }
 
 /** Each instance is a process of its own, so that a signal can pause it as a long garbage collection would. */
-export const backgroundRejoin: Finding = {
+export const backgroundRejoin: ReproducibleFinding = {
   says: "A fenced KIP-848 consumer rejoins in the background, so its transaction commits a second output for an input.",
   control: "the consumers have an empty rebalance listener",
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
-    const { classpath } = await jarsOf(attempt.release)
-    const cluster = await oneBroker(attempt, settings)
+    const { classpath } = await ensureJars(attempt.release)
+    const cluster = await startOneBroker(attempt, settings)
     const processes: ChildProcess[] = []
 
     function start(name: string) {
@@ -63,7 +63,7 @@ export const backgroundRejoin: Finding = {
       await a.run("process")
       const outputs = await b.run("read")
       return {
-        isBroken: outputs === "order-1 order-1",
+        isViolated: outputs === "order-1 order-1",
         logs: [],
         result: [`A read_committed consumer reads: ${outputs}`],
       }

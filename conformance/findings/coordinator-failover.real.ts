@@ -24,14 +24,14 @@ describe.each([
 ])("$name", ({ finding, broken, sign, read }) => {
   async function run(isControl: boolean) {
     const rows: string[] = []
-    const { isBroken, history } = await finding.reproduce({ release, isControl, say: (row) => rows.push(row) })
+    const { isViolated, history } = await finding.reproduce({ release, isControl, say: (row) => rows.push(row) })
     const { violation } = judgeHistory(historyOf(history.lines))
-    return { isBroken, property: violation?.promise?.name, table: rows.join("\n"), last: rows.at(-1)?.split("  ")[0] }
+    return { isViolated, property: violation?.promise?.name, table: rows.join("\n"), last: rows.at(-1)?.split("  ")[0] }
   }
 
   test.concurrent("real Kafka shows one of the two records of a transaction", async ({ expect }) => {
     expect(await run(false)).toEqual({
-      isBroken: true,
+      isViolated: true,
       property: broken,
       table: expect.stringContaining(sign),
       last: `read_committed returns ${read}`,
@@ -40,7 +40,7 @@ describe.each([
 
   test.concurrent("it shows both if broker 3 catches up, although broker 2 acted as early", async ({ expect }) => {
     expect(await run(true)).toEqual({
-      isBroken: false,
+      isViolated: false,
       property: undefined,
       table: expect.stringContaining(sign),
       last: "read_committed returns o1 and p1",

@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { lineOf, modesOf } from "../../src/real-servers/releases.ts"
-import type { Settings } from "../../src/real-servers/server-processes.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { listSupportedModes, parseReleaseLine } from "../../src/real-servers/releases.ts"
+import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { listOffsets } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { CoordinatorView, topics } from "./coordinator-view.ts"
-import type { Attempt, RecordedOutcome } from "./finding.ts"
+import type { FindingRunOptions, RecordedFindingResult } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"
-import { type Protocol, ScriptedProducer } from "./scripted-producer.ts"
+import { ScriptedProducer, type ScriptedProtocol } from "./scripted-producer.ts"
 
 /** The times are longer than Kafka's, so that the paused broker stays in the ISR on a busy machine too. */
-const settings: Settings = {
+const settings: ServerProperties = {
   "broker.session.timeout.ms": 600_000,
   "zookeeper.session.timeout.ms": 60_000,
   "replica.lag.time.max.ms": 600_000,
@@ -32,9 +32,9 @@ export class CoordinatorFailover {
   /** The broker that was elected last. */
   coordinator = 1
   readonly #fixture: KafkaFixture
-  readonly #attempt: Attempt
+  readonly #attempt: FindingRunOptions
 
-  private constructor(fixture: KafkaFixture, attempt: Attempt) {
+  private constructor(fixture: KafkaFixture, attempt: FindingRunOptions) {
     this.view = new CoordinatorView(fixture.cluster, [])
     this.#fixture = fixture
     this.#attempt = attempt
@@ -42,13 +42,13 @@ export class CoordinatorFailover {
 
   /** Runs some steps. Then `read_committed` reads both topics, and `judge` decides by what the clients saw. */
   static run(
-    attempt: Attempt,
+    attempt: FindingRunOptions,
     steps: (failover: CoordinatorFailover, fixture: KafkaFixture) => Promise<void>,
-  ): Promise<RecordedOutcome> {
-    const controllers = modesOf(attempt.release).includes("zookeeper") ? [] : [1]
+  ): Promise<RecordedFindingResult> {
+    const controllers = listSupportedModes(attempt.release).includes("zookeeper") ? [] : [1]
     const plan = { brokers: [1, 2, 3], controllers, settings }
     const columns = ["leader", "ISR"] as const
-    const createView = (cluster: KafkaCluster): CoordinatorView => new CoordinatorView(cluster, columns)
+    const createView = (cluster: RealKafkaCluster): CoordinatorView => new CoordinatorView(cluster, columns)
     return withFixture(attempt, { ...plan, columns, createView }, async (fixture) => {
       const failover = new CoordinatorFailover(fixture, attempt)
       await failover.#createTopics()
@@ -60,7 +60,7 @@ export class CoordinatorFailover {
 
   /** An instance of the only transactional producer, with the newest protocol of the release. */
   producer(name: string): ScriptedProducer {
-    const protocol: Protocol = lineOf(this.#attempt.release) >= 400 ? "KIP-890" : "KIP-98"
+    const protocol: ScriptedProtocol = parseReleaseLine(this.#attempt.release) >= 400 ? "KIP-890" : "KIP-98"
     return new ScriptedProducer(this.#fixture.client(name), transactionalId, protocol)
   }
 
@@ -94,9 +94,10 @@ export class CoordinatorFailover {
     await until("broker 3 to be the coordinator", async () => (await this.view.state())?.leaderId === 3)
     this.coordinator = 3
     await until("broker 2 to resign as the coordinator", async () => {
-      const answer = await cluster.ask(2, "DescribeTransactions", { transactionalIds: [transactionalId] })
+      const response = await cluster.ask(2, "DescribeTransactions", { transactionalIds: [transactionalId] })
       return (
-        cluster.processes.hasEnded("2") || errorName(answer?.transactionStates[0]?.errorCode ?? 0) === "NOT_COORDINATOR"
+        cluster.processes.hasEnded("2") ||
+        errorName(response?.transactionStates[0]?.errorCode ?? 0) === "NOT_COORDINATOR"
       )
     })
     await this.#fixture.show("controlled shutdown of broker 2")
@@ -139,8 +140,8 @@ export class CoordinatorFailover {
 
   #waitUntilCommitted(leader: number, topic: string): Promise<unknown> {
     return until(`broker ${leader} to commit all of ${topic}`, async () => {
-      const answer = await this.#fixture.reader.send(leader, listOffsets(`${topic}-0`, "latest"))
-      return answer.type === "ok" && answer.offset === this.view.entriesAt(leader, topic).length
+      const response = await this.#fixture.reader.send(leader, listOffsets(`${topic}-0`, "latest"))
+      return response.type === "ok" && response.offset === this.view.entriesAt(leader, topic).length
     })
   }
 
@@ -148,8 +149,8 @@ export class CoordinatorFailover {
   async #elect(topic: string, leader: number): Promise<void> {
     await until(`broker ${leader} to lead ${topic} in place of broker 1`, async () => {
       await this.#fixture.admin.requestElection(topic)
-      const answer = await this.#fixture.reader.send(1, listOffsets(`${topic}-0`, "latest"))
-      const hasResigned = answer.type !== "ok" && answer.error === "NOT_LEADER_OR_FOLLOWER"
+      const response = await this.#fixture.reader.send(1, listOffsets(`${topic}-0`, "latest"))
+      const hasResigned = response.type !== "ok" && response.error === "NOT_LEADER_OR_FOLLOWER"
       return hasResigned && (await this.view.leaderOf(topic)) === leader
     })
   }

@@ -1,9 +1,9 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { ByteReader } from "../../src/wire/bytes.ts"
 import { DecodeBudget } from "../../src/wire/garbled.ts"
 import { readStruct } from "../../src/wire/kafka/codec.ts"
 import { array, bigint, int8, int16, int32, type StructOf, string, structs } from "../../src/wire/kafka/fields.ts"
-import { batchesAt, type Column, PartitionView } from "./partition-view.ts"
+import { type PartitionColumn, PartitionObserver, readLogFile } from "./partition-view.ts"
 
 /** The first fields of `TransactionLogValue`, a record of `__transaction_state`. */
 const logValue = {
@@ -16,12 +16,12 @@ const logValue = {
 
 const statuses = ["Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort"] as const
 
-export interface TransactionState {
+export interface LoggedTransaction {
   readonly status: (typeof statuses)[number] | undefined
   readonly topics: readonly string[]
 }
 
-function stateOf(value: Buffer): TransactionState {
+function decodeState(value: Buffer): LoggedTransaction {
   const from = new ByteReader(value)
   const version = from.number("int16")
   const reading = { version, isFlexible: version >= 1, budget: new DecodeBudget(1) }
@@ -33,33 +33,33 @@ export const topics = ["orders", "payments"] as const
 const widths = [18, 18, 20, 0]
 
 /** The state of the only transaction of a cluster: in `__transaction_state`, and in the topics that it writes to. */
-export class CoordinatorView extends PartitionView {
-  readonly #cluster: KafkaCluster
+export class CoordinatorView extends PartitionObserver {
+  readonly #cluster: RealKafkaCluster
 
-  constructor(cluster: KafkaCluster, columns: readonly Column[]) {
+  constructor(cluster: RealKafkaCluster, columns: readonly PartitionColumn[]) {
     super(cluster, "__transaction_state", columns)
     this.#cluster = cluster
   }
 
   /** The last record in a broker's replica of `__transaction_state`. */
-  transactionAt(broker: number): TransactionState | undefined {
-    const value = batchesAt(this.#cluster, broker, this.partition)?.at(-1)?.records.at(-1)?.value
-    return value ? stateOf(value) : undefined
+  transactionAt(broker: number): LoggedTransaction | undefined {
+    const value = readLogFile(this.#cluster, broker, this.partition)?.at(-1)?.records.at(-1)?.value
+    return value ? decodeState(value) : undefined
   }
 
   /** The records and the markers in a broker's replica of a topic. */
   entriesAt(broker: number, topic: string): readonly string[] {
-    return (batchesAt(this.#cluster, broker, `${topic}-0`) ?? []).flatMap(({ kind, records }) =>
+    return (readLogFile(this.#cluster, broker, `${topic}-0`) ?? []).flatMap(({ kind, records }) =>
       kind === "commit" || kind === "abort" ? [kind.toUpperCase()] : records.map(({ value }) => `${value}`),
     )
   }
 
   async leaderOf(topic: string): Promise<number | undefined> {
-    return (await new PartitionView(this.#cluster, topic, []).state())?.leaderId
+    return (await new PartitionObserver(this.#cluster, topic, []).state())?.leaderId
   }
 
   protected override titles(): readonly string[] {
-    return padded(["state at 2", "state at 3", ...topics])
+    return padCells(["state at 2", "state at 3", ...topics])
   }
 
   /** A state has the first letters of its topics. A topic is shown as its leader has it. */
@@ -69,7 +69,7 @@ export class CoordinatorView extends PartitionView {
       return [status, ...listed.map((topic) => topic[0])].join(" ")
     })
     const entries = topics.map(async (topic) => this.entriesAt((await this.leaderOf(topic)) ?? 1, topic).join(" "))
-    return padded([...states, ...(await Promise.all(entries)).map((log) => log || "empty")])
+    return padCells([...states, ...(await Promise.all(entries)).map((log) => log || "empty")])
   }
 
   protected override about(): RegExp {
@@ -77,5 +77,5 @@ export class CoordinatorView extends PartitionView {
   }
 }
 
-const padded = (cells: readonly string[]): readonly string[] =>
+const padCells = (cells: readonly string[]): readonly string[] =>
   cells.map((cell, index) => cell.padEnd(widths[index] ?? 0))

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import type { Attempt, Finding, RecordedOutcome } from "./finding.ts"
+import type { FindingRunOptions, RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { withFixture } from "./fixture.ts"
 
 /** So many new partitions keep a broker busy for several seconds. It reads no later metadata until it has created them. */
@@ -14,7 +14,7 @@ const lagMax = 3000
  * A leader uses the controller's response about its ISR before it knows that `min.insync.replicas` is larger now. So it
  * acknowledges a record that an eligible leader replica lacks.
  */
-function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
+function reproduce(attempt: FindingRunOptions): Promise<RecordedFindingResult> {
   // Server 3 never fails, so it is the controller too. It comes first, as its metadata is never late.
   const servers = { brokers: [3, 1, 2], controllers: [3], settings: { "replica.lag.time.max.ms": lagMax } }
   return withFixture(attempt, { ...servers, columns: ["leader", "epoch", "ISR", "eligible"] }, async (fixture) => {
@@ -32,12 +32,12 @@ function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
 
     processes.pause("2")
     await sleep(600) // until its open fetch has ended
-    const answer = other.record(1, produce(view.partition, ["r1"], { wait: 60_000 }))
+    const response = other.record(1, produce(view.partition, ["r1"], { wait: 60_000 }))
     if (!attempt.isControl) await admin.requestTopic("many", [1], { partitions: manyPartitions })
     await admin.setMinIsr(view.topic, 2)
     await fixture.show("broker 2 is paused, and min.insync.replicas becomes 2")
 
-    const outcome = await Promise.race([answer, sleep(8000)])
+    const outcome = await Promise.race([response, sleep(8000)])
     await fixture.show(`broker 2 leaves the ISR; r1 is ${outcome?.type === "ok" ? "ACKNOWLEDGED" : "not acknowledged"}`)
 
     await processes.kill("1")
@@ -55,7 +55,7 @@ function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
   })
 }
 
-export const earlyAnswer: Finding<RecordedOutcome> = {
+export const earlyAnswer: ReproducibleFinding<RecordedFindingResult> = {
   says: "Real Kafka loses a record that it acknowledged with acks=all, as its leader learns too late that two replicas must be in sync.",
   control: "the same steps, but the leader is not busy, and nothing is lost",
   releases: ["kafka-4.4.0"],

@@ -1,8 +1,8 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { KafkaRelease, Release } from "../../src/real-servers/releases.ts"
+import type { KafkaRelease, ServerRelease } from "../../src/real-servers/releases.ts"
 import type { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 
-export interface Attempt<On extends Release = KafkaRelease> {
+export interface FindingRunOptions<On extends ServerRelease = KafkaRelease> {
   readonly release: On
   /** Everything is the same, except for the one thing that does the harm. */
   readonly isControl: boolean
@@ -12,9 +12,9 @@ export interface Attempt<On extends Release = KafkaRelease> {
   readonly say: (line: string) => void
 }
 
-export interface Outcome {
+export interface FindingResult {
   /** The run violated a property. */
-  readonly isBroken: boolean
+  readonly isViolated: boolean
   /** The answer to the question that the run asks, for people. */
   readonly result: readonly string[]
   /** What servers logged about it. */
@@ -22,30 +22,33 @@ export interface Outcome {
 }
 
 /** An outcome that follows from what clients saw. */
-export interface RecordedOutcome extends Outcome {
+export interface RecordedFindingResult extends FindingResult {
   readonly history: HistoryRecorder
 }
 
 /** A bug of Kafka or of a client library, and how to reproduce it on real servers. */
-export interface Finding<Seen extends Outcome = Outcome | RecordedOutcome, On extends Release = KafkaRelease> {
+export interface ReproducibleFinding<
+  Seen extends FindingResult = FindingResult | RecordedFindingResult,
+  On extends ServerRelease = KafkaRelease,
+> {
   readonly says: string
   /** What `--control` does. */
   readonly control: string
   /** The first one is the default. */
   readonly releases: readonly [On, ...On[]]
-  reproduce(attempt: Attempt<On>): Promise<Seen>
+  reproduce(attempt: FindingRunOptions<On>): Promise<Seen>
 }
 
 /** Whether the clients of a run saw Kafka violate a property. */
-export function judged(history: HistoryRecorder, logs: readonly string[]): RecordedOutcome {
+export function judgeRun(history: HistoryRecorder, logs: readonly string[]): RecordedFindingResult {
   const { verdict, violation } = judgeHistory(historyOf(history.lines))
   const clients = (violation?.matters ?? []).map(
-    ({ process, request, answer }) => `  client ${process} ${request} → ${answer}`,
+    ({ process, request, answer: response }) => `  client ${process} ${request} → ${response}`,
   )
   const summary =
     verdict === "allowed"
       ? "a correct system could give all these responses."
       : (violation?.promise?.says ?? "no correct system gives these responses.")
   const result = [`${verdict}: ${summary}`, ...clients]
-  return { isBroken: verdict !== "allowed", result, logs, history }
+  return { isViolated: verdict !== "allowed", result, logs, history }
 }

@@ -1,20 +1,22 @@
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { ClusterPlan } from "../../src/real-servers/kafka-settings.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealClusterPlan } from "../../src/real-servers/kafka-settings.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
 import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 import { fetchFrom, listOffsets, type ProduceAcks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { type KafkaCallResult, KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { KafkaAdmin } from "./admin.ts"
-import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
-import { type Column, PartitionView } from "./partition-view.ts"
+import { type FindingRunOptions, judgeRun, type RecordedFindingResult } from "./finding.ts"
+import { type PartitionColumn, PartitionObserver } from "./partition-view.ts"
 
 interface FixtureOptions {
   /** The broker that gets admin calls. By default, the first one of the plan. */
   readonly admin?: number | undefined
   /** What `show` prints about the partition. With this option, `withFixture` prints the head of the table. */
-  readonly columns?: readonly Column[] | undefined
+  readonly columns?: readonly PartitionColumn[] | undefined
   /** For a run that watches another partition than `orders-0`. */
-  readonly createView?: ((cluster: KafkaCluster, columns: readonly Column[]) => PartitionView) | undefined
+  readonly createView?:
+    | ((cluster: RealKafkaCluster, columns: readonly PartitionColumn[]) => PartitionObserver)
+    | undefined
 }
 
 /** Long enough that a busy machine does not fail a read. */
@@ -22,11 +24,11 @@ const readTimeoutMs = 60_000
 
 /** Starts a cluster, runs the steps of a finding on it, and stops it. */
 export async function withFixture<T>(
-  attempt: Attempt,
-  { admin, columns, createView, ...plan }: Omit<ClusterPlan, "release" | "classes"> & FixtureOptions,
+  attempt: FindingRunOptions,
+  { admin, columns, createView, ...plan }: Omit<RealClusterPlan, "release" | "classes"> & FixtureOptions,
   steps: (fixture: KafkaFixture) => Promise<T>,
 ): Promise<T> {
-  const cluster = await KafkaCluster.start({ ...plan, release: attempt.release, classes: attempt.classes })
+  const cluster = await RealKafkaCluster.start({ ...plan, release: attempt.release, classes: attempt.classes })
   const fixture = new KafkaFixture(cluster, attempt, { admin, columns, createView })
   try {
     if (columns) attempt.say(fixture.view.head())
@@ -39,17 +41,17 @@ export async function withFixture<T>(
 
 /** What one run on real Kafka works with: admin calls, clients that record a history, and a table of steps. Runs can share a cluster. */
 export class KafkaFixture {
-  readonly cluster: KafkaCluster
+  readonly cluster: RealKafkaCluster
   readonly admin: KafkaAdmin
   readonly history: HistoryRecorder
-  readonly view: PartitionView
+  readonly view: PartitionObserver
   readonly reader: KafkaClient
-  readonly say: Attempt["say"]
+  readonly say: FindingRunOptions["say"]
   readonly #clients: KafkaClient[] = []
 
   constructor(
-    cluster: KafkaCluster,
-    { say, isControl }: Pick<Attempt, "isControl" | "say">,
+    cluster: RealKafkaCluster,
+    { say, isControl }: Pick<FindingRunOptions, "isControl" | "say">,
     options: FixtureOptions = {},
   ) {
     const { release, brokers, settings } = cluster.plan
@@ -58,7 +60,7 @@ export class KafkaFixture {
     this.cluster = cluster
     this.admin = new KafkaAdmin(cluster, admin)
     this.history = new HistoryRecorder("kafka", { minInsyncReplicas }, { release, isControl })
-    this.view = createView?.(cluster, columns) ?? new PartitionView(cluster, "orders", columns)
+    this.view = createView?.(cluster, columns) ?? new PartitionObserver(cluster, "orders", columns)
     this.reader = new KafkaClient(cluster, this.history, "reader")
     this.say = say
   }
@@ -81,7 +83,7 @@ export class KafkaFixture {
 
   /** Waits until some broker's metadata names this leader. The leader itself may be paused. */
   waitForLeader(broker: number, topic = this.view.topic): Promise<unknown> {
-    const view = new PartitionView(this.cluster, topic, [])
+    const view = new PartitionObserver(this.cluster, topic, [])
     return until(`broker ${broker} to lead ${topic}`, async () => (await view.state())?.leaderId === broker)
   }
 
@@ -114,14 +116,14 @@ export class KafkaFixture {
   }
 
   /** Checks the history, and adds what these brokers logged about the partition. */
-  judge(brokers: readonly number[]): RecordedOutcome {
-    const logs = brokers.flatMap((broker) => this.view.logged(broker))
-    return judged(this.history, logs)
+  judge(brokers: readonly number[]): RecordedFindingResult {
+    const logs = brokers.flatMap((broker) => this.view.relevantLogLines(broker))
+    return judgeRun(this.history, logs)
   }
 }
 
 /** A condition may depend on a broker that is still starting. */
-const polling = { seconds: untilStarted.seconds }
+const polling = { seconds: startupPolling.seconds }
 
 export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>
   waitFor(what, holds, polling)

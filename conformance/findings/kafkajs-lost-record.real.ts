@@ -5,7 +5,7 @@ test.concurrent.for([false, true])(
   "kafkajs loses a record on real Kafka only if a response is lost (control: %s)",
   async (isControl, { expect }) => {
     expect(await kafkajsLostRecord.reproduce({ release: "kafka-4.4.0", isControl, say() {} })).toMatchObject({
-      isBroken: !isControl,
+      isViolated: !isControl,
     })
   },
 )

@@ -1,25 +1,25 @@
 import { Kafka, logLevel, Partitioners } from "kafkajs"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { readRecords } from "../../src/wire/kafka/records.ts"
-import { Filter } from "../live/filter.ts"
+import { BrokerFilter } from "../live/filter.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
-import type { Finding, Outcome } from "./finding.ts"
+import type { FindingResult, ReproducibleFinding } from "./finding.ts"
 
 /** Sends a and b side by side, and returns what the log holds once both are acknowledged. */
-async function storedAfterTwoSends(port: number, topic: string, losesAnswer: boolean): Promise<string> {
+async function storedAfterTwoSends(port: number, topic: string, losesResponse: boolean): Promise<string> {
   let appends = 0
   let stored = ""
-  const filter = await Filter.start(
+  const filter = await BrokerFilter.start(
     { host: "127.0.0.1", port },
     {
       async Produce({ forward, ask }) {
-        const answer = await forward()
+        const response = await forward()
         const { responses } = await ask("Fetch", { topics: [{ topic, partitions: [{ partitionMaxBytes: 10_000 }] }] })
         stored = readRecords(responses[0]?.partitions[0]?.records ?? null)
           .map(([, value]) => value)
           .join(" ")
         appends += 1
-        return losesAnswer && appends === 1 ? "close" : answer
+        return losesResponse && appends === 1 ? "close" : response
       },
     },
   )
@@ -45,7 +45,7 @@ async function storedAfterTwoSends(port: number, topic: string, losesAnswer: boo
   }
 }
 
-export const kafkajsLostRecord: Finding<Outcome> = {
+export const kafkajsLostRecord: ReproducibleFinding<FindingResult> = {
   says: "The idempotent producer of kafkajs sends two records, and one response is lost. Does the log have both? It tries five times.",
   control: "no response is lost",
   releases: ["kafka-4.4.0"],
@@ -58,7 +58,7 @@ export const kafkajsLostRecord: Finding<Outcome> = {
       await cluster.close()
     }
     return {
-      isBroken: logs.some((log) => !log.includes("a") || !log.includes("b")),
+      isViolated: logs.some((log) => !log.includes("a") || !log.includes("b")),
       result: logs.map((log) => `a and b were acknowledged. The log holds: ${log}`),
       logs: [],
     }

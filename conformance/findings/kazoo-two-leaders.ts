@@ -1,22 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Release } from "../../src/real-servers/releases.ts"
+import type { ServerRelease } from "../../src/real-servers/releases.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import { startRelay } from "../../src/wire/relay.ts"
-import { lockBugs, lockCommand } from "../locks/bugs.ts"
-import type { Finding, Outcome } from "./finding.ts"
+import { installLockProgram, lockBugs } from "../locks/bugs.ts"
+import type { FindingResult, ReproducibleFinding } from "./finding.ts"
 
 /** Four session timeouts. */
 const watchedSeconds = 24
 
-export const kazooTwoLeaders: Finding<Outcome, Release> = {
+export const kazooTwoLeaders: ReproducibleFinding<FindingResult, ServerRelease> = {
   says: "A kazoo client holds a lock and keeps sending requests. Its link goes silent. Does it stop before another client leads?",
   control: "the leader waits for each response, with a timeout",
   releases: ["zookeeper-3.9.4"],
   async reproduce({ release, isControl, say }) {
-    const command = lockCommand(lockBugs["kazoo-two-leaders"], isControl)
+    const command = installLockProgram(lockBugs["kazoo-two-leaders"], isControl)
     const ensemble = await ZooKeeperEnsemble.start(1, release)
     const [server] = ensemble.servers.map(addressOf) as [Address]
     const workOf = (name: string): number => ensemble.processes.log(name).match(/leading/g)?.length ?? 0
@@ -35,7 +35,7 @@ export const kazooTwoLeaders: Finding<Outcome, Release> = {
       await sleep(watchedSeconds * 1000)
       const late = workOf("a") - before
       return {
-        isBroken: late > 0,
+        isViolated: late > 0,
         result: [
           `In the next ${watchedSeconds} s, a did ${late} pieces of work as the leader, and b did ${workOf("b")}.`,
         ],

@@ -2,15 +2,15 @@ import { only } from "../../src/wire/kafka/messages.ts"
 import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { call } from "../../src/wire/recorder/kafka/calls/call.ts"
 import { endTransaction } from "../../src/wire/recorder/kafka/calls/transactions.ts"
-import type { RecordedOutcome } from "./finding.ts"
-import type { Story } from "./one-broker.ts"
+import type { RecordedFindingResult } from "./finding.ts"
+import type { ProducerScript } from "./one-broker.ts"
 import { broker } from "./producer-steps.ts"
-import type { Protocol } from "./scripted-producer.ts"
+import type { ScriptedProtocol } from "./scripted-producer.ts"
 
 // No network delays a request here. Each run makes the late copy by hand. Nobody would get its response, so no history shows it.
 
 /** With KIP-98, a leader cannot tell the marker of one transaction from that of the next. */
-export const lateMarker: Story<RecordedOutcome> = {
+export const lateMarker: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka loses a committed record when a duplicate of an earlier abort marker arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and a leader of 4.2 or later rejects the duplicate",
   async play(steps, isControl) {
@@ -30,7 +30,7 @@ export const lateMarker: Story<RecordedOutcome> = {
 }
 
 /** With KIP-98, a coordinator cannot tell the EndTxn of one transaction from that of the next (KAFKA-17754). */
-export const lateCommit: Story<RecordedOutcome> = {
+export const lateCommit: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka shows an aborted record when a duplicate of an earlier commit arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and the coordinator rejects the duplicate",
   async play(steps, isControl) {
@@ -50,7 +50,7 @@ export const lateCommit: Story<RecordedOutcome> = {
 }
 
 /** The request with which the coordinator wrote the abort marker of a log. */
-function abortMarkerIn(log: readonly WireBatch[], topic: string, protocol: Protocol) {
+function abortMarkerIn(log: readonly WireBatch[], topic: string, protocol: ScriptedProtocol) {
   const { producer, records } = only(log.filter(({ kind }) => kind === "abort"))
   const marker = {
     producerId: producer.id,

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs"
 import { dirname } from "node:path"
 import { parseArgs } from "node:util"
-import type { Release } from "../../src/real-servers/releases.ts"
+import type { ServerRelease } from "../../src/real-servers/releases.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
@@ -10,17 +10,17 @@ import { compactedEpoch } from "./compaction/compacted-epoch.ts"
 import { deletedEpoch } from "./compaction/deleted-epoch.ts"
 import { returningKey } from "./compaction/returning-key.ts"
 import { earlyAnswer } from "./early-answer.ts"
-import type { Finding, Outcome, RecordedOutcome } from "./finding.ts"
-import { groupFinding } from "./groups/java-consumers.ts"
+import type { FindingResult, RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
+import { newGroupFinding } from "./groups/java-consumers.ts"
 import { groupScripts } from "./groups/scripts.ts"
 import { kafkajsLostRecord } from "./kafkajs-lost-record.ts"
 import { kazooTwoLeaders } from "./kazoo-two-leaders.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
-import { findingOf } from "./lock-out.ts"
+import { newLockOutFinding } from "./lock-out.ts"
 import { missedEpoch } from "./missed-epoch.ts"
 import { offlinePartition } from "./offline-partition.ts"
-import { onOneBroker } from "./one-broker.ts"
+import { newProducerFinding } from "./one-broker.ts"
 import { removedController } from "./removed-controller.ts"
 import { removedLastLeader } from "./removed-last-leader.ts"
 import { removedReplica } from "./removed-replica.ts"
@@ -33,21 +33,21 @@ import { tornTransaction } from "./torn-transaction.ts"
 import { unlistedPartition } from "./unlisted-partition.ts"
 import { unnoticedTruncation } from "./unnoticed-truncation.ts"
 
-type AnyFinding = Finding<Outcome | RecordedOutcome, Release>
+type AnyFinding = ReproducibleFinding<FindingResult | RecordedFindingResult, ServerRelease>
 
 const findings: Readonly<Record<string, AnyFinding>> = {
   "missed-epoch": missedEpoch,
   "removed-replica": removedReplica,
   "removed-controller": removedController,
   "early-answer": earlyAnswer,
-  "stale-elr-index": findingOf(staleElrIndex),
-  "removed-last-leader": findingOf(removedLastLeader),
-  "returning-producer": onOneBroker(returningProducer),
-  "aborted-successor": onOneBroker(abortedSuccessor),
-  "late-marker": onOneBroker(lateMarker),
-  "late-commit": onOneBroker(lateCommit),
-  "revived-producer": onOneBroker(revivedProducer),
-  "last-epoch-retry": onOneBroker(lastEpochRetry),
+  "stale-elr-index": newLockOutFinding(staleElrIndex),
+  "removed-last-leader": newLockOutFinding(removedLastLeader),
+  "returning-producer": newProducerFinding(returningProducer),
+  "aborted-successor": newProducerFinding(abortedSuccessor),
+  "late-marker": newProducerFinding(lateMarker),
+  "late-commit": newProducerFinding(lateCommit),
+  "revived-producer": newProducerFinding(revivedProducer),
+  "last-epoch-retry": newProducerFinding(lastEpochRetry),
   "stale-offset": staleOffset,
   "torn-transaction": tornTransaction,
   "unlisted-partition": unlistedPartition,
@@ -60,10 +60,10 @@ const findings: Readonly<Record<string, AnyFinding>> = {
   "kafkajs-lost-record": kafkajsLostRecord,
   "kazoo-two-leaders": kazooTwoLeaders,
   "background-rejoin": backgroundRejoin,
-  ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, groupFinding(script)])),
+  ...Object.fromEntries(Object.entries(groupScripts).map(([name, script]) => [name, newGroupFinding(script)])),
 }
 
-function usageOf(name: string, { says, control, releases }: AnyFinding): string {
+function formatUsage(name: string, { says, control, releases }: AnyFinding): string {
   return `npm run -s finding -- ${name} [${releases.join(" | ")}] [--control] [--classes FOLDER] [--out FILE]
 
 ${says}
@@ -89,10 +89,10 @@ await runCommand(async () => {
       out: { type: "string", default: `histories/${name}.ndjson` },
     },
   })
-  if (values.help) return console.log(usageOf(name, finding))
+  if (values.help) return console.log(formatUsage(name, finding))
   const [wanted = finding.releases[0], ...others] = positionals
   const release = finding.releases.find((one) => one === wanted)
-  if (release === undefined || others.length > 0) throw new QuorateError("USAGE", usageOf(name, finding))
+  if (release === undefined || others.length > 0) throw new QuorateError("USAGE", formatUsage(name, finding))
 
   const outcome = await finding.reproduce({
     release,
@@ -106,5 +106,5 @@ await runCommand(async () => {
     outcome.history.save(values.out)
     console.log(`To check what the clients saw: npm run -s quorate -- judge ${values.out}`)
   }
-  process.exitCode = outcome.isBroken ? 1 : 0
+  process.exitCode = outcome.isViolated ? 1 : 0
 })

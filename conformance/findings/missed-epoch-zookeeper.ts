@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import type { Attempt, RecordedOutcome } from "./finding.ts"
+import type { FindingRunOptions, RecordedFindingResult } from "./finding.ts"
 import { withFixture } from "./fixture.ts"
 
 /** Longer than the fetch of a follower waits at its leader: 500 ms. */
@@ -11,7 +11,7 @@ const fetchWait = 1000
  * The missed epoch with ZooKeeper. Its controller sends every epoch to a paused broker, unless it waits for a response and then
  * is replaced. No replayed trace can cause that, so this run is code. All times are Kafka's defaults.
  */
-export function missedEpochWithZooKeeper(attempt: Attempt): Promise<RecordedOutcome> {
+export function missedEpochWithZooKeeper(attempt: FindingRunOptions): Promise<RecordedFindingResult> {
   // Broker 4 has no replica. It is the controller, and never fails.
   const servers = { brokers: [4, 1, 2, 3], controllers: [] }
   return withFixture(attempt, { ...servers, columns: ["leader", "epoch", "ISR"] }, async (fixture) => {
@@ -29,7 +29,7 @@ export function missedEpochWithZooKeeper(attempt: Attempt): Promise<RecordedOutc
 
     processes.pause("1")
     await sleep(fetchWait)
-    const answer = other.record(2, produce(view.partition, ["r1"], { wait: 60_000 }))
+    const response = other.record(2, produce(view.partition, ["r1"], { wait: 60_000 }))
     await waitFor("r1 at broker 3", () => view.log(3)?.includes("r1"))
     await sleep(fetchWait) // until the leader knows that broker 3 has r1
     await fixture.show("broker 1 is paused, so r1 waits for it with acks=all")
@@ -54,7 +54,7 @@ export function missedEpochWithZooKeeper(attempt: Attempt): Promise<RecordedOutc
     processes.pause("3")
     await cluster.replaceController()
     processes.resume("2")
-    const outcome = await Promise.race([answer, sleep(10_000)])
+    const outcome = await Promise.race([response, sleep(10_000)])
     await fixture.show(`broker 2 resumes, and r1 is ${outcome?.type === "ok" ? "ACKNOWLEDGED" : "not acknowledged"}`)
 
     await processes.kill("2")

@@ -3,9 +3,9 @@ import { searchPauses } from "../../src/commands/lockstep/pauses/search.ts"
 import { findExternalEvents } from "../../src/commands/lockstep/reproduce/events.ts"
 import { runEvents, startDryRun } from "../../src/commands/lockstep/reproduce/rehearse.ts"
 import { createReleaseModel } from "../../src/commands/lockstep/reproduce/setting.ts"
-import type { Finding, RecordedOutcome } from "./finding.ts"
+import type { RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { missedEpochWithZooKeeper } from "./missed-epoch-zookeeper.ts"
-import { type StagedFinding, stageFinding } from "./trace-finding.ts"
+import { reproduceTraceFinding, type TraceFinding } from "./trace-finding.ts"
 
 const firstLeader = 2
 
@@ -13,7 +13,7 @@ const firstLeader = 2
  * A leader that misses an epoch keeps what it knew of its followers. So it can acknowledge a record that a follower has
  * removed, and the record is lost with the leader.
  */
-export const missedEpochTrace: StagedFinding = {
+export const missedEpochTrace: TraceFinding = {
   name: "missed-epoch",
   columns: ["leader", "epoch", "ISR"],
   control(trace, { cluster }) {
@@ -24,10 +24,12 @@ export const missedEpochTrace: StagedFinding = {
   },
 }
 
-export const missedEpoch: Finding<RecordedOutcome> = {
+export const missedEpoch: ReproducibleFinding<RecordedFindingResult> = {
   says: "Real Kafka loses a record that it acknowledged with acks=all and min.insync.replicas=2.",
   control: "the same steps, but the leader misses no epoch, and nothing is lost",
   releases: ["kafka-4.4.0", "kafka-3.9.1"],
   reproduce: (attempt) =>
-    attempt.release === "kafka-3.9.1" ? missedEpochWithZooKeeper(attempt) : stageFinding(missedEpochTrace, attempt),
+    attempt.release === "kafka-3.9.1"
+      ? missedEpochWithZooKeeper(attempt)
+      : reproduceTraceFinding(missedEpochTrace, attempt),
 }

@@ -1,9 +1,9 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { modesOf } from "../../src/real-servers/releases.ts"
-import { CoordinatorView, type TransactionState, topics } from "./coordinator-view.ts"
-import type { Attempt, RecordedOutcome } from "./finding.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { listSupportedModes } from "../../src/real-servers/releases.ts"
+import { CoordinatorView, type LoggedTransaction, topics } from "./coordinator-view.ts"
+import type { FindingRunOptions, RecordedFindingResult } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"
-import { ScriptedProducer, succeeds } from "./scripted-producer.ts"
+import { requireOk, ScriptedProducer } from "./scripted-producer.ts"
 
 /** The only replica of each topic. */
 const leaders = { orders: 2, payments: 1 } as const
@@ -45,12 +45,12 @@ export class TwoBrokerTransaction {
 
   /** The steps must commit, and leave both brokers running. Then the next transaction aborts, and `judge` decides. */
   static run(
-    attempt: Attempt,
+    attempt: FindingRunOptions,
     steps: (transaction: TwoBrokerTransaction, fixture: KafkaFixture) => Promise<void>,
-  ): Promise<RecordedOutcome> {
-    const hasZooKeeper = modesOf(attempt.release).includes("zookeeper")
+  ): Promise<RecordedFindingResult> {
+    const hasZooKeeper = listSupportedModes(attempt.release).includes("zookeeper")
     const plan = { brokers: [1, 2], controllers: hasZooKeeper ? [] : [1], settings }
-    const createView = (cluster: KafkaCluster): MarkerView => new MarkerView(cluster, [])
+    const createView = (cluster: RealKafkaCluster): MarkerView => new MarkerView(cluster, [])
     return withFixture(attempt, { ...plan, columns: [], createView }, async (fixture) => {
       const transaction = new TwoBrokerTransaction(fixture, hasZooKeeper)
       await transaction.#writeToBoth()
@@ -63,7 +63,7 @@ export class TwoBrokerTransaction {
   }
 
   async commit(): Promise<void> {
-    await succeeds("the commit", this.#producer.end(1, "commit"))
+    await requireOk("the commit", this.#producer.end(1, "commit"))
     await until("the marker of payments", () => this.view.entriesAt(1, "payments").includes("COMMIT"))
     await this.#fixture.show("the commit succeeds")
   }
@@ -73,7 +73,7 @@ export class TwoBrokerTransaction {
     await this.#fixture.show(`controlled shutdown of broker ${broker}`)
   }
 
-  waitForStatus(status: TransactionState["status"]): Promise<unknown> {
+  waitForStatus(status: LoggedTransaction["status"]): Promise<unknown> {
     return until(`the state ${status}`, () => this.view.transactionAt(1)?.status === status)
   }
 
@@ -88,7 +88,7 @@ export class TwoBrokerTransaction {
       await this.#fixture.admin.createTopic(topic, [leader])
       await this.#fixture.waitForLeader(leader, topic)
     }
-    await succeeds("the producer", this.#producer.init(1))
+    await requireOk("the producer", this.#producer.init(1))
     await this.#producer.begin()
     await this.#write("orders", "o1")
     await this.#write("payments", "p1")
@@ -98,14 +98,14 @@ export class TwoBrokerTransaction {
   async #abortNext(): Promise<void> {
     await this.#producer.begin()
     await this.#write("orders", "o2")
-    await succeeds("the abort", this.#producer.end(1, "abort"))
+    await requireOk("the abort", this.#producer.end(1, "abort"))
     await this.waitForStatus("CompleteAbort")
     await this.#fixture.show("the next transaction writes o2, and aborts")
   }
 
   async #write(topic: keyof typeof leaders, value: string): Promise<void> {
-    await succeeds(topic, this.#producer.add(1, `${topic}-0`))
-    await succeeds(value, this.#producer.produce(leaders[topic], `${topic}-0`, value))
+    await requireOk(topic, this.#producer.add(1, `${topic}-0`))
+    await requireOk(value, this.#producer.produce(leaders[topic], `${topic}-0`, value))
   }
 
   async #read({ final }: { readonly final: boolean }): Promise<void> {

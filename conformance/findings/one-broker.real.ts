@@ -1,30 +1,30 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
-import type { Outcome, RecordedOutcome } from "./finding.ts"
+import type { FindingResult, RecordedFindingResult } from "./finding.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
-import { oneBroker, playAlone, type Story } from "./one-broker.ts"
+import { type ProducerScript, runProducerScript, startOneBroker } from "./one-broker.ts"
 import { returningProducer } from "./returning-producer.ts"
 import { revivedProducer } from "./revived-producer.ts"
 
-let cluster: KafkaCluster
+let cluster: RealKafkaCluster
 let runs = 0
 
 beforeAll(async () => {
-  cluster = await oneBroker({ release: "kafka-4.4.0" }, revivedProducer.settings)
+  cluster = await startOneBroker({ release: "kafka-4.4.0" }, revivedProducer.settings)
 })
 afterAll(() => cluster?.close())
 
 /** `rows` has the cells of each step: what happened, the response, and the state of the coordinator. */
-async function play<Seen extends Outcome>(story: Story<Seen>, isControl: boolean) {
+async function play<Seen extends FindingResult>(script: ProducerScript<Seen>, isControl: boolean) {
   const rows: string[] = []
   const say = (row: string) => rows.push(row.split(/ {2,}/).slice(0, 3).join(" | "))
-  return { ...(await playAlone(cluster, story, { isControl, say }, `${++runs}`)), rows }
+  return { ...(await runProducerScript(cluster, script, { isControl, say }, `${++runs}`)), rows }
 }
 
-const brokenIn = ({ history }: RecordedOutcome) => judgeHistory(historyOf(history.lines)).violation?.promise?.name
+const brokenIn = ({ history }: RecordedFindingResult) => judgeHistory(historyOf(history.lines)).violation?.promise?.name
 
 const reads = (orders: string, payments: string) => [
   `read_committed returns from orders: ${orders}`,
@@ -35,71 +35,71 @@ test("a fenced producer returns, commits half a transaction, and fences its succ
   const outcome = await play(returningProducer, false)
   expect(outcome.rows).toContain("A commits | ok | CompleteCommit")
   expect(outcome.rows).toContain("B writes b2 to payments | PRODUCER_FENCED | CompleteCommit")
-  expect(outcome).toMatchObject({ isBroken: true, logs: reads("nothing", "a3") })
+  expect(outcome).toMatchObject({ isViolated: true, logs: reads("nothing", "a3") })
   expect(brokenIn(outcome)).toBe("successors-fence")
 })
 
 test("it stays fenced if its successor follows KIP-890", async () => {
   const outcome = await play(returningProducer, true)
   expect(outcome.rows).toContain("A aborts | PRODUCER_FENCED | CompleteAbort")
-  expect(outcome).toMatchObject({ isBroken: false, logs: reads("nothing", "b2") })
+  expect(outcome).toMatchObject({ isViolated: false, logs: reads("nothing", "b2") })
 })
 
 test("a fenced producer aborts the open transaction of its successor", async () => {
   const outcome = await play(abortedSuccessor, false)
   expect(outcome.rows).toContain("A asks to bump its epoch 0 | PRODUCER_FENCED | CompleteAbort")
-  expect(outcome).toMatchObject({ isBroken: true, logs: reads("nothing", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: true, logs: reads("nothing", "nothing") })
 })
 
 test("it does no harm between two transactions", async () => {
   const outcome = await play(abortedSuccessor, true)
   expect(outcome.rows).toContain("A asks to bump its epoch 0 | PRODUCER_FENCED | Empty")
-  expect(outcome).toMatchObject({ isBroken: false, logs: reads("b1", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: false, logs: reads("b1", "nothing") })
 })
 
 test("with KIP-98, a late marker aborts a record of the next transaction", async () => {
   const outcome = await play(lateMarker, false)
-  expect(outcome).toMatchObject({ isBroken: true, logs: reads("nothing", "a3") })
+  expect(outcome).toMatchObject({ isViolated: true, logs: reads("nothing", "a3") })
   expect(brokenIn(outcome)).toBe("acknowledged-records-survive")
 })
 
 test("with KIP-890, the leader refuses that marker", async () => {
   const outcome = await play(lateMarker, true)
   expect(outcome.rows).toContain("a duplicate abort marker arrives | INVALID_PRODUCER_EPOCH | Ongoing")
-  expect(outcome).toMatchObject({ isBroken: false, logs: reads("a2", "a3") })
+  expect(outcome).toMatchObject({ isViolated: false, logs: reads("a2", "a3") })
 })
 
 test("with KIP-98, a late EndTxn commits a record of the next transaction", async () => {
   const outcome = await play(lateCommit, false)
-  expect(outcome).toMatchObject({ isBroken: true, logs: reads("a1 a2", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: true, logs: reads("a1 a2", "nothing") })
   expect(brokenIn(outcome)).toBe("only-committed-is-visible")
 })
 
 test("with KIP-890, the coordinator refuses that EndTxn", async () => {
   const outcome = await play(lateCommit, true)
   expect(outcome.rows).toContain("a duplicate commit arrives | PRODUCER_FENCED | Ongoing")
-  expect(outcome).toMatchObject({ isBroken: false, logs: reads("a1", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: false, logs: reads("a1", "nothing") })
 })
 
 test("a fenced producer stays fenced while the coordinator knows its id", async () => {
   const outcome = await play(revivedProducer, true)
   expect(outcome.rows).toContain("A asks to bump its epoch 0 | PRODUCER_FENCED | CompleteCommit")
-  expect(outcome).toMatchObject({ isBroken: false, logs: reads("b1", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: false, logs: reads("b1", "nothing") })
 })
 
 test("the retry of an epoch bump succeeds at a low epoch", async () => {
-  expect(await play(lastEpochRetry, true)).toMatchObject({ isBroken: false })
+  expect(await play(lastEpochRetry, true)).toMatchObject({ isViolated: false })
 })
 
 // The first run waits for the expiry, while the second one uses up its epochs.
 test.concurrent("a fenced producer commits again after its id has expired", async ({ expect }) => {
   const outcome = await play(revivedProducer, false)
-  expect(outcome).toMatchObject({ isBroken: true, logs: reads("b1 a1", "nothing") })
+  expect(outcome).toMatchObject({ isViolated: true, logs: reads("b1 a1", "nothing") })
   expect(brokenIn(outcome)).toBe("successors-fence")
 })
 
 test.concurrent("the retry of the bump to the last epoch fails", async ({ expect }) => {
   const outcome = await play(lastEpochRetry, false)
   expect(outcome.rows).toContain("A sends that request again | UNKNOWN_SERVER_ERROR | Empty")
-  expect(outcome.isBroken).toBe(true)
+  expect(outcome.isViolated).toBe(true)
 })

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../src/real-servers/kafka-settings.ts"
 import type { WirePartitionMetadata } from "../../src/wire/kafka/messages.ts"
 import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
@@ -17,22 +17,26 @@ const columns = {
   eligible: ({ eligibleLeaderReplicas }: WirePartitionMetadata) => eligibleLeaderReplicas?.toSorted(),
 }
 
-export type Column = keyof typeof columns
+export type PartitionColumn = keyof typeof columns
 
 /** The log file of a broker. Undefined if it has no replica. */
-export function batchesAt(cluster: KafkaCluster, broker: number, partition: string): readonly WireBatch[] | undefined {
+export function readLogFile(
+  cluster: RealKafkaCluster,
+  broker: number,
+  partition: string,
+): readonly WireBatch[] | undefined {
   const file = join(cluster.processes.home(`${broker}`), "data", partition, `${"0".repeat(20)}.log`)
   return existsSync(file) ? readBatches(readFileSync(file)) : undefined
 }
 
 /** The state of the only partition of a topic, from outside: metadata, the files of the logs, and what brokers print. */
-export class PartitionView {
+export class PartitionObserver {
   readonly partition: `${string}-0`
   readonly topic: string
-  readonly #cluster: KafkaCluster
-  readonly #columns: readonly Column[]
+  readonly #cluster: RealKafkaCluster
+  readonly #columns: readonly PartitionColumn[]
 
-  constructor(cluster: KafkaCluster, topic: string, shown: readonly Column[]) {
+  constructor(cluster: RealKafkaCluster, topic: string, shown: readonly PartitionColumn[]) {
     this.#cluster = cluster
     this.#columns = shown
     this.topic = topic
@@ -49,13 +53,13 @@ export class PartitionView {
     // Only this request shows eligible leader replicas. With ZooKeeper there are none.
     const api = usesZooKeeper(plan) ? "Metadata" : "DescribeTopicPartitions"
     const topics = [{ name: this.topic }]
-    const answers = await Promise.all(running.map((broker) => this.#cluster.ask(broker, api, { topics })))
-    return answers.flatMap((answer) => answer?.topics[0]?.partitions ?? [])
+    const responses = await Promise.all(running.map((broker) => this.#cluster.ask(broker, api, { topics })))
+    return responses.flatMap((response) => response?.topics[0]?.partitions ?? [])
   }
 
   /** The records in the log file of a broker. Undefined if it has no replica. */
   log(broker: number): readonly string[] | undefined {
-    const batches = batchesAt(this.#cluster, broker, this.partition)
+    const batches = readLogFile(this.#cluster, broker, this.partition)
     return batches && recordsOf(batches).map(([, value]) => value)
   }
 
@@ -70,7 +74,7 @@ export class PartitionView {
   }
 
   /** What a broker printed about the run. */
-  logged(broker: number): readonly string[] {
+  relevantLogLines(broker: number): readonly string[] {
     const about = this.about()
     return this.#cluster.processes
       .log(`${broker}`)

@@ -6,10 +6,10 @@ import type { TopicPartitionName } from "../../src/wire/recorder/kafka/calls/cal
 import { findCoordinator } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import type { KafkaCallResult } from "../../src/wire/recorder/kafka/client.ts"
-import { judged, type RecordedOutcome } from "./finding.ts"
+import { judgeRun, type RecordedFindingResult } from "./finding.ts"
 import { type KafkaFixture, retryUntilOk } from "./fixture.ts"
-import { batchesAt } from "./partition-view.ts"
-import { type Protocol, ScriptedProducer } from "./scripted-producer.ts"
+import { readLogFile } from "./partition-view.ts"
+import { ScriptedProducer, type ScriptedProtocol } from "./scripted-producer.ts"
 
 /** It leads every partition, and is the coordinator. */
 export const broker = 1
@@ -20,7 +20,7 @@ type Topic = (typeof topics)[number]
 
 const unknown = "unknown id"
 
-const line = (cells: readonly string[]): string => alignColumns([cells], { widths: [34, 22, 14, 5, 24] }).join("")
+const formatRow = (cells: readonly string[]): string => alignColumns([cells], { widths: [34, 22, 14, 5, 24] }).join("")
 
 /** One broker, two topics, and producers with the same transactional id. Each step prints a row, and returns whether it succeeded. */
 export class ProducerSteps {
@@ -43,12 +43,12 @@ export class ProducerSteps {
       await fixture.waitUntilServing(broker, name)
     }
     await retryUntilOk("a coordinator", () => fixture.reader.send(broker, findCoordinator("transaction", steps.#id)))
-    fixture.say(line(["", "response", "coordinator", "epoch", ...topics]))
+    fixture.say(formatRow(["", "response", "coordinator", "epoch", ...topics]))
     return steps
   }
 
   /** A new instance of the producer, which has called `initTransactions`. */
-  async start(name: string, protocol: Protocol): Promise<ScriptedProducer> {
+  async start(name: string, protocol: ScriptedProtocol): Promise<ScriptedProducer> {
     const producer = new ScriptedProducer(this.#fixture.client(name), this.#id, protocol)
     this.#names.set(producer, name)
     if (!(await this.step(`${name} starts, with ${protocol}`, producer.init(broker))))
@@ -75,16 +75,16 @@ export class ProducerSteps {
 
   /** Waits for the response to a request, and then for the markers of a transaction that it ended. */
   async step(what: string, request: KafkaCallResult<unknown> | Promise<KafkaCallResult<unknown>>): Promise<boolean> {
-    const answer = await request
+    const response = await request
     const state = await waitFor("the markers", async () => {
       const cells = await this.#state()
       return !cells?.[0].startsWith("Prepare") && cells
     })
-    const logs = topics.map((topic) => this.log(topic).map(wordsOf).join(" "))
-    const success = "offset" in answer ? `offset ${answer.offset}` : "ok"
-    const said = answer.type === "ok" ? success : `${answer.error}`
-    this.#fixture.say(line([what, said, ...state, ...logs]))
-    return answer.type === "ok"
+    const logs = topics.map((topic) => this.log(topic).map(formatBatch).join(" "))
+    const success = "offset" in response ? `offset ${response.offset}` : "ok"
+    const said = response.type === "ok" ? success : `${response.error}`
+    this.#fixture.say(formatRow([what, said, ...state, ...logs]))
+    return response.type === "ok"
   }
 
   /** Waits until the coordinator has forgotten the transactional id. */
@@ -95,7 +95,7 @@ export class ProducerSteps {
 
   /** The batches in the broker's file. */
   log(topic: Topic): readonly WireBatch[] {
-    return batchesAt(this.#fixture.cluster, broker, this.#partition(topic)) ?? []
+    return readLogFile(this.#fixture.cluster, broker, this.#partition(topic)) ?? []
   }
 
   topicName(topic: Topic): string {
@@ -103,14 +103,14 @@ export class ProducerSteps {
   }
 
   /** Reads both topics with `read_committed`, and judges what all clients saw. No transaction may be open. */
-  async judge(): Promise<RecordedOutcome> {
+  async judge(): Promise<RecordedFindingResult> {
     const reads: string[] = []
     for (const topic of topics) {
       const fetch = fetchFrom(this.#partition(topic), 0, { isolation: "read_committed", final: true })
       const { records } = await retryUntilOk(`a read of ${topic}`, () => this.#fixture.reader.record(broker, fetch))
       reads.push(`read_committed returns from ${topic}: ${records.map(([, value]) => value).join(" ") || "nothing"}`)
     }
-    return judged(this.#fixture.history, reads)
+    return judgeRun(this.#fixture.history, reads)
   }
 
   get #id(): string {
@@ -129,5 +129,5 @@ export class ProducerSteps {
   }
 }
 
-const wordsOf = (batch: WireBatch): string =>
+const formatBatch = (batch: WireBatch): string =>
   isData(batch) ? batch.records.map(({ value }) => `${value}`).join(" ") : batch.kind.toUpperCase()

@@ -1,14 +1,14 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { QuorumMetadata } from "../../src/wire/kafka/messages.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
 
 /** The state of the controllers' quorum, from outside: what its leader answers, and what controllers print. */
 export class QuorumView {
-  readonly #cluster: KafkaCluster
+  readonly #cluster: RealKafkaCluster
   readonly #controllers: readonly number[]
 
-  constructor(cluster: KafkaCluster) {
+  constructor(cluster: RealKafkaCluster) {
     this.#cluster = cluster
     this.#controllers = cluster.plan.controllers
   }
@@ -16,8 +16,8 @@ export class QuorumView {
   /** Only a leader answers without an error. */
   async leader(): Promise<QuorumMetadata | undefined> {
     for (const controller of this.#controllers.filter((one) => this.#cluster.isRunning(one))) {
-      const answer = await this.#cluster.ask(controller, "DescribeQuorum", { topics: [metadataLog] })
-      const quorum = answer?.topics[0]?.partitions[0]
+      const response = await this.#cluster.ask(controller, "DescribeQuorum", { topics: [metadataLog] })
+      const quorum = response?.topics[0]?.partitions[0]
       if (quorum?.errorCode === 0) return quorum
     }
     return undefined

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
-import type { Attempt, Finding, Outcome } from "./finding.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { QuorumView } from "./quorum-view.ts"
 
 /** Longer than the fetch of a controller waits at the leader: 500 ms. */
@@ -15,8 +15,8 @@ const enoughRefusals = 10
  * elected any more: the removed one does not stand, and refuses its vote to the other one, whose log is shorter. All times
  * are Kafka's defaults.
  */
-async function reproduce({ release, isControl, classes, say }: Attempt): Promise<Outcome> {
-  const cluster = await KafkaCluster.start({
+async function reproduce({ release, isControl, classes, say }: FindingRunOptions): Promise<FindingResult> {
+  const cluster = await RealKafkaCluster.start({
     release,
     classes,
     brokers: [],
@@ -34,7 +34,7 @@ async function reproduce({ release, isControl, classes, say }: Attempt): Promise
       const ends = quorum?.currentVoters.map(({ logEndOffset }) => logEndOffset) ?? []
       return quorum !== undefined && quorum.highWatermark > 0 && Math.min(...ends) >= quorum.highWatermark && quorum
     }
-    const { leaderId: leader } = await waitFor("a leader that both controllers follow", hasBoth, untilStarted)
+    const { leaderId: leader } = await waitFor("a leader that both controllers follow", hasBoth, startupPolling)
     const other = 3 - leader
     await show(`controller ${leader} leads`)
 
@@ -62,21 +62,21 @@ async function reproduce({ release, isControl, classes, say }: Attempt): Promise
     const next = await waitFor(
       "an election",
       async () => (await view.leader()) ?? (isRefused() && "nobody"),
-      untilStarted,
+      startupPolling,
     )
     await show(`controller ${leader} is back`)
-    const answers = view.refusals(leader).slice(-1)
-    const logs = answers.map((line) => `controller ${leader}: ${line}`)
+    const responses = view.refusals(leader).slice(-1)
+    const logs = responses.map((line) => `controller ${leader}: ${line}`)
     if (next !== "nobody")
-      return { isBroken: false, result: [`allowed: controller ${next.leaderId} is elected.`], logs }
+      return { isViolated: false, result: [`allowed: controller ${next.leaderId} is elected.`], logs }
     const result = `violated: nobody is elected. Controller ${other} stood ${enoughRefusals} times, and controller ${leader} refused its vote.`
-    return { isBroken: true, result: [result], logs }
+    return { isViolated: true, result: [result], logs }
   } finally {
     await cluster.close()
   }
 }
 
-export const removedController: Finding = {
+export const removedController: ReproducibleFinding = {
   says: "Two real Kafka controllers never elect a leader again, because one was removed from the voters while it led.",
   control: "the same steps without the removal, and a leader is elected",
   releases: ["kafka-4.4.0"],

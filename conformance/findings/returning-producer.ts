@@ -1,8 +1,8 @@
-import type { RecordedOutcome } from "./finding.ts"
-import type { Story } from "./one-broker.ts"
+import type { RecordedFindingResult } from "./finding.ts"
+import type { ProducerScript } from "./one-broker.ts"
 
 /** The coordinator takes the abort of a fenced producer for a retry, and answers with the epoch of its successor. */
-export const returningProducer: Story<RecordedOutcome> = {
+export const returningProducer: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka gives a fenced producer the epoch of its successor, and loses a record that it commits.",
   control: "the successor follows KIP-890 too, and the old producer stays fenced",
   async play(steps, isControl) {

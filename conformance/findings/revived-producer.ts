@@ -1,9 +1,9 @@
-import type { RecordedOutcome } from "./finding.ts"
-import type { Story } from "./one-broker.ts"
+import type { RecordedFindingResult } from "./finding.ts"
+import type { ProducerScript } from "./one-broker.ts"
 import { broker } from "./producer-steps.ts"
 
 /** For an id that it has forgotten, the coordinator gives out a new producer id, whatever the request names. */
-export const revivedProducer: Story<RecordedOutcome> = {
+export const revivedProducer: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka lets a fenced producer commit again after its transactional id has expired.",
   control: "the id has not expired yet, and the old producer stays fenced",
   settings: {

@@ -12,16 +12,16 @@ import {
 import type { KafkaCallResult, KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
 
-export type Protocol = "KIP-98" | "KIP-890"
+export type ScriptedProtocol = "KIP-98" | "KIP-890"
 
 /** A broker, or a function that names one for each attempt. */
 type Target = number | (() => number)
 
 /** In milliseconds. No response may be missed, and no transaction may time out, because the machine is busy. */
-const patience = { request: 120_000, transaction: 900_000 }
+const timeouts = { request: 120_000, transaction: 900_000 }
 
 /** After these errors, Java's producer sends the request again. */
-const passing = [
+const retriableErrors = [
   "CONCURRENT_TRANSACTIONS",
   "COORDINATOR_LOAD_IN_PROGRESS",
   "COORDINATOR_NOT_AVAILABLE",
@@ -37,10 +37,10 @@ const passing = [
  */
 export class ScriptedProducer {
   readonly client: KafkaClient
-  readonly protocol: Protocol
+  readonly protocol: ScriptedProtocol
   #epoch: ProducerEpoch
 
-  constructor(client: KafkaClient, transactionalId: string, protocol: Protocol) {
+  constructor(client: KafkaClient, transactionalId: string, protocol: ScriptedProtocol) {
     this.client = client
     this.protocol = protocol
     this.#epoch = new ProducerEpoch(transactionalId)
@@ -56,11 +56,11 @@ export class ScriptedProducer {
     const request = {
       ...plain.request,
       ...(namesEpoch && this.#epoch.instance),
-      transactionTimeoutMs: patience.transaction,
+      transactionTimeoutMs: timeouts.transaction,
     }
-    const answer = await this.ask(coordinator, { ...plain, request }, namesEpoch ? "send" : "record")
-    if (answer.type === "ok") this.#become(answer.producer)
-    return answer
+    const response = await this.ask(coordinator, { ...plain, request }, namesEpoch ? "send" : "record")
+    if (response.type === "ok") this.#become(response.producer)
+    return response
   }
 
   /** Only the history records it: Kafka has no such request. */
@@ -84,13 +84,13 @@ export class ScriptedProducer {
 
   /** The request for the next record of a partition. Keep it to send it late, or twice. */
   nextBatch(partition: TopicPartitionName, value: string): ReturnType<typeof produce> {
-    return this.#epoch.nextBatch(partition, [value], { wait: patience.request })
+    return this.#epoch.nextBatch(partition, [value], { wait: timeouts.request })
   }
 
   async end(coordinator: Target, how: "commit" | "abort"): Promise<KafkaCallResult<unknown>> {
-    const answer = await this.ask(coordinator, endTransaction(this.#epoch.instance, how))
-    if (answer.type === "ok" && this.protocol === "KIP-890") this.#become(answer.producer)
-    return answer
+    const response = await this.ask(coordinator, endTransaction(this.#epoch.instance, how))
+    if (response.type === "ok" && this.protocol === "KIP-890") this.#become(response.producer)
+    return response
   }
 
   /** Sends any request in the version of this producer's protocol. With `send`, the history does not show it. */
@@ -100,15 +100,15 @@ export class ScriptedProducer {
     way: "record" | "send" = "record",
   ): Promise<KafkaCallResult<Observed>> {
     const maxVersion = this.protocol === "KIP-98" ? firstProtocol[call.api] : call.maxVersion
-    const patient = { ...call, maxVersion, timeout: 2 * patience.request }
+    const patient = { ...call, maxVersion, timeout: 2 * timeouts.request }
     const broker = typeof target === "number" ? () => target : target
     let mayHaveHappened = false
     const attempt = async (): Promise<KafkaCallResult<Observed> | undefined> => {
-      const answer = await this.client.send(broker(), patient)
-      if (answer.type === "ok") return answer
-      mayHaveHappened ||= answer.type === "info"
-      if (passing.includes(answer.error ?? "")) return undefined
-      return mayHaveHappened ? { ...answer, type: "info" } : answer
+      const response = await this.client.send(broker(), patient)
+      if (response.type === "ok") return response
+      mayHaveHappened ||= response.type === "info"
+      if (retriableErrors.includes(response.error ?? "")) return undefined
+      return mayHaveHappened ? { ...response, type: "info" } : response
     }
     const send = () => waitFor(`Kafka to take ${call.api}`, attempt, { seconds: 120, pause: 100 })
     return way === "send" ? send() : this.client.recordWork(call.f, { server: broker(), ...call.seen }, send)
@@ -120,7 +120,7 @@ export class ScriptedProducer {
 }
 
 /** Throws unless a step that only prepares the run succeeded. */
-export async function succeeds(what: string, answer: Promise<KafkaCallResult<unknown>>): Promise<void> {
-  const outcome = await answer
+export async function requireOk(what: string, response: Promise<KafkaCallResult<unknown>>): Promise<void> {
+  const outcome = await response
   if (outcome.type !== "ok") throw new Error(`Kafka rejected ${what}: ${outcome.error}`)
 }

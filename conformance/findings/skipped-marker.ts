@@ -1,9 +1,9 @@
 import { appendFileSync } from "node:fs"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { TcpListener } from "../../src/wire/listen.ts"
 import type { RelayInterceptor } from "../../src/wire/relay.ts"
 import { startRelay } from "../../src/wire/relay.ts"
-import type { Finding, RecordedOutcome } from "./finding.ts"
+import type { RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { until } from "./fixture.ts"
 import { TwoBrokerTransaction } from "./missing-marker.ts"
 
@@ -31,7 +31,7 @@ function delayRequests(delay: (apiKey: number) => Promise<void>): RelayIntercept
 }
 
 /** From its next start on, broker 1 gets no UpdateMetadata while its coordinator loads. So the load always wins that race. */
-async function delayMetadata(cluster: KafkaCluster): Promise<TcpListener> {
+async function delayMetadata(cluster: RealKafkaCluster): Promise<TcpListener> {
   const count = (text: string): number => cluster.processes.log("1").split(text).length
   const hasLoaded = (): boolean => count("Completed loading transaction") === count("Elected as the txn coordinator")
   async function delay(apiKey: number): Promise<void> {
@@ -47,7 +47,7 @@ async function delayMetadata(cluster: KafkaCluster): Promise<TcpListener> {
  * A broker that starts as the controller hears of its leaderships before it hears of any partition. Its coordinator loads a prepared
  * transaction in between, takes the partitions for deleted, and completes it without markers.
  */
-export const skippedMarker: Finding<RecordedOutcome> = {
+export const skippedMarker: ReproducibleFinding<RecordedFindingResult> = {
   says: "After a restart, real Kafka with ZooKeeper completes a commit without its marker, and later aborts the record.",
   control: "the same steps and the same delay, but broker 2 starts first, and both records are visible",
   releases: ["kafka-3.9.1"],

@@ -7,14 +7,14 @@ const attempt = { release: "kafka-4.4.0", say: () => {} } as const
 test.concurrent("an application that rewinds at a deposed coordinator commits two outputs for one input", async ({
   expect,
 }) => {
-  const { isBroken, logs, history } = await staleOffset.reproduce({ ...attempt, isControl: false })
+  const { isViolated, logs, history } = await staleOffset.reproduce({ ...attempt, isControl: false })
 
-  expect([isBroken, logs]).toEqual([true, ["read_committed returns p1 p3 p4"]])
+  expect([isViolated, logs]).toEqual([true, ["read_committed returns p1 p3 p4"]])
   expect(judgeHistory(historyOf(history.lines)).violation?.promise?.name).toBe("processed-once")
 })
 
 test.concurrent("it commits one for each if that coordinator has resigned", async ({ expect }) => {
-  const { isBroken, logs } = await staleOffset.reproduce({ ...attempt, isControl: true })
+  const { isViolated, logs } = await staleOffset.reproduce({ ...attempt, isControl: true })
 
-  expect([isBroken, logs]).toEqual([false, ["read_committed returns p1 p3"]])
+  expect([isViolated, logs]).toEqual([false, ["read_committed returns p1 p3"]])
 })

@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { Settings } from "../../src/real-servers/server-processes.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { fetchCommitted } from "../../src/wire/recorder/kafka/calls/groups.ts"
@@ -7,9 +7,9 @@ import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { sendOffset } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { type ControllerLink, openControllerLink } from "./controller-link.ts"
-import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
+import { type FindingRunOptions, judgeRun, type RecordedFindingResult, type ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, retryUntilOk, withFixture } from "./fixture.ts"
-import { ScriptedProducer, succeeds } from "./scripted-producer.ts"
+import { requireOk, ScriptedProducer } from "./scripted-producer.ts"
 
 /** The old coordinator of the group, and the new one. The new one is also the controller, and leads all other partitions. */
 const deposed = 1
@@ -21,14 +21,14 @@ const inputs = "orders-0"
 const outputs = "payments-0"
 
 /** In milliseconds. No request and no session may time out on a busy machine. */
-const patience = 600_000
+const timeoutMs = 600_000
 
-const settings: Settings = {
+const settings: ServerProperties = {
   "min.insync.replicas": 1,
   "transaction.state.log.min.isr": 1,
   "group.initial.rebalance.delay.ms": 0,
-  "broker.session.timeout.ms": patience,
-  "replica.lag.time.max.ms": patience,
+  "broker.session.timeout.ms": timeoutMs,
+  "replica.lag.time.max.ms": timeoutMs,
 }
 
 /** How the coordinator knows the consumer. */
@@ -38,13 +38,13 @@ interface Member {
 }
 
 /** A coordinator that has not heard of its successor answers OffsetFetch, so an application rewinds too far. */
-export const staleOffset: Finding<RecordedOutcome> = {
+export const staleOffset: ReproducibleFinding<RecordedFindingResult> = {
   says: "Real Kafka gives a consumer an old offset, and an exactly-once application commits two outputs for one input.",
   control: "broker 1 keeps its link to the controller, and sends the consumer to the new coordinator",
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
     const link = await openControllerLink()
-    const adjust = (server: number, all: Settings): Settings => {
+    const adjust = (server: number, all: ServerProperties): ServerProperties => {
       const address = `127.0.0.1:${link.forwardTo(Number(`${all["controller.quorum.voters"]}`.split(":")[1]))}`
       // A broker uses the address that the controller advertises, once it has learned it.
       if (server === deposed) return { ...all, "controller.quorum.voters": `${current}@${address}` }
@@ -62,13 +62,13 @@ export const staleOffset: Finding<RecordedOutcome> = {
 async function steps(
   fixture: KafkaFixture,
   link: ControllerLink,
-  { isControl, say }: Attempt,
-): Promise<RecordedOutcome> {
+  { isControl, say }: FindingRunOptions,
+): Promise<RecordedFindingResult> {
   const { cluster, admin, history } = fixture
   const client = fixture.client("consumer")
   await admin.createTopic(offsetsTopic, [deposed, current])
   for (const topic of ["__transaction_state", "orders", "payments"]) await admin.createTopic(topic, [current])
-  const source = produce(inputs, ["o0", "o1"], { wait: patience })
+  const source = produce(inputs, ["o0", "o1"], { wait: timeoutMs })
   await retryUntilOk("the inputs", () => client.record(current, source))
   const member = await join(cluster)
   say(`the consumer joins its group at broker ${deposed}, in generation ${member.generationId}`)
@@ -84,7 +84,7 @@ async function steps(
   )
 
   const producer = new ScriptedProducer(fixture.client("producer"), group, "KIP-890")
-  await succeeds("the producer", producer.init(current))
+  await requireOk("the producer", producer.init(current))
   let outputCount = 0
   const handle = async (offset: number, how: "commit" | "abort"): Promise<void> => {
     outputCount += 1
@@ -103,22 +103,22 @@ async function steps(
   const { offset } = await retryUntilOk("the offset", () => client.record(coordinator, fetchCommitted(group, inputs)))
   say(`the consumer rewinds: broker ${coordinator} has ${offset < 0 ? "no offset" : `the offset ${offset}`}`)
   for (let next = Math.max(0, offset); next < 2; next++) await handle(next, "commit")
-  return judged(history, [await readOutputs(client)])
+  return judgeRun(history, [await readOutputs(client)])
 }
 
 /** Makes the only member of a classic group. The coordinator does not read its subscription or its assignment here. */
-async function join(cluster: KafkaCluster): Promise<Member> {
+async function join(cluster: RealKafkaCluster): Promise<Member> {
   const protocols = [{ name: "range" }]
-  const wish = {
+  const joinRequest = {
     groupId: group,
-    sessionTimeoutMs: patience,
-    rebalanceTimeoutMs: patience,
+    sessionTimeoutMs: timeoutMs,
+    rebalanceTimeoutMs: timeoutMs,
     protocolType: "consumer",
     protocols,
   }
   let memberId = ""
   const member = await waitFor("the consumer to join", async () => {
-    const joined = await cluster.ask(deposed, "JoinGroup", { ...wish, memberId }, { timeout: patience })
+    const joined = await cluster.ask(deposed, "JoinGroup", { ...joinRequest, memberId }, { timeout: timeoutMs })
     memberId = joined?.memberId || memberId
     return joined?.errorCode === 0 && { memberId, generationId: joined.generationId }
   })
@@ -129,7 +129,7 @@ async function join(cluster: KafkaCluster): Promise<Member> {
     protocolName: "range",
     assignments: [{ memberId }],
   }
-  const synced = await cluster.ask(deposed, "SyncGroup", sync, { timeout: patience })
+  const synced = await cluster.ask(deposed, "SyncGroup", sync, { timeout: timeoutMs })
   if (synced?.errorCode !== 0) throw new Error(`Kafka did not take the assignment: ${JSON.stringify(synced)}`)
   return member
 }
@@ -144,18 +144,18 @@ async function transact(
   await producer.begin()
   const batch = producer.nextBatch(outputs, value)
   const input = { partition: inputs, offset }
-  await succeeds(value, producer.ask(current, { ...batch, seen: { ...batch.seen, input } }))
+  await requireOk(value, producer.ask(current, { ...batch, seen: { ...batch.seen, input } }))
   const next = sendOffset(producer.instance, group, { partition: inputs, offset: offset + 1 })
   const request = { ...next.request, memberId, generationIdOrMemberEpoch: generationId }
-  await succeeds("the offset", producer.ask(current, { ...next, request }))
-  await succeeds(`the ${how}`, producer.end(current, how))
+  await requireOk("the offset", producer.ask(current, { ...next, request }))
+  await requireOk(`the ${how}`, producer.end(current, how))
 }
 
 async function readOutputs(client: KafkaClient): Promise<string> {
   const fetch = fetchFrom(outputs, 0, { isolation: "read_committed", final: true })
   await waitFor("the last marker", async () => {
-    const answer = await client.send(current, fetch)
-    return answer.type === "ok" && answer.lastStable === answer.highWatermark
+    const response = await client.send(current, fetch)
+    return response.type === "ok" && response.lastStable === response.highWatermark
   })
   const { records } = await retryUntilOk("the outputs", () => client.record(current, fetch))
   return `read_committed returns ${records.map(([, value]) => value).join(" ")}`

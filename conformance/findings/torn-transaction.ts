@@ -1,8 +1,8 @@
 import { CoordinatorFailover } from "./coordinator-failover.ts"
 import { topics } from "./coordinator-view.ts"
-import type { Finding, RecordedOutcome } from "./finding.ts"
+import type { RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, until } from "./fixture.ts"
-import { succeeds } from "./scripted-producer.ts"
+import { requireOk } from "./scripted-producer.ts"
 
 /**
  * A new coordinator sends the markers of a PrepareCommit that is not committed. The next coordinator lacks that record, and aborts
@@ -11,11 +11,11 @@ import { succeeds } from "./scripted-producer.ts"
 async function steps(failover: CoordinatorFailover, fixture: KafkaFixture): Promise<void> {
   const { view } = failover
   const producer = failover.producer("producer")
-  await succeeds("the producer", producer.init(1))
+  await requireOk("the producer", producer.init(1))
   await producer.begin()
-  for (const partition of ["orders-0", "payments-0"] as const) await succeeds(partition, producer.add(1, partition))
-  await succeeds("o1", producer.produce(1, "orders-0", "o1"))
-  await succeeds("p1", producer.produce(1, "payments-0", "p1"))
+  for (const partition of ["orders-0", "payments-0"] as const) await requireOk(partition, producer.add(1, partition))
+  await requireOk("o1", producer.produce(1, "orders-0", "o1"))
+  await requireOk("p1", producer.produce(1, "payments-0", "p1"))
   await fixture.show("a transaction writes o1 and p1")
 
   await failover.pauseThird()
@@ -32,11 +32,11 @@ async function steps(failover: CoordinatorFailover, fixture: KafkaFixture): Prom
   await failover.stopSecond()
   await failover.electThirdForPayments()
   await failover.resumeThird()
-  await succeeds("the successor", failover.producer("successor").init(3))
+  await requireOk("the successor", failover.producer("successor").init(3))
   await fixture.show("the producer starts again")
 }
 
-export const tornTransaction: Finding<RecordedOutcome> = {
+export const tornTransaction: ReproducibleFinding<RecordedFindingResult> = {
   says: "Real Kafka shows one record of a transaction to read_committed, and aborts the other.",
   control: "the same steps, but broker 3 catches up before broker 2 shuts down, and both records are visible",
   releases: ["kafka-4.4.0", "kafka-3.9.1"],

@@ -17,13 +17,13 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
-import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
-import { type Column, PartitionView } from "./partition-view.ts"
+import { type FindingRunOptions, judgeRun, type RecordedFindingResult } from "./finding.ts"
+import { type PartitionColumn, PartitionObserver } from "./partition-view.ts"
 
 /** A finding that is a trace in `traces/real`, with one partition `orders-0`. */
-export interface StagedFinding {
+export interface TraceFinding {
   readonly name: string
-  readonly columns: readonly Column[]
+  readonly columns: readonly PartitionColumn[]
   /** What the control run does differently. */
   readonly control: (
     trace: Trace,
@@ -32,13 +32,13 @@ export interface StagedFinding {
 }
 
 /** Includes the result of `quorate replay --real`. */
-export type StagedOutcome = RecordedOutcome & { readonly staged: ReproductionResult }
+export type TraceFindingResult = RecordedFindingResult & { readonly staged: ReproductionResult }
 
 /** Stands for the starts after the plan. The sessions must be short enough for them. */
 const restart: PlannedMove = { step: null, move: { server: { is: "start", role: "broker", id: 1 } } }
 
 /** Reproduces a trace as `quorate replay --real` does. Then all brokers return, and `judge` decides by what the clients saw. */
-export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<StagedOutcome> {
+export function reproduceTraceFinding(finding: TraceFinding, attempt: FindingRunOptions): Promise<TraceFindingResult> {
   const { release, isControl, classes, say } = attempt
   const trace = readTrace(join(packageRoot, "traces/real", `${finding.name}.yaml`), systems)
   const planned = createPlan(trace, release)
@@ -58,7 +58,7 @@ export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<
         player,
         history,
         say,
-        view: new PartitionView(player.cluster.kafka, "orders", finding.columns),
+        view: new PartitionObserver(player.cluster.kafka, "orders", finding.columns),
       })
     } finally {
       await player.close()
@@ -66,17 +66,17 @@ export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<
   }, say)
 }
 
-interface Scene extends Pick<Attempt, "say"> {
+interface RunContext extends Pick<FindingRunOptions, "say"> {
   readonly player: PlanRunner
   readonly history: HistoryRecorder
-  readonly view: PartitionView
+  readonly view: PartitionObserver
 }
 
-async function run(plan: ReproductionPlan, scene: Scene): Promise<StagedOutcome> {
-  const { player, history, view, say } = scene
+async function run(plan: ReproductionPlan, context: RunContext): Promise<TraceFindingResult> {
+  const { player, history, view, say } = context
   const play = async (plannedMove: PlannedMove): Promise<ReproductionRound> => {
     const round = await player.play(plannedMove)
-    await show(scene, formatExecutedMove({ plannedMove, round }))
+    await show(context, formatExecutedMove({ plannedMove, round }))
     return round
   }
   say(view.head())
@@ -84,17 +84,17 @@ async function run(plan: ReproductionPlan, scene: Scene): Promise<StagedOutcome>
   if (staged.answer === "differs") say(staged.deviations.flatMap(formatDeviationLines).join("\n"))
 
   await player.heal()
-  await show(scene, "all brokers run again")
+  await show(context, "all brokers run again")
   const record = 1 + plan.plannedMoves.filter(({ move }) => move.requests?.[view.topic]?.is === "write").length
   const { topics } = await play({ step: null, move: { requests: { [view.topic]: { is: "write", record } } } })
   const reader = new KafkaClient(player.cluster.kafka, history, "reader")
   await reader.record(topics?.[view.topic]?.[0]?.leader ?? 0, fetchFrom(view.partition, 0, { final: true }))
   reader.close()
-  const logs = player.cluster.kafka.plan.brokers.flatMap((broker) => view.logged(broker))
-  return { ...judged(history, logs), staged }
+  const logs = player.cluster.kafka.plan.brokers.flatMap((broker) => view.relevantLogLines(broker))
+  return { ...judgeRun(history, logs), staged }
 }
 
-async function show({ history, view, say }: Scene, what: string): Promise<void> {
+async function show({ history, view, say }: RunContext, what: string): Promise<void> {
   history.note({ note: what })
   say(await view.row(what))
 }

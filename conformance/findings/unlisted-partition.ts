@@ -1,13 +1,13 @@
 import { CoordinatorFailover } from "./coordinator-failover.ts"
-import type { Finding, RecordedOutcome } from "./finding.ts"
+import type { RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, until } from "./fixture.ts"
-import { type ScriptedProducer, succeeds } from "./scripted-producer.ts"
+import { requireOk, type ScriptedProducer } from "./scripted-producer.ts"
 
 /** Adds the partition and writes the record. Like any producer, it repeats a request after the coordinator has moved. */
 async function write(failover: CoordinatorFailover, producer: ScriptedProducer, topic: string, value: string) {
   const coordinator = () => failover.coordinator
-  await succeeds(topic, producer.add(coordinator, `${topic}-0`))
-  await succeeds(value, producer.produce(1, `${topic}-0`, value))
+  await requireOk(topic, producer.add(coordinator, `${topic}-0`))
+  await requireOk(value, producer.produce(1, `${topic}-0`, value))
 }
 
 /**
@@ -17,7 +17,7 @@ async function write(failover: CoordinatorFailover, producer: ScriptedProducer, 
 async function steps(failover: CoordinatorFailover, fixture: KafkaFixture): Promise<void> {
   const { view } = failover
   const producer = failover.producer("producer")
-  await succeeds("the producer", producer.init(1))
+  await requireOk("the producer", producer.init(1))
   await producer.begin()
   await write(failover, producer, "payments", "p1")
   await fixture.show("a transaction writes p1")
@@ -36,19 +36,19 @@ async function steps(failover: CoordinatorFailover, fixture: KafkaFixture): Prom
   await failover.stopSecond()
   await failover.resumeThird()
   await written
-  await succeeds("the commit", producer.end(3, "commit"))
+  await requireOk("the commit", producer.end(3, "commit"))
   await until("the end of the commit", () => view.transactionAt(3)?.status === "CompleteCommit")
   await fixture.show("o1 is acknowledged, and the commit succeeds")
   await failover.read()
 
   await producer.begin()
   await write(failover, producer, "orders", "o2")
-  await succeeds("the abort", producer.end(3, "abort"))
+  await requireOk("the abort", producer.end(3, "abort"))
   await until("the end of the abort", () => view.transactionAt(3)?.status === "CompleteAbort")
   await fixture.show("the next transaction writes o2, and aborts")
 }
 
-export const unlistedPartition: Finding<RecordedOutcome> = {
+export const unlistedPartition: ReproducibleFinding<RecordedFindingResult> = {
   says: "Real Kafka acknowledges a commit, and later aborts one of its records.",
   control: "the same steps, but broker 3 catches up before broker 2 shuts down, and both records are visible",
   releases: ["kafka-4.4.0", "kafka-3.9.1"],

@@ -5,7 +5,7 @@ test("the Java consumer misses a truncation only if an older epoch of the new le
   const outcomes = await truncate({ release: "kafka-4.4.0", isControl: false, say: () => {} }, ["orders", "control"])
 
   expect(outcomes).toMatchObject([
-    { isBroken: true, logs: ["the leader has a b d e", "the consumer got a c d e"] },
-    { isBroken: false, logs: ["the leader has a d e", "the consumer got a c LogTruncationException"] },
+    { isViolated: true, logs: ["the leader has a b d e", "the consumer got a c d e"] },
+    { isViolated: false, logs: ["the leader has a d e", "the consumer got a c LogTruncationException"] },
   ])
 })

@@ -1,13 +1,13 @@
 import { delimiter, join } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
-import { jarsOf } from "../../src/real-servers/jars.ts"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
+import { ensureJars } from "../../src/real-servers/jars.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { type ProduceAcks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import type { Attempt, Finding, Outcome } from "./finding.ts"
+import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, withFixture } from "./fixture.ts"
-import { PartitionView } from "./partition-view.ts"
+import { PartitionObserver } from "./partition-view.ts"
 
 /** Only `orders` gets the record that is not replicated. */
 type Topic = "orders" | "control"
@@ -21,18 +21,23 @@ const settings = {
 }
 
 /** The Java consumer ignores that the leader responds to its validation with an older epoch. */
-export const unnoticedTruncation: Finding<Outcome> = {
+export const unnoticedTruncation: ReproducibleFinding<FindingResult> = {
   says: "After an unclean election, the Java consumer does not notice that a record it has read was replaced.",
   control: `the same steps without the unreplicated record, and the consumer throws ${exception}`,
   releases: ["kafka-4.4.0"],
-  reproduce: async (attempt) => (await truncate(attempt, [attempt.isControl ? "control" : "orders"]))[0] as Outcome,
+  reproduce: async (attempt) =>
+    (await truncate(attempt, [attempt.isControl ? "control" : "orders"]))[0] as FindingResult,
 }
 
 /** Returns an outcome for each topic, so that a test needs only one cluster for the run and its control. */
-export function truncate(attempt: Attempt, topics: readonly [Topic, ...Topic[]]): Promise<readonly Outcome[]> {
+export function truncate(
+  attempt: FindingRunOptions,
+  topics: readonly [Topic, ...Topic[]],
+): Promise<readonly FindingResult[]> {
   const plan = { brokers: [1, 2, admin], controllers: [admin], settings }
   const columns = ["leader", "epoch"] as const
-  const createView = (cluster: KafkaCluster): PartitionView => new PartitionView(cluster, topics[0], columns)
+  const createView = (cluster: RealKafkaCluster): PartitionObserver =>
+    new PartitionObserver(cluster, topics[0], columns)
   return withFixture(attempt, { ...plan, admin, columns, createView }, async (fixture) => {
     await diverge(fixture, topics)
     await startConsumers(fixture, topics)
@@ -43,7 +48,7 @@ export function truncate(attempt: Attempt, topics: readonly [Topic, ...Topic[]])
     for (const value of ["d", "e"]) await write(fixture, topics, 1, value)
     await untilPolled(fixture, topics, ["e", exception])
     await fixture.show("stop broker 2; start and elect broker 1; write d and e")
-    return topics.map((topic) => outcomeOf(fixture, topic))
+    return topics.map((topic) => judgeTopic(fixture, topic))
   })
 }
 
@@ -51,7 +56,7 @@ async function diverge(fixture: KafkaFixture, topics: readonly Topic[]): Promise
   const { processes } = fixture.cluster
   for (const topic of topics) await fixture.admin.createTopic(topic, [1, 2])
   await write(fixture, topics, 1, "a")
-  const isReplicated = (topic: Topic): boolean => new PartitionView(fixture.cluster, topic, []).log(2)?.length === 1
+  const isReplicated = (topic: Topic): boolean => new PartitionObserver(fixture.cluster, topic, []).log(2)?.length === 1
   await waitFor("a to be replicated", () => topics.every(isReplicated))
   await fixture.show("write a")
   processes.pause("2")
@@ -73,7 +78,7 @@ async function electUncleanly(fixture: KafkaFixture, topics: readonly Topic[]): 
   for (const topic of topics) {
     await waitFor(`broker 1 to lead ${topic}`, async () => {
       await fixture.admin.requestElection(topic, "unclean")
-      return (await new PartitionView(cluster, topic, []).state())?.leaderId === 1
+      return (await new PartitionObserver(cluster, topic, []).state())?.leaderId === 1
     })
   }
 }
@@ -88,7 +93,7 @@ async function write(
 ): Promise<void> {
   const client = fixture.client()
   for (const topic of topics) {
-    const view = new PartitionView(fixture.cluster, topic, [])
+    const view = new PartitionObserver(fixture.cluster, topic, [])
     const isStored = (): boolean => view.log(broker)?.includes(value) === true
     await waitFor(`${value} to be written`, async () => {
       const result = await client.record(broker, produce(view.partition, [value], { acks }))
@@ -99,29 +104,29 @@ async function write(
 }
 
 async function startConsumers({ cluster }: KafkaFixture, topics: readonly Topic[]): Promise<void> {
-  const { classpath } = await jarsOf(cluster.plan.release)
+  const { classpath } = await ensureJars(cluster.plan.release)
   const classes = [cluster.plan.classes ?? [], classpath].flat().join(delimiter)
   const program = [join(packageRoot, "conformance/findings/Readers.java"), `127.0.0.1:${cluster.port(admin)}`]
   cluster.processes.start("consumers", ["-XX:TieredStopAtLevel=1", "-cp", classes, ...program, ...topics])
 }
 
-const polled = ({ cluster }: KafkaFixture, topic: Topic): readonly string[] =>
+const readPolled = ({ cluster }: KafkaFixture, topic: Topic): readonly string[] =>
   cluster.processes.log("consumers").match(new RegExp(`(?<=^polled ${topic} )\\w+$`, "gm")) ?? []
 
 const untilPolled = (fixture: KafkaFixture, topics: readonly Topic[], anyOf: readonly string[]): Promise<unknown> =>
   waitFor(
     `the consumer to get ${anyOf.join(" or ")}`,
-    () => topics.every((topic) => polled(fixture, topic).some((one) => anyOf.includes(one))),
-    untilStarted,
+    () => topics.every((topic) => readPolled(fixture, topic).some((one) => anyOf.includes(one))),
+    startupPolling,
   )
 
-function outcomeOf(fixture: KafkaFixture, topic: Topic): Outcome {
-  const seen = polled(fixture, topic)
-  const log = new PartitionView(fixture.cluster, topic, []).log(1) ?? []
-  const isBroken = !seen.includes(exception) && seen.some((value) => !log.includes(value))
+function judgeTopic(fixture: KafkaFixture, topic: Topic): FindingResult {
+  const seen = readPolled(fixture, topic)
+  const log = new PartitionObserver(fixture.cluster, topic, []).log(1) ?? []
+  const isViolated = !seen.includes(exception) && seen.some((value) => !log.includes(value))
   return {
-    isBroken,
+    isViolated,
     logs: [`the leader has ${log.join(" ")}`, `the consumer got ${seen.join(" ")}`],
-    result: [isBroken ? "The consumer did not notice the truncation." : "The consumer missed no truncation."],
+    result: [isViolated ? "The consumer did not notice the truncation." : "The consumer missed no truncation."],
   }
 }

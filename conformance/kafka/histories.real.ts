@@ -6,8 +6,8 @@ import {
 } from "../../src/commands/test/concurrent/kafka/counts.ts"
 import { pairOperations, succeeded } from "../../src/commands/test/concurrent/operations.ts"
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import { type Recorder, startRecorder } from "../recorder.ts"
-import { missingKinds, valuesOf } from "./operations.ts"
+import { type RealHistoryRecorder, startRecorder } from "../recorder.ts"
+import { findMissingKinds, valuesOf } from "./operations.ts"
 
 /** Some answers of a history, each with the line that replaces it. */
 type Changes = ReadonlyMap<Line, Line>
@@ -50,7 +50,7 @@ describe.each([
   { release: "kafka-3.9.1", hasKip890: false },
   { release: "kafka-4.4.0", hasKip890: true },
 ] as const)("$release", ({ release, hasKip890 }) => {
-  let recorder: Recorder
+  let recorder: RealHistoryRecorder
   beforeAll(async () => {
     recorder = await startRecorder(release)
   })
@@ -67,7 +67,7 @@ describe.each([
 
     test("has each kind of operation", () => {
       expect(JSON.parse(lines[0] ?? "")).toMatchObject({ hasKip890 })
-      expect(missingKinds(lines)).toEqual([])
+      expect(findMissingKinds(lines)).toEqual([])
     })
 
     test("is allowed", () => {

@@ -11,7 +11,7 @@ export const valuesOf = ({ value, values = [] }: KafkaLine): readonly string[] =
   value === undefined ? values : [value]
 
 /** The last operation of the same producer with the same values, if this one sends a batch again. */
-function earlierOf({ request, previous }: RecordedKafkaOperation): RecordedKafkaOperation | undefined {
+function findEarlierSend({ request, previous }: RecordedKafkaOperation): RecordedKafkaOperation | undefined {
   if (request.process !== "idempotent" || request.f !== "produce") return undefined
   let one = previous
   while (one !== undefined && valuesOf(one.request)[0] !== valuesOf(request)[0]) one = one.previous
@@ -21,10 +21,12 @@ function earlierOf({ request, previous }: RecordedKafkaOperation): RecordedKafka
 /** What a history must show, so that its verdict says something about it. */
 const kinds: { readonly [kind: string]: (operation: RecordedKafkaOperation) => boolean } = {
   "a batch": (one) => succeeded(one, "produce") && valuesOf(one.request).length > 1,
-  "a batch sent again after its response": (one) => succeeded(one, "produce") && earlierOf(one)?.answer.type === "ok",
+  "a batch sent again after its response": (one) =>
+    succeeded(one, "produce") && findEarlierSend(one)?.answer.type === "ok",
   "a batch sent again after a lost response": (one) =>
-    succeeded(one, "produce") && earlierOf(one)?.answer.type === "info",
-  "a batch of an old epoch": (one) => earlierOf(one) !== undefined && one.answer.error === "INVALID_PRODUCER_EPOCH",
+    succeeded(one, "produce") && findEarlierSend(one)?.answer.type === "info",
+  "a batch of an old epoch": (one) =>
+    findEarlierSend(one) !== undefined && one.answer.error === "INVALID_PRODUCER_EPOCH",
   "a commit on two partitions": (one) =>
     succeeded(one, "commit") && new Set(listWrites(one).map(({ request }) => request.partition)).size > 1,
   "an abort": (one) => succeeded(one, "abort"),
@@ -47,7 +49,7 @@ const kinds: { readonly [kind: string]: (operation: RecordedKafkaOperation) => b
 }
 
 /** The kinds of operation that a history does not show yet. */
-export function missingKinds(lines: readonly string[]): readonly string[] {
+export function findMissingKinds(lines: readonly string[]): readonly string[] {
   const operations = pairOperations(lines.map((line): KafkaLine => JSON.parse(line)))
   return Object.entries(kinds).flatMap(([kind, isOne]) => (operations.some(isOne) ? [] : [kind]))
 }

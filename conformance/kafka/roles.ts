@@ -1,9 +1,13 @@
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import type { Target } from "../faults.ts"
+import type { FaultableServers } from "../faults.ts"
 
 /** The leader of each partition, once every broker knows that all replicas are in sync. */
-export async function inSync(cluster: KafkaCluster, topic: string, partitions: number): Promise<readonly number[]> {
+export async function waitUntilInSync(
+  cluster: RealKafkaCluster,
+  topic: string,
+  partitions: number,
+): Promise<readonly number[]> {
   const { brokers } = cluster.plan
   return waitFor(`all replicas of ${topic} to be in sync`, async () => {
     const views = await Promise.all(
@@ -20,20 +24,20 @@ export async function inSync(cluster: KafkaCluster, topic: string, partitions: n
   })
 }
 
-async function leaderOf(cluster: KafkaCluster, topic: string): Promise<number | undefined> {
+async function fetchLeader(cluster: RealKafkaCluster, topic: string): Promise<number | undefined> {
   const metadata = await cluster.ask(cluster.plan.brokers[0] ?? 0, "Metadata", { topics: [{ name: topic }] })
   return metadata?.topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === 0)?.leaderId
 }
 
 /** The roles that servers have for a partition. The coordinator is that of all transactions. */
-export function targetIn(cluster: KafkaCluster, leader: number | undefined): Target {
+export function createFaultTarget(cluster: RealKafkaCluster, leader: number | undefined): FaultableServers {
   return {
     processes: cluster.processes,
     restart: (server) => cluster.restart(Number(server)),
     serverWith: async (role) => {
       const { brokers } = cluster.plan
       const controller = await cluster.controller()
-      const coordinator = await leaderOf(cluster, "__transaction_state")
+      const coordinator = await fetchLeader(cluster, "__transaction_state")
       const followers = brokers.filter((broker) => broker !== leader && broker !== controller)
       const server = { leader, controller, coordinator, follower: followers[0] }[role]
       return server === undefined || server < 0 ? undefined : `${server}`

@@ -1,6 +1,6 @@
 import type { RequestVector } from "../../src/commands/vectors/vector.ts"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { quick } from "../../src/real-servers/kafka-settings.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { shortTimeouts } from "../../src/real-servers/kafka-settings.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 import type { TopicPartitionName } from "../../src/wire/recorder/kafka/calls/call.ts"
@@ -9,17 +9,17 @@ import { createTopic } from "../../src/wire/recorder/kafka/calls/topics.ts"
 import { initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import type { VectorTarget } from "../vector-target.ts"
-import { inSync, targetIn } from "./roles.ts"
+import { createFaultTarget, waitUntilInSync } from "./roles.ts"
 
 const topic = "vectors"
 
 /** Three Kafka brokers, and a topic with two empty partitions. */
 export async function startKafkaTarget(): Promise<VectorTarget> {
-  const cluster = await KafkaCluster.start({
+  const cluster = await RealKafkaCluster.start({
     release: "kafka-4.4.0",
     brokers: [1, 2, 3],
     controllers: [1, 2, 3],
-    settings: quick,
+    settings: shortTimeouts,
   })
   const client = new KafkaClient(cluster, new HistoryRecorder("kafka", {}), "client")
   await waitFor("a new topic", async () => (await client.record(1, createTopic(topic, 2))).type === "ok")
@@ -35,7 +35,7 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
     sequence,
     at,
   }: RequestVector): Promise<Readonly<Record<string, unknown>>> {
-    const leaders = await inSync(cluster, topic, 2)
+    const leaders = await waitUntilInSync(cluster, topic, 2)
     const to = partition as TopicPartitionName
     const leader = leaders[Number(to.slice(to.lastIndexOf("-") + 1))] ?? 0
     if (f === "offsets") return client.record(leader, listOffsets(to, at as "latest"))
@@ -43,17 +43,17 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
       const numbered = sequence === undefined ? undefined : { ...producer, sequence: sequence as number }
       return client.record(leader, produce(to, [value as string], { producer: numbered }))
     }
-    const answer = await client.record(leader, fetchFrom(to, 0))
-    return answer.type === "ok"
-      ? { ...answer, records: answer.records.map(([offset, text]) => [offset, text]) }
-      : answer
+    const response = await client.record(leader, fetchFrom(to, 0))
+    return response.type === "ok"
+      ? { ...response, records: response.records.map(([offset, text]) => [offset, text]) }
+      : response
   }
 
   return {
     send,
     async restart(role) {
       const server = await waitFor(`a ${role}`, async () =>
-        targetIn(cluster, (await inSync(cluster, topic, 2))[0]).serverWith(role),
+        createFaultTarget(cluster, (await waitUntilInSync(cluster, topic, 2))[0]).serverWith(role),
       )
       await cluster.processes.stop(server)
       cluster.restart(Number(server))

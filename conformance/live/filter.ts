@@ -8,7 +8,7 @@ import { type ReceivedRequest, readRequest, writeResponse } from "../../src/wire
 import { listen, type TcpListener } from "../../src/wire/listen.ts"
 import { readMessages } from "../../src/wire/message-socket.ts"
 import { ConnectionError } from "../../src/wire/trouble.ts"
-import type { Hook, Hooks, Passing } from "./wrong-server.ts"
+import type { FilterHook, FilterHooks, InterceptedRequest } from "./wrong-server.ts"
 
 const timeout = 60_000
 
@@ -16,22 +16,22 @@ const timeout = 60_000
 const namesOrIds: readonly Api[] = ["Metadata", "DeleteTopics"]
 
 /** A server on loopback that stands in for one real broker, and lets hooks change what passes. */
-export class Filter {
+export class BrokerFilter {
   /** Errors that hooks have thrown. */
   readonly errors: unknown[] = []
   readonly #broker: Address
-  readonly #hooks: Hooks
+  readonly #hooks: FilterHooks
   readonly #connections = new Set<KafkaConnection>()
   readonly #topicNames = new Map<unknown, unknown>()
   #listener: TcpListener | undefined
 
-  private constructor(broker: Address, hooks: Hooks) {
+  private constructor(broker: Address, hooks: FilterHooks) {
     this.#broker = broker
     this.#hooks = hooks
   }
 
-  static async start(broker: Address, hooks: Hooks): Promise<Filter> {
-    const filter = new Filter(broker, hooks)
+  static async start(broker: Address, hooks: FilterHooks): Promise<BrokerFilter> {
+    const filter = new BrokerFilter(broker, hooks)
     filter.#listener = await listen((socket) => void filter.#serve(socket))
     return filter
   }
@@ -78,8 +78,8 @@ export class Filter {
       bytesOf: (response: MessageStruct) => writeResponse(received, response),
     }
     const hadNoAcks = request.acks === 0
-    const hook = this.#hooks[api] as Hook<Api> | undefined
-    const reply = await (hook === undefined ? passing.forward() : hook(passing as unknown as Passing<Api>))
+    const hook = this.#hooks[api] as FilterHook<Api> | undefined
+    const reply = await (hook === undefined ? passing.forward() : hook(passing as unknown as InterceptedRequest<Api>))
     if (reply === "close") socket.destroy()
     else if (Buffer.isBuffer(reply)) socket.write(reply)
     else if (reply !== "silence" && !(hadNoAcks && request.acks === 0))

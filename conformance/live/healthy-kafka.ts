@@ -1,18 +1,18 @@
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { ClusterPlan } from "../../src/real-servers/kafka-settings.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealClusterPlan } from "../../src/real-servers/kafka-settings.ts"
 import type { KafkaRelease } from "../../src/real-servers/releases.ts"
-import type { Settings } from "../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */
 export function startHealthyKafka(
   release: KafkaRelease,
   size: 1 | 3,
-  settings: Settings = {},
-  more: Partial<ClusterPlan> = {},
-): Promise<KafkaCluster> {
+  settings: ServerProperties = {},
+  more: Partial<RealClusterPlan> = {},
+): Promise<RealKafkaCluster> {
   const brokers = size === 1 ? [1] : [1, 2, 3]
   const inSync = Math.min(size, 2)
-  return KafkaCluster.start({
+  return RealKafkaCluster.start({
     release,
     brokers,
     controllers: release === "kafka-3.9.1" ? [] : [1],

@@ -2,7 +2,7 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { readCases } from "../../src/commands/test/files/cases.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { folderOf } from "../servers/other-brokers.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
 
@@ -16,7 +16,7 @@ describe.each([
   ["kafka-4.4.0", 3],
   ["kafka-3.9.1", 1],
 ] as const)("%s with %i brokers", (release, size) => {
-  let cluster: KafkaCluster
+  let cluster: RealKafkaCluster
   beforeAll(async () => {
     cluster = await startHealthyKafka(release, size, { "auto.create.topics.enable": true })
   })

@@ -3,7 +3,13 @@ import { pick } from "../../src/commands/test/concurrent/random.ts"
 import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
 import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
 import { type Api, apis } from "../../src/wire/kafka/messages.ts"
-import { type Answer, editAnswer, editBatches, fetched, type Hooks } from "./wrong-server.ts"
+import {
+  type EditableResponse,
+  editBatches,
+  editResponse,
+  type FilterHooks,
+  fetchedPartitions,
+} from "./wrong-server.ts"
 
 const small = [-2, -1, 0, 1, 2, 3, 16, 27, 100]
 const large = [...small, 2 ** 31 - 1, -(2 ** 31)]
@@ -33,35 +39,35 @@ function oddValues({ type, isNullable }: WireField<unknown>, value: unknown): re
 type Change = (drawn: number) => void
 
 /** One change for each field of a struct and of those in it. Addresses stay, so that no test leaves this machine. */
-function changesOf(struct: MessageStruct, fields: WireFields): readonly Change[] {
+function listChanges(struct: MessageStruct, fields: WireFields): readonly Change[] {
   return Object.entries(fields).flatMap(([name, field]) => {
     if (name === "host" || name === "port") return []
     const { type } = field.type.kind === "array" ? field.type.items : field
     const inner =
       type.kind === "struct"
-        ? [struct[name] ?? []].flat().flatMap((one) => changesOf(one as MessageStruct, type.fields))
+        ? [struct[name] ?? []].flat().flatMap((one) => listChanges(one as MessageStruct, type.fields))
         : []
     return [...inner, (drawn) => Object.assign(struct, { [name]: pick(oddValues(field, struct[name]), drawn) })]
   })
 }
 
 /** Makes one field wrong in about one of `rarity` responses. The responses of the first contact stay right. */
-export function noisyHooks(seed: number, rarity = 8): Hooks {
+export function noisyHooks(seed: number, rarity = 8): FilterHooks {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_007 })
   let draws = 0
   let hasBegun = false
   const draw = (): number => pick(numbers, draws++)
-  const hookOf = (api: Api) =>
-    editAnswer((response) => {
+  const createHook = (api: Api) =>
+    editResponse((response) => {
       hasBegun ||= api === "CreateTopics"
       if (!hasBegun || draw() % rarity > 0) return
       const field = pick(["firstOffset", "lastOffset", "maxTimestamp", "leaderEpoch"], draw())
       if (api === "Fetch" && draw() % 3 === 0)
-        editBatches(fetched(response as Answer<"Fetch">), (batch) => ({
+        editBatches(fetchedPartitions(response as EditableResponse<"Fetch">), (batch) => ({
           ...batch,
           [field]: batch.firstOffset + pick(small, draw()),
         }))
-      else pick(changesOf(response, apis[api].response), draw())(draw())
+      else pick(listChanges(response, apis[api].response), draw())(draw())
     })
-  return Object.fromEntries((Object.keys(apis) as Api[]).map((api) => [api, hookOf(api)]))
+  return Object.fromEntries((Object.keys(apis) as Api[]).map((api) => [api, createHook(api)]))
 }

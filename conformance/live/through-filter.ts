@@ -4,12 +4,12 @@ import type { Divergence, TestReport } from "../../src/commands/test/report.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
 import type { Address } from "../../src/wire/dial.ts"
-import { Filter } from "./filter.ts"
-import type { Hooks, WrongServer } from "./wrong-server.ts"
+import { BrokerFilter } from "./filter.ts"
+import type { FilterHooks, ServerMutant } from "./wrong-server.ts"
 
 /** Tests a real broker through a filter. Throws the first mistake of a hook. */
-export async function testThrough(broker: Address, hooks: Hooks, options: TestOptions): Promise<TestReport> {
-  const filter = await Filter.start(broker, hooks)
+export async function testThrough(broker: Address, hooks: FilterHooks, options: TestOptions): Promise<TestReport> {
+  const filter = await BrokerFilter.start(broker, hooks)
   const report = await testServer(filter.url, { allowShared: true, ...options }).finally(() => filter.close())
   if (filter.errors.length > 0) throw filter.errors[0]
   return report
@@ -24,7 +24,7 @@ export interface Caught {
 /** Tests a mutant until its rule fails. */
 export async function catchWrongServer(
   broker: Address,
-  server: WrongServer,
+  server: ServerMutant,
   options: TestOptions = {},
 ): Promise<Caught> {
   const own = kafkaModel.features.find(({ rules }) => server.rule in rules)

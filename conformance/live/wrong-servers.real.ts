@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { selectRules } from "../../src/commands/test/catalog.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import { parseUrl } from "../../src/wire/url.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
-import { concurrentWrongServers } from "./mutants/concurrency.ts"
-import { wrongServers } from "./mutants/index.ts"
+import { concurrentServerMutants } from "./mutants/concurrency.ts"
+import { serverMutants } from "./mutants/index.ts"
 import { noisyHooks } from "./noise.ts"
 import { catchWrongServer, testThrough } from "./through-filter.ts"
 
@@ -14,16 +14,16 @@ const features = kafkaModel.features.map(({ name }) => name)
 
 test("each rule has a wrong server", () => {
   const rules = selectRules(["kafka"], ["protocol", ...features]).map(({ name }) => name)
-  expect(new Set(wrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
+  expect(new Set(serverMutants.map(({ rule }) => rule))).toEqual(new Set(rules))
 })
 
 test("each rule of the second phase has a wrong server", () => {
   const rules = selectRules(["kafka"], ["concurrency"]).map(({ name }) => name)
-  expect(new Set(concurrentWrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
+  expect(new Set(concurrentServerMutants.map(({ rule }) => rule))).toEqual(new Set(rules))
 })
 
 describe("a real broker behind a filter", () => {
-  let cluster: KafkaCluster
+  let cluster: RealKafkaCluster
   let broker: Address
   beforeAll(async () => {
     cluster = await startHealthyKafka("kafka-4.4.0", 1)
@@ -37,7 +37,7 @@ describe("a real broker behind a filter", () => {
     expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
   })
 
-  test.concurrent.for(wrongServers.map((server) => [server.rule, server.wrong, server] as const))(
+  test.concurrent.for(serverMutants.map((server) => [server.rule, server.wrong, server] as const))(
     "breaks %s if it %s",
     async ([, , server], { expect }) => {
       const { divergence } = await catchWrongServer(broker, server)
@@ -45,7 +45,7 @@ describe("a real broker behind a filter", () => {
     },
   )
 
-  test.concurrent.for(concurrentWrongServers.map((server) => [server.rule, server.wrong, server] as const))(
+  test.concurrent.for(concurrentServerMutants.map((server) => [server.rule, server.wrong, server] as const))(
     "breaks %s for concurrent clients if it %s",
     async ([rule, , { hooks, restarts }], { expect }) => {
       const machine = { hasRestarted: false }

@@ -1,14 +1,14 @@
 import { join } from "node:path"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith, type Library } from "../clients/install.ts"
+import { type ClientLibrary, installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 
 /** A bug in a lock or an election. A later release fixes it, or else the program's argument `fixed` avoids it. */
 interface LockBug {
   /** A file in `programs`. */
   readonly program: string
-  readonly library: Library
-  readonly fixedLibrary?: Library
+  readonly library: ClientLibrary
+  readonly fixedLibrary?: ClientLibrary
 }
 
 /** By the project and the number of the report, if there is one. */
@@ -24,11 +24,11 @@ export const lockBugs = {
 } as const satisfies Record<string, LockBug>
 
 /** Installs the library, and returns the command of the faulty or the fixed program. */
-export function lockCommand(
+export function installLockProgram(
   { program, library, fixedLibrary }: LockBug,
   isFixed: boolean,
 ): readonly [string, ...string[]] {
   const source = join(packageRoot, "conformance/locks/programs", program)
-  if (!isFixed) return commandWith(library, source)
-  return fixedLibrary ? commandWith(fixedLibrary, source) : [...commandWith(library, source), "fixed"]
+  if (!isFixed) return installProgram(library, source)
+  return fixedLibrary ? installProgram(fixedLibrary, source) : [...installProgram(library, source), "fixed"]
 }

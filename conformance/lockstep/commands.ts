@@ -1,20 +1,20 @@
 import { basename, join } from "node:path"
 import { QuorateError } from "../../src/support/errors.ts"
 import { chanceFrom } from "./chance.ts"
-import type { Options } from "./options.ts"
-import { Session } from "./session.ts"
-import type { Subject, TapeOf, Types } from "./subject.ts"
+import type { LockstepCommandOptions } from "./options.ts"
+import { LockstepSession } from "./session.ts"
+import type { LockstepSubject, LockstepTypes, RecordingOf } from "./subject.ts"
 
 type Print = (line: string) => void
 
 /** `record`: one episode for each seed, each on a new cluster, until the time is over. Returns the exit code. */
-export async function recordSeeds<T extends Types>(
-  subject: Subject<T>,
+export async function recordSeeds<T extends LockstepTypes>(
+  subject: LockstepSubject<T>,
   shapeOf: (seed: number) => T["shape"],
-  options: Options,
+  options: LockstepCommandOptions,
   print: Print,
 ): Promise<number> {
-  const session = new Session({ subject, ...options }, print)
+  const session = new LockstepSession({ subject, ...options }, print)
   const end = performance.now() + options.minutes * 60_000
   for (let seed = options.seed; seed < options.seed + options.episodes && performance.now() < end; seed += 1) {
     const cluster = shapeOf(seed)
@@ -34,30 +34,30 @@ function* until<Move>(end: number, moves: Iterable<Move>): Generator<Move> {
 }
 
 /** `play`, `examine` and `compare`. Returns the exit code. */
-export async function useFiles<T extends Types>(
-  subject: Subject<T>,
+export async function useFiles<T extends LockstepTypes>(
+  subject: LockstepSubject<T>,
   files: readonly string[],
-  { command, out, profile, runs }: Options,
+  { command, out, profile, runs }: LockstepCommandOptions,
   print: Print,
 ): Promise<number> {
-  const session = new Session({ subject, profile, runs: command === "compare" ? 0 : runs }, print)
-  for (const [file, tape] of files.map((file) => [file, readPlayable(subject, file)] as const)) {
+  const session = new LockstepSession({ subject, profile, runs: command === "compare" ? 0 : runs }, print)
+  for (const [file, recording] of files.map((file) => [file, readPlayable(subject, file)] as const)) {
     const name = file.replace(/\.jsonl(\.gz)?$/, "")
-    const moves = () => tape.rounds.map(subject.moveOf)
+    const moves = () => recording.rounds.map(subject.moveOf)
     if (command === "play")
-      await session.record({ cluster: tape.cluster, moves }, join(out, `${basename(name)}-played`))
-    else await session.examine(tape, name)
+      await session.record({ cluster: recording.cluster, moves }, join(out, `${basename(name)}-played`))
+    else await session.examine(recording, name)
   }
   return session.finish()
 }
 
-function readPlayable<T extends Types>(subject: Subject<T>, file: string): TapeOf<T> {
-  const tape = subject.read(file)
-  const moves = tape.rounds.map(subject.moveOf)
+function readPlayable<T extends LockstepTypes>(subject: LockstepSubject<T>, file: string): RecordingOf<T> {
+  const recording = subject.read(file)
+  const moves = recording.rounds.map(subject.moveOf)
   for (const [at, move] of moves.entries()) {
-    const obstacle = subject.whyUnplayable(tape.cluster, moves.slice(0, at), move)
+    const obstacle = subject.whyUnplayable(recording.cluster, moves.slice(0, at), move)
     if (obstacle !== undefined)
       throw new QuorateError("BAD_TRACE", `${file}:${at + 2}: this move cannot be played: ${obstacle}`)
   }
-  return tape
+  return recording
 }

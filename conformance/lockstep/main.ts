@@ -3,11 +3,11 @@ import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"
 import { kafkaWith } from "./kafka/subject.ts"
-import { type Options, parseOptions } from "./options.ts"
+import { type LockstepCommandOptions, parseOptions } from "./options.ts"
 import { zooKeeperAlone } from "./zookeeper/subject.ts"
-import { ensembleRelease, isEnsembleTape } from "./zookeeper/tape.ts"
+import { ensembleRelease, isEnsembleRecording } from "./zookeeper/tape.ts"
 
-function recordRelease(options: Options): Promise<number> {
+function recordRelease(options: LockstepCommandOptions): Promise<number> {
   const {
     targets: [release],
     mode,
@@ -24,8 +24,8 @@ function recordRelease(options: Options): Promise<number> {
 }
 
 /** Returns the first exit code that is not 0. */
-async function useAllFiles(options: Options): Promise<number> {
-  const ofZooKeeper = options.targets.filter(isEnsembleTape)
+async function useAllFiles(options: LockstepCommandOptions): Promise<number> {
+  const ofZooKeeper = options.targets.filter(isEnsembleRecording)
   const ofKafka = options.targets.filter((file) => !ofZooKeeper.includes(file))
   const first = await useFiles(kafkaWith(options.session), ofKafka, options, console.log)
   const second = await useFiles(zooKeeperAlone, ofZooKeeper, options, console.log)

@@ -24,7 +24,7 @@ Exit code 0: the model agrees. 1: it differs. 2: a run was aborted. See docs/int
 
 const commands = ["record", "play", "examine", "compare"] as const
 
-export interface Options extends EpisodeSize {
+export interface LockstepCommandOptions extends EpisodeSize {
   readonly command: (typeof commands)[number]
   /** A release, or files. */
   readonly targets: readonly [string, ...string[]]
@@ -41,7 +41,7 @@ export interface Options extends EpisodeSize {
 
 const text = { type: "string" } as const
 
-export function parseOptions(args: readonly string[]): Options {
+export function parseOptions(args: readonly string[]): LockstepCommandOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -67,7 +67,7 @@ export function parseOptions(args: readonly string[]): Options {
   if (mode !== "kraft" && mode !== "zookeeper")
     throw new QuorateError("USAGE", `--mode: expected kraft or zookeeper, found ${mode}`)
 
-  function whole(name: keyof typeof values, least: number, most: number): number | undefined {
+  function parseInteger(name: keyof typeof values, least: number, most: number): number | undefined {
     const given = values[name]
     if (given === undefined) return undefined
     if (/^\d+$/.test(given) && Number(given) >= least && Number(given) <= most) return Number(given)
@@ -80,13 +80,13 @@ export function parseOptions(args: readonly string[]): Options {
     mode,
     profile,
     out,
-    minutes: whole("minutes", 1, 10_000) ?? 10,
-    seed: whole("seed", 0, 2 ** 30) ?? Date.now() % 2 ** 30,
-    episodes: whole("episodes", 1, 10_000) ?? 10_000,
-    topics: whole("topics", 1, 500) ?? 60,
-    faults: whole("faults", 1, 500) ?? 12,
-    servers: whole("servers", 1, 7),
-    session: whole("session", 3, 60),
-    runs: whole("runs", 0, 1000) ?? 8,
+    minutes: parseInteger("minutes", 1, 10_000) ?? 10,
+    seed: parseInteger("seed", 0, 2 ** 30) ?? Date.now() % 2 ** 30,
+    episodes: parseInteger("episodes", 1, 10_000) ?? 10_000,
+    topics: parseInteger("topics", 1, 500) ?? 60,
+    faults: parseInteger("faults", 1, 500) ?? 12,
+    servers: parseInteger("servers", 1, 7),
+    session: parseInteger("session", 3, 60),
+    runs: parseInteger("runs", 0, 1000) ?? 8,
   }
 }

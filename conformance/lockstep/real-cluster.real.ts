@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest"
 import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
 
 test("a round shows what happens beside its move: a lost session spoils it, and a broker that ends is named", async () => {
   const cluster = await RealCluster.start(
@@ -10,12 +10,12 @@ test("a round shows what happens beside its move: a lost session spoils it, and 
   onTestFinished(() => cluster.close())
   const { processes } = cluster.kafka
   await cluster.send({ orders: { is: "create", assignment: [[2, 1]], minInsyncReplicas: 1, uncleanElection: false } })
-  await waitFor("the topic", async () => (await cluster.look())?.topics?.orders?.[0]?.end === 0, untilStarted)
+  await waitFor("the topic", async () => (await cluster.look())?.topics?.orders?.[0]?.end === 0, startupPolling)
 
   // A busy machine does this to a broker.
   processes.pause("2")
   const isFenced = async () => (await cluster.kafka.ask(1, "Metadata", { topics: [] }))?.brokers.length === 1
-  await waitFor("the end of the session", isFenced, untilStarted)
+  await waitFor("the end of the session", isFenced, startupPolling)
   processes.resume("2")
   await expect(cluster.rest()).rejects.toMatchObject({
     kind: "disturbed",

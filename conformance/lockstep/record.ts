@@ -1,28 +1,28 @@
-import type { Subject, TapeOf, Types } from "./subject.ts"
+import type { LockstepSubject, LockstepTypes, RecordingOf } from "./subject.ts"
 
 /** What to play. `moves` receives the rounds so far, as a list that grows. */
-export interface Script<T extends Types> extends Omit<TapeOf<T>, "rounds"> {
+export interface LockstepScript<T extends LockstepTypes> extends Omit<RecordingOf<T>, "rounds"> {
   moves(rounds: readonly T["round"][]): Iterable<T["move"]>
 }
 
 /** Plays a script on a new cluster. `onRound` receives the recording after each round, so a run that is aborted keeps it. */
-export async function record<T extends Types>(
-  subject: Subject<T>,
-  { moves, ...head }: Script<T>,
-  onRound: (tape: TapeOf<T>) => void = () => {},
-): Promise<TapeOf<T>> {
+export async function record<T extends LockstepTypes>(
+  subject: LockstepSubject<T>,
+  { moves, ...head }: LockstepScript<T>,
+  onRound: (recording: RecordingOf<T>) => void = () => {},
+): Promise<RecordingOf<T>> {
   const rounds: T["round"][] = []
-  const tape = { ...head, rounds }
+  const recording = { ...head, rounds }
   const real = await subject.start(head.cluster)
   try {
     for (const move of moves(rounds)) {
       const round = await real.play(move)
       rounds.push(round)
-      onRound(tape)
+      onRound(recording)
       if (subject.isLast(round)) break
     }
   } finally {
     await real.close()
   }
-  return tape
+  return recording
 }

@@ -2,13 +2,13 @@ import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname } from "node:path"
 import { groupBy } from "../../src/support/collections.ts"
 import { QuorateError } from "../../src/support/errors.ts"
-import { type Examination, repeated, shrunk } from "./examine.ts"
-import { record, type Script } from "./record.ts"
-import type { DifferenceOf, TapeOf, Types } from "./subject.ts"
+import { findRecurring, type LockstepExamination, shrinkRecording } from "./examine.ts"
+import { type LockstepScript, record } from "./record.ts"
+import type { DifferenceOf, LockstepTypes, RecordingOf } from "./subject.ts"
 
 /** One call of the command for one subject: it records and examines recordings, says what it finds, and keeps the totals. */
-export class Session<T extends Types> {
-  readonly #examination: Examination<T>
+export class LockstepSession<T extends LockstepTypes> {
+  readonly #examination: LockstepExamination<T>
   readonly #print: (line: string) => void
   readonly #comparisons: T["comparison"][] = []
   /** Each symptom is shrunk once. */
@@ -16,33 +16,33 @@ export class Session<T extends Types> {
   #differs = false
   #wasAborted = false
 
-  constructor(examination: Examination<T>, print: (line: string) => void) {
+  constructor(examination: LockstepExamination<T>, print: (line: string) => void) {
     this.#examination = examination
     this.#print = print
   }
 
   /** Plays a script into the file NAME.jsonl, and examines the recording. */
-  async record(script: Script<T>, name: string): Promise<void> {
-    let tape: TapeOf<T> | undefined
+  async record(script: LockstepScript<T>, name: string): Promise<void> {
+    let recording: RecordingOf<T> | undefined
     await this.#onServers(name, () =>
       record(this.#examination.subject, script, (soFar) => {
-        tape = soFar
+        recording = soFar
         this.#save(soFar, name)
       }),
     )
-    if (tape !== undefined) await this.examine(tape, name)
+    if (recording !== undefined) await this.examine(recording, name)
   }
 
   /** Compares a recording. If runs are allowed, only the differences that show again count, and they are shrunk into files. */
-  async examine(tape: TapeOf<T>, name: string): Promise<void> {
+  async examine(recording: RecordingOf<T>, name: string): Promise<void> {
     const { subject, profile, runs } = this.#examination
-    const comparison = subject.compare(tape, profile)
+    const comparison = subject.compare(recording, profile)
     const { differences } = comparison
     this.#comparisons.push(comparison)
-    this.#print(`${name}.jsonl: rounds ${tape.rounds.length}, differences ${differences.length}`)
+    this.#print(`${name}.jsonl: rounds ${recording.rounds.length}, differences ${differences.length}`)
     if (differences.length === 0) return
     if (runs === 0) this.#differs = true
-    else await this.#onServers(name, () => this.#runAgain(tape, differences, name))
+    else await this.#onServers(name, () => this.#runAgain(recording, differences, name))
   }
 
   /** Prints the totals, and returns the exit code. */
@@ -53,9 +53,9 @@ export class Session<T extends Types> {
     return this.#wasAborted ? 2 : 0
   }
 
-  async #runAgain(tape: TapeOf<T>, differences: readonly DifferenceOf<T>[], name: string): Promise<void> {
+  async #runAgain(recording: RecordingOf<T>, differences: readonly DifferenceOf<T>[], name: string): Promise<void> {
     const { symptomOf } = this.#examination.subject
-    const again = await repeated(this.#examination, tape, differences)
+    const again = await findRecurring(this.#examination, recording, differences)
     this.#differs ||= again.length > 0
     for (const one of differences) {
       const where = `${one.topic ? `topic ${one.topic}, ` : ""}round ${one.round + 1}`
@@ -66,22 +66,22 @@ export class Session<T extends Types> {
     for (const [symptom, [earliest]] of groupBy(again, symptomOf)) {
       if (earliest === undefined || this.#symptoms.has(symptom)) continue
       this.#symptoms.add(symptom)
-      await this.#shrink(tape, earliest, `${name}-shrunk-${this.#symptoms.size}`)
+      await this.#shrink(recording, earliest, `${name}-shrunk-${this.#symptoms.size}`)
     }
   }
 
-  async #shrink(tape: TapeOf<T>, difference: DifferenceOf<T>, name: string): Promise<void> {
+  async #shrink(recording: RecordingOf<T>, difference: DifferenceOf<T>, name: string): Promise<void> {
     const { subject, profile } = this.#examination
-    const shortest = await shrunk(this.#examination, tape, difference)
+    const shortest = await shrinkRecording(this.#examination, recording, difference)
     this.#save(shortest, name)
     this.#print(`${name}.jsonl: ${subject.symptomOf(difference)}`)
-    for (const line of subject.compare(shortest, profile).differences.slice(-1).flatMap(subject.tell))
+    for (const line of subject.compare(shortest, profile).differences.slice(-1).flatMap(subject.describeDifference))
       this.#print(`  ${line}`)
   }
 
-  #save(tape: TapeOf<T>, name: string): void {
+  #save(recording: RecordingOf<T>, name: string): void {
     mkdirSync(dirname(name), { recursive: true })
-    writeFileSync(`${name}.jsonl`, this.#examination.subject.text(tape))
+    writeFileSync(`${name}.jsonl`, this.#examination.subject.text(recording))
   }
 
   /** A failure of real servers ends only the work on one recording. */

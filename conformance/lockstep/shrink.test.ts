@@ -5,10 +5,10 @@ import type {
   ServerEvent,
   TopicRequest,
 } from "../../src/commands/lockstep/recording/tape.ts"
-import { repeated, shrunk } from "./examine.ts"
-import { type KafkaTypes, kafka } from "./kafka/subject.ts"
-import { outagesOf } from "./shrink.ts"
-import type { Place, Subject } from "./subject.ts"
+import { findRecurring, shrinkRecording } from "./examine.ts"
+import { type KafkaLockstepTypes, kafka } from "./kafka/subject.ts"
+import { findOutages } from "./shrink.ts"
+import type { DifferenceLocation, LockstepSubject } from "./subject.ts"
 
 const cluster = { release: "kafka-4.4.0", mode: "kraft", brokers: 4, quorum: 1 } as const
 const on = (is: ServerEvent["is"], id: number, role: ServerEvent["role"] = "broker"): LockstepMove => ({
@@ -20,7 +20,7 @@ const create = to({ is: "create", assignment: [[1, 2]], minInsyncReplicas: 1, un
 const cancel = to({ is: "cancel" })
 const election = to({ is: "elect-unclean" })
 
-const story = [
+const timeline = [
   ...[create, write(1), on("stop", 1), write(2), write(3), on("start", 1), on("pause", 3), write(4), on("kill", 2)],
   ...[
     write(5),
@@ -36,10 +36,12 @@ const story = [
   ],
 ]
 
-type Types = Omit<KafkaTypes, "comparison"> & { readonly comparison: { readonly differences: readonly Place[] } }
+type Types = Omit<KafkaLockstepTypes, "comparison"> & {
+  readonly comparison: { readonly differences: readonly DifferenceLocation[] }
+}
 
 /** Servers that differ from their model at a cancellation, if an unclean election ran after broker 2 was killed. */
-function differencesIn(rounds: readonly RecordedRound[]): readonly Place[] {
+function differencesIn(rounds: readonly RecordedRound[]): readonly DifferenceLocation[] {
   const kill = rounds.findIndex(({ server }) => server?.is === "kill" && server.id === 2)
   const isElected = (topic: string, round: number): boolean =>
     kill >= 0 && rounds.slice(kill, round).some(({ requests }) => requests?.[topic]?.is === "elect-unclean")
@@ -53,7 +55,7 @@ function differencesIn(rounds: readonly RecordedRound[]): readonly Place[] {
 /** Kafka's way to build and narrow timelines, on servers that need no Java. */
 function examination(runs: number, compare = differencesIn) {
   const clusters: LockstepMove[][] = []
-  const subject: Subject<Types> = {
+  const subject: LockstepSubject<Types> = {
     ...kafka,
     async start() {
       const played: LockstepMove[] = []
@@ -67,14 +69,14 @@ function examination(runs: number, compare = differencesIn) {
     },
     compare: ({ rounds }) => ({ differences: compare(rounds) }),
     symptomOf: () => "cancel",
-    tell: () => [],
+    describeDifference: () => [],
     report: () => [],
   }
   return { subject, runs, clusters }
 }
 
-const tape = { cluster, rounds: story }
-const difference = { topic: "orders", round: story.indexOf(cancel) }
+const recording = { cluster, rounds: timeline }
+const difference = { topic: "orders", round: timeline.indexOf(cancel) }
 const names = (moves: readonly LockstepMove[]): readonly string[] =>
   moves.flatMap(({ server, requests = {} }) =>
     server ? `${server.is} ${server.id}` : Object.values(requests).map(({ is }) => is),
@@ -83,30 +85,35 @@ const names = (moves: readonly LockstepMove[]): readonly string[] =>
 describe("shrinking", () => {
   test("keeps only the moves that a difference needs, and starts few clusters", async () => {
     const how = examination(20)
-    expect(names((await shrunk(how, tape, difference)).rounds)).toEqual(["create", "kill 2", "elect-unclean", "cancel"])
+    expect(names((await shrinkRecording(how, recording, difference)).rounds)).toEqual([
+      "create",
+      "kill 2",
+      "elect-unclean",
+      "cancel",
+    ])
     expect(how.clusters.length).toBeLessThanOrEqual(7)
   })
 
   test("starts no more clusters than it may, and the story still shows the difference", async () => {
     const how = examination(1)
-    const { rounds } = await shrunk(how, tape, difference)
+    const { rounds } = await shrinkRecording(how, recording, difference)
     expect(how.clusters).toHaveLength(1)
     expect(rounds.length).toBeLessThan(difference.round)
     expect(differencesIn(rounds)).toHaveLength(1)
   })
 
   test("keeps the story if no shorter one shows the difference", async () => {
-    const { rounds } = await shrunk(
+    const { rounds } = await shrinkRecording(
       examination(20, () => []),
-      tape,
+      recording,
       difference,
     )
-    expect(names(rounds)).toEqual(names(story.slice(0, difference.round + 1)))
+    expect(names(rounds)).toEqual(names(timeline.slice(0, difference.round + 1)))
   })
 
   test("leaves out a failure together with the event that ends it", () => {
     const moves = [on("pause", 1), on("kill", 1, "quorum"), on("kill", 1), on("start-empty", 1), on("stop", 1)]
-    expect(outagesOf(moves).map(names)).toEqual([
+    expect(findOutages(moves).map(names)).toEqual([
       ["pause 1", "kill 1", "start-empty 1"],
       ["kill 1"],
       ["kill 1", "start-empty 1"],
@@ -116,13 +123,13 @@ describe("shrinking", () => {
 })
 
 test("all differences of a tape run again on one cluster, and only those that show again count", async () => {
-  const withOther = story.map((move) =>
+  const withOther = timeline.map((move) =>
     move.requests
       ? ({ requests: { ...move.requests, other: { is: "cancel" }, quiet: { is: "delete" } } } as const)
       : move,
   )
   const how = examination(1)
-  const again = await repeated(how, { cluster, rounds: withOther }, [{ topic: "other", round: 3 }, difference])
+  const again = await findRecurring(how, { cluster, rounds: withOther }, [{ topic: "other", round: 3 }, difference])
   expect(again).toEqual([difference])
   expect(how.clusters.map((moves) => Object.keys(moves.at(-1)?.requests ?? {}))).toEqual([["orders", "other"]])
 })

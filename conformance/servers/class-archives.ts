@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { testServer } from "../../src/commands/test/test-server.ts"
-import { jarsOf } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../src/real-servers/jars.ts"
 import { javaProgram } from "../../src/real-servers/java.ts"
 import { classArchive } from "../../src/real-servers/kafka-cluster.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
@@ -10,7 +10,7 @@ import { startHealthyKafka } from "../live/healthy-kafka.ts"
 /** The tests start over a hundred servers. So Java first archives the classes that one of them loads (class data sharing). */
 export async function setup(): Promise<void> {
   for (const release of ["kafka-4.4.0", "kafka-3.9.1"] as const) {
-    const { folder } = await jarsOf(release)
+    const { folder } = await ensureJars(release)
     const list = join(folder, "classes.txt")
     const archive = join(folder, classArchive)
     if (existsSync(archive)) continue

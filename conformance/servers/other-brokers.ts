@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
 import { ServerProcesses } from "../../src/real-servers/server-processes.ts"
-import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
@@ -44,7 +44,7 @@ export async function startOtherBroker(name: OtherBroker): Promise<{ readonly ur
   let url = ""
   await processes.starting(async () => {
     processes.start(name, args, program)
-    url = await waitFor(name, () => /^(kafka:\S+)\n/m.exec(processes.log(name))?.[1], untilStarted)
+    url = await waitFor(name, () => /^(kafka:\S+)\n/m.exec(processes.log(name))?.[1], startupPolling)
   })
   return { url, close: () => processes.close() }
 }

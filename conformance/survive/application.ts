@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { type Api, type KafkaRequests, type KafkaResponses, only } from "../../src/wire/kafka/messages.ts"
@@ -14,19 +14,19 @@ export const topic = "orders"
 export const partitions = [0, 1, 2] as const
 
 /** A request that did not succeed. The message has the request and Kafka's name of the error. */
-export class Failed extends Error {}
+export class RequestFailedError extends Error {}
 
 function check(api: Api, errorCode: number): void {
-  if (errorCode !== 0) throw new Failed(`${api}: ${errorName(errorCode)}`)
+  if (errorCode !== 0) throw new RequestFailedError(`${api}: ${errorName(errorCode)}`)
 }
 
-/** Everything that an application does with Kafka. Each method tries once, and throws `Failed`. */
-export class Application {
-  readonly #cluster: KafkaCluster
+/** Everything that an application does with Kafka. Each method tries once, and throws `RequestFailedError`. */
+export class ProbeApplication {
+  readonly #cluster: RealKafkaCluster
   readonly #acknowledged: string[][] = partitions.map(() => [])
   #count = 0
 
-  constructor(cluster: KafkaCluster) {
+  constructor(cluster: RealKafkaCluster) {
     this.#cluster = cluster
   }
 
@@ -46,7 +46,7 @@ export class Application {
   /** Reads a record from every partition. */
   async read(): Promise<void> {
     for (const partition of partitions)
-      if ((await this.#fetch(partition)).values.length === 0) throw new Failed("Fetch: no record")
+      if ((await this.#fetch(partition)).values.length === 0) throw new RequestFailedError("Fetch: no record")
   }
 
   /** The acknowledged records that are missing. A leader that has acknowledged a new record shows all records before it. */
@@ -55,7 +55,7 @@ export class Application {
     for (const partition of partitions) {
       const offset = await this.#produce(partition)
       const { values, highWatermark } = await this.#fetch(partition)
-      if (highWatermark <= offset) throw new Failed("Fetch: the leader has changed")
+      if (highWatermark <= offset) throw new RequestFailedError("Fetch: the leader has changed")
       lost.push(...(this.#acknowledged[partition] ?? []).filter((value) => !values.includes(value)))
     }
     return lost
@@ -96,10 +96,10 @@ export class Application {
 
     const offsets = [{ name: topic, partitions: [{ partitionIndex: 0, committedOffset: 1n }] }]
     const commit = { ...member, generationIdOrMemberEpoch: generationId, topics: offsets }
-    const answer = await this.#ask(coordinator, "OffsetCommit", commit)
-    check("OffsetCommit", only(only(answer.topics).partitions).errorCode)
+    const response = await this.#ask(coordinator, "OffsetCommit", commit)
+    check("OffsetCommit", only(only(response.topics).partitions).errorCode)
     const { offset } = await this.#send(coordinator, fetchCommitted(groupId, `${topic}-0`))
-    if (offset !== 1) throw new Failed("OffsetFetch: another offset")
+    if (offset !== 1) throw new RequestFailedError("OffsetFetch: another offset")
   }
 
   /** Writes one record in a transaction, and waits until a consumer with `read_committed` may read it. */
@@ -127,8 +127,8 @@ export class Application {
   }
 
   async #fetch(index: number) {
-    const answer = await this.#send(await this.#leaderOf(topic, index), fetchFrom(`${topic}-${index}`, 0))
-    return { ...answer, values: answer.records.map(([, value]) => value) }
+    const response = await this.#send(await this.#leaderOf(topic, index), fetchFrom(`${topic}-${index}`, 0))
+    return { ...response, values: response.records.map(([, value]) => value) }
   }
 
   async #send<A extends Api, Observed>(
@@ -147,16 +147,16 @@ export class Application {
   }
 
   async #ask<A extends Api>(broker: number, api: A, request: KafkaRequests[A]): Promise<KafkaResponses[A]> {
-    if (broker < 0) throw new Failed(`${api}: LEADER_NOT_AVAILABLE`)
-    const answer = await this.#cluster.ask(broker, api, request, { maxVersion: firstProtocol[api] })
-    if (answer === undefined) throw new Failed(`${api}: no response`)
-    return answer
+    if (broker < 0) throw new RequestFailedError(`${api}: LEADER_NOT_AVAILABLE`)
+    const response = await this.#cluster.ask(broker, api, request, { maxVersion: firstProtocol[api] })
+    if (response === undefined) throw new RequestFailedError(`${api}: no response`)
+    return response
   }
 
   /** Waits for work that Kafka finishes after its response. */
   async #soon(what: string, isDone: () => Promise<boolean>): Promise<void> {
     for (let left = 100; !(await isDone()); left -= 1) {
-      if (left === 0) throw new Failed(`Timed out waiting for ${what}`)
+      if (left === 0) throw new RequestFailedError(`Timed out waiting for ${what}`)
       await sleep(30)
     }
   }

@@ -1,21 +1,25 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { quick } from "../../src/real-servers/kafka-settings.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { shortTimeouts } from "../../src/real-servers/kafka-settings.ts"
 import type { KafkaRelease } from "../../src/real-servers/releases.ts"
-import type { Settings } from "../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import { Application, partitions, topic } from "./application.ts"
-import { atRest, eventually, goesOn, leadersOf } from "./observations.ts"
-import { type Columns, expectSameLive, predicted } from "./predictions.ts"
+import { ProbeApplication, partitions, topic } from "./application.ts"
+import { eventually, fetchLeaders, keepsWorking, waitUntilSettled } from "./observations.ts"
+import { expectSameLive, predict, type SurviveColumns } from "./predictions.ts"
 
 /** Starts nodes that are both brokers and controllers. */
-const start = (release: KafkaRelease, nodes: readonly number[], settings: Settings): Promise<KafkaCluster> =>
-  KafkaCluster.start({
+const start = (
+  release: KafkaRelease,
+  nodes: readonly number[],
+  settings: ServerProperties,
+): Promise<RealKafkaCluster> =>
+  RealKafkaCluster.start({
     release,
     brokers: nodes,
     controllers: nodes,
     settings: {
-      ...quick,
+      ...shortTimeouts,
       "group.initial.rebalance.delay.ms": 0,
       "offsets.topic.num.partitions": partitions.length,
       "transaction.state.log.num.partitions": partitions.length,
@@ -33,8 +37,8 @@ const clusters = (["3.9.1", "4.4.0"] as const).flatMap((version) => [
 describe.each(clusters)(
   "Kafka $version, copies of the offsets: $offsets, of the transaction log: $transactionLog",
   ({ version, offsets, transactionLog }) => {
-    let cluster: KafkaCluster
-    let application: Application
+    let cluster: RealKafkaCluster
+    let application: ProbeApplication
 
     beforeAll(async () => {
       cluster = await start(`kafka-${version}`, nodes, {
@@ -42,13 +46,13 @@ describe.each(clusters)(
         "transaction.state.log.replication.factor": transactionLog,
         "transaction.state.log.min.isr": Math.min(2, transactionLog),
       })
-      application = new Application(cluster)
+      application = new ProbeApplication(cluster)
       await eventually(() => application.createTopic(topic, partitions.length))
       await eventually(() => application.write())
       await Promise.all([eventually(() => application.useGroups()), eventually(() => application.useTransactions())])
-      await atRest(cluster)
+      await waitUntilSettled(cluster)
       // Every broker leads a partition of each topic, so the nodes differ only in whether they are the active controller.
-      expect(await leadersOf(cluster)).toEqual({
+      expect(await fetchLeaders(cluster)).toEqual({
         [topic]: nodes,
         __consumer_offsets: nodes,
         __transaction_state: nodes,
@@ -57,27 +61,27 @@ describe.each(clusters)(
     afterAll(() => cluster?.close())
 
     /** What continues while a node is down, and whether all records are there once it is back. */
-    async function without(node: number, end: "kill" | "stop"): Promise<Columns> {
+    async function without(node: number, end: "kill" | "stop"): Promise<SurviveColumns> {
       await cluster.processes[end](`${node}`)
       const [writes, reads, newTopics, groups, transactions] = await Promise.all([
-        goesOn(cluster, () => application.write()),
-        goesOn(cluster, () => application.read()),
-        goesOn(cluster, () => application.createTopic()),
-        goesOn(cluster, () => application.useGroups()),
-        goesOn(cluster, () => application.useTransactions()),
+        keepsWorking(cluster, () => application.write()),
+        keepsWorking(cluster, () => application.read()),
+        keepsWorking(cluster, () => application.createTopic()),
+        keepsWorking(cluster, () => application.useGroups()),
+        keepsWorking(cluster, () => application.useTransactions()),
       ])
       cluster.restart(node)
-      await atRest(cluster)
+      await waitUntilSettled(cluster)
       const lost = await eventually(() => application.lostRecords())
       // The missing node was the only cause of a stop.
       await Promise.all([eventually(() => application.useGroups()), eventually(() => application.useTransactions())])
       return { writes, reads, newTopics, groups, transactions, keepsRecords: lost.length === 0 }
     }
 
-    function compare(fails: string, observed: Columns): void {
+    function compare(fails: string, observed: SurviveColumns): void {
       // Each of these two columns is seen both ways in each release.
       expect(observed).toMatchObject({ groups: offsets === 3, transactions: transactionLog === 3 })
-      expect(predicted(cluster, fails)).toEqual(observed)
+      expect(predict(cluster, fails)).toEqual(observed)
     }
 
     test("the running cluster gets the answers of its files", () =>
@@ -105,15 +109,15 @@ test("the offsets have more copies than there are brokers: their topic is not cr
     "transaction.state.log.min.isr": 1,
   })
   onTestFinished(() => cluster.close())
-  const application = new Application(cluster)
+  const application = new ProbeApplication(cluster)
   await eventually(() => application.createTopic(topic, partitions.length))
-  expect(await goesOn(cluster, () => application.useGroups())).toBe(false)
+  expect(await keepsWorking(cluster, () => application.useGroups())).toBe(false)
   // The control: Kafka creates the other internal topic, although it is requested later.
   await eventually(() => application.useTransactions())
-  const groups = await goesOn(cluster, () => application.useGroups())
-  expect(Object.keys(await leadersOf(cluster)).toSorted()).toEqual(["__transaction_state", topic])
+  const groups = await keepsWorking(cluster, () => application.useGroups())
+  expect(Object.keys(await fetchLeaders(cluster)).toSorted()).toEqual(["__transaction_state", topic])
   expect(groups).toBe(false)
-  expect(predicted(cluster, "nothing", "--brokers", "1")).toMatchObject({
+  expect(predict(cluster, "nothing", "--brokers", "1")).toMatchObject({
     groups,
     transactions: true,
   })

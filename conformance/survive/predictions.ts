@@ -1,10 +1,10 @@
 import { expect, vi } from "vitest"
 import { surviveLive } from "../../src/commands/survive/survive-live.ts"
-import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { quorate } from "../../test/toy-io.ts"
 
 /** The columns of a row in the table of `quorate survive`. */
-export interface Columns {
+export interface SurviveColumns {
   readonly writes: boolean
   readonly reads: boolean
   readonly newTopics: boolean
@@ -14,11 +14,11 @@ export interface Columns {
 }
 
 interface Table {
-  readonly rows: readonly { readonly fails: string; readonly outcome: Columns }[]
+  readonly rows: readonly { readonly fails: string; readonly outcome: SurviveColumns }[]
 }
 
 /** What `quorate survive` says of a failure, given the files that the brokers of a cluster run with. */
-export function predicted(cluster: KafkaCluster, fails: string, ...options: readonly string[]): Columns {
+export function predict(cluster: RealKafkaCluster, fails: string, ...options: readonly string[]): SurviveColumns {
   const { folder } = cluster.processes
   const files = cluster.plan.brokers.map((broker) => cluster.settingsFile(broker))
   const version = ["--kafka", cluster.plan.release.replace("kafka-", "")]
@@ -31,13 +31,13 @@ export function predicted(cluster: KafkaCluster, fails: string, ...options: read
 }
 
 /** The running cluster shows its release and its quorum, and gets the table that its files get. */
-export const expectSameLive = (cluster: KafkaCluster, fails: readonly string[]): Promise<void> =>
+export const expectSameLive = (cluster: RealKafkaCluster, fails: readonly string[]): Promise<void> =>
   // On a busy machine, a voter or a follower may lag for a moment.
   vi.waitFor(() => compareLive(cluster, fails), { timeout: 90_000, interval: 3000 })
 
-async function compareLive(cluster: KafkaCluster, fails: readonly string[]): Promise<void> {
+async function compareLive(cluster: RealKafkaCluster, fails: readonly string[]): Promise<void> {
   const { rows, cluster: read, settings } = await surviveLive(cluster.url, { events: 1, timeout: 60 })
   expect(settings.notes).toEqual([])
   expect(cluster.plan.release).toContain(read.profiles?.kafka)
-  for (const one of fails) expect(rows.find((row) => row.fails === one)?.outcome).toMatchObject(predicted(cluster, one))
+  for (const one of fails) expect(rows.find((row) => row.fails === one)?.outcome).toMatchObject(predict(cluster, one))
 }

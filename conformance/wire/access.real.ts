@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { storeReaders } from "../../src/wire/client-properties/key-store.ts"
 import { readAccess } from "../../src/wire/client-properties/read-access.ts"
 import { bootstrap } from "../../src/wire/kafka/bootstrap.ts"
@@ -12,7 +12,7 @@ import { keyPassword, makeStores, storePassword } from "./certificates.ts"
 const folder = toyRoot()
 const ports = { PLAINTEXT: 0, SSL: 0, SASL_PLAINTEXT: 0, SASL_SSL: 0 }
 type Listener = keyof typeof ports
-let cluster: KafkaCluster
+let cluster: RealKafkaCluster
 
 beforeAll(async () => {
   makeStores(folder)
@@ -20,7 +20,7 @@ beforeAll(async () => {
   ;[ports.SSL = 0, ports.SASL_PLAINTEXT = 0, ports.SASL_SSL = 0] = (await reservePorts(3)).ports
   const module = (name: string): string => `org.apache.kafka.common.security.${name}LoginModule required`
   const plainUsers = `${module("plain.Plain")} user_ann="ann-secret" user_guest="guest-secret";`
-  cluster = await KafkaCluster.start({
+  cluster = await RealKafkaCluster.start({
     ...{ release: "kafka-4.4.0", brokers: [1], controllers: [1] },
     listeners: (["SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const).map((name) => `${name}://127.0.0.1:${ports[name]}`),
     scramUsers: ["256", "512"].map((bits) => `SCRAM-SHA-${bits}=[name=ann,password=ann-secret]`),

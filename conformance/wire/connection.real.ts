@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
@@ -7,10 +7,10 @@ import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
 import { listen } from "../../src/wire/listen.ts"
 
 describe("a real broker", () => {
-  let cluster: KafkaCluster
+  let cluster: RealKafkaCluster
   beforeAll(async () => {
     const settings = { "min.insync.replicas": 1 }
-    cluster = await KafkaCluster.start({ release: "kafka-4.4.0", brokers: [1], controllers: [1], settings })
+    cluster = await RealKafkaCluster.start({ release: "kafka-4.4.0", brokers: [1], controllers: [1], settings })
     await cluster.ask(1, "CreateTopics", { topics: [{ name: "t", numPartitions: 1, replicationFactor: 1 }] })
   })
   afterAll(() => cluster?.close())

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { jarsOf } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../src/real-servers/jars.ts"
 import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
 import { apis } from "../../src/wire/kafka/messages.ts"
 
@@ -58,7 +58,7 @@ function ours(fields: WireFields, version: number): readonly unknown[] {
 const inPart = ["AddPartitionsToTxn"]
 
 describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", async (release) => {
-  const folder = join((await jarsOf(release)).folder, "common/message")
+  const folder = join((await ensureJars(release)).folder, "common/message")
   const read = (name: string): Schema =>
     JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8").replaceAll(/^\s*\/\/.*$/gm, ""))
 

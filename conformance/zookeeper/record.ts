@@ -2,10 +2,10 @@ import { ZooKeeperWorkload } from "../../src/commands/test/concurrent/zookeeper/
 import type { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
 import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
-import { type Recording, recordPhase } from "../faults.ts"
+import { type HistoryPlan, recordPhase } from "../faults.ts"
 
 /** Clients work below a new node while servers fail. Once all of them are back, everything is read at each server. */
-export async function recordZooKeeper(ensemble: ZooKeeperEnsemble, recording: Recording): Promise<HistoryRecorder> {
+export async function recordZooKeeper(ensemble: ZooKeeperEnsemble, recording: HistoryPlan): Promise<HistoryRecorder> {
   const history = new HistoryRecorder("zookeeper", {}, { release: "zookeeper-3.9.4", ...recording })
   const place = {
     addresses: ensemble.servers.map(addressOf),

@@ -4,11 +4,11 @@ import { join } from "node:path"
 import type { Readable } from "node:stream"
 import { promisify } from "node:util"
 import { test } from "vitest"
-import { jarsOf } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../src/real-servers/jars.ts"
 import { javaProgram } from "../../src/real-servers/java.ts"
 import { startEnsemble } from "../../src/serve/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { commandWith } from "../clients/install.ts"
+import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 import { writeAt } from "./write.ts"
 
@@ -24,7 +24,7 @@ const tours = (
   ] as const
 ).map(([client, file]) => ({
   client,
-  command: commandWith(libraries[client], join(packageRoot, "conformance/zookeeper/tour", file)),
+  command: installProgram(libraries[client], join(packageRoot, "conformance/zookeeper/tour", file)),
 }))
 
 test.concurrent.for(tours)(
@@ -52,7 +52,7 @@ test.concurrent.for(tours)(
 
 test.concurrent("zkCli reads, writes and watches", async ({ expect, onTestFinished }) => {
   // These jars have ZooKeeper with commons-cli, which zkCli needs.
-  const { classpath } = await jarsOf("kafka-3.9.1")
+  const { classpath } = await ensureJars("kafka-3.9.1")
   const ensemble = await startEnsemble()
   onTestFinished(() => ensemble.stop())
   const printed = {

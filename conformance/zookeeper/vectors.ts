@@ -15,7 +15,7 @@ function below(path: unknown): string {
   return path === undefined || path === "/" ? root : `${root}${path}`
 }
 
-function operationOf({ process: _, allowed: __, ...request }: RequestVector): ZooKeeperWireOperation {
+function toOperation({ process: _, allowed: __, ...request }: RequestVector): ZooKeeperWireOperation {
   const parts = request.operations as readonly { readonly path: string }[] | undefined
   if (parts !== undefined)
     return {
@@ -32,18 +32,18 @@ export async function startZooKeeperTarget(): Promise<VectorTarget> {
   const clients = [0, 1].map(
     (process) => new ZooKeeperClient(history, process, { forms: { create2: true, getChildren2: true }, hidden: [] }),
   )
-  const connected = async (client: ZooKeeperClient, at: number): Promise<ZooKeeperClient> => {
+  const ensureConnected = async (client: ZooKeeperClient, at: number): Promise<ZooKeeperClient> => {
     for (let server = at; !client.isConnected; server += 1)
       await client.connect({ address: addressOf(pick(ensemble.servers, server)) })
     return client
   }
-  await (await connected(clients[0] as ZooKeeperClient, 0)).run({ f: "create", path: root, value: "" })
+  await (await ensureConnected(clients[0] as ZooKeeperClient, 0)).run({ f: "create", path: root, value: "" })
   return {
     async send(vector) {
-      const client = await connected(clients[vector.process] as ZooKeeperClient, vector.process)
-      const answer = await client.run(operationOf(vector))
-      const stat = "stat" in answer ? (answer.stat as { readonly version: number }) : undefined
-      return { ...(stat && { version: stat.version }), ...answer }
+      const client = await ensureConnected(clients[vector.process] as ZooKeeperClient, vector.process)
+      const response = await client.run(toOperation(vector))
+      const stat = "stat" in response ? (response.stat as { readonly version: number }) : undefined
+      return { ...(stat && { version: stat.version }), ...response }
     },
     async restart(role) {
       const server = await waitFor(`a ${role}`, () => ensemble.serverWith(role))

@@ -1,8 +1,8 @@
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { type ClientBug, clientBugs, commandOf, shows } from "../../conformance/chaos/client-bugs.ts"
-import { mistakes, testMistake } from "../../conformance/chaos/mistakes.ts"
-import { commandWith } from "../../conformance/clients/install.ts"
+import { type ClientBug, clientBugs, installClientProgram, showsBug } from "../../conformance/chaos/client-bugs.ts"
+import { applicationBugs, testApplicationBug } from "../../conformance/chaos/mistakes.ts"
+import { installProgram } from "../../conformance/clients/install.ts"
 import { libraries } from "../../conformance/clients/libraries.ts"
 import { faultLabel } from "../../src/commands/chaos/catalogue.ts"
 import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
@@ -33,9 +33,9 @@ function told(name: string, report: ChaosReport): ChaosReport {
 const faultsIn = (plan: FaultPlan): string => plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
 
 async function mistakeRow(name: string): Promise<readonly unknown[]> {
-  const { failure, seconds } = told(name, await testMistake(name, false, { seed, budget: 60 }))
+  const { failure, seconds } = told(name, await testApplicationBug(name, false, { seed, budget: 60 }))
   return [
-    mistakes[name]?.[0],
+    applicationBugs[name]?.[0],
     ...(failure
       ? [failure.promise, Math.round(failure.foundAfter), Math.round(seconds), faultsIn(failure.plan)]
       : ["not found", "", "", ""]),
@@ -46,7 +46,8 @@ async function fixedRow(name: string): Promise<readonly unknown[]> {
   const verdicts: string[] = []
   while (verdicts.length < checks)
     verdicts.push(
-      told(name, await testMistake(name, true, { seed: seed + verdicts.length, runs: Number(values.runs) })).verdict,
+      told(name, await testApplicationBug(name, true, { seed: seed + verdicts.length, runs: Number(values.runs) }))
+        .verdict,
     )
   return [name, ...verdicts]
 }
@@ -54,15 +55,15 @@ async function fixedRow(name: string): Promise<readonly unknown[]> {
 /** A release has other bugs too. After one of those, the search continues with the next seed. */
 async function clientRow(name: string): Promise<readonly unknown[]> {
   const bug = clientBugs[name] as ClientBug
-  const [faulty = [], fixed = []] = bug.versions.map((version) => commandOf(bug, version))
+  const [faulty = [], fixed = []] = bug.versions.map((version) => installClientProgram(bug, version))
   for (let spent = 0, next = seed; spent < 300; next += 1) {
     const report = told(name, await testApplication(faulty, { ...bug.options, seed: next, budget: 300 - spent }))
     const { failure } = report
-    if (failure?.repeats && shows(bug, report)) {
+    if (failure?.repeats && showsBug(bug, report)) {
       const controls = await Promise.all(
         Array.from({ length: 8 }, () => runFaultPlan(fixed, failure.plan, bug.options)),
       )
-      if (!controls.some((run) => shows(bug, run)))
+      if (!controls.some((run) => showsBug(bug, run)))
         return [
           name,
           bug.versions.join(" → "),
@@ -81,7 +82,7 @@ const correct = { "kafkajs.mjs": libraries.kafkajs, "librdkafka.py": libraries.l
 
 /** Default checks of a correct program with default client settings. */
 async function correctRow(name: string): Promise<readonly unknown[]> {
-  const command = commandWith(
+  const command = installProgram(
     correct[name as keyof typeof correct],
     join(packageRoot, "conformance/chaos/correct", name),
   )
@@ -100,7 +101,7 @@ async function correctRow(name: string): Promise<readonly unknown[]> {
 const rowOf = { mistakes: mistakeRow, fixed: fixedRow, cured: fixedRow, clients: clientRow, correct: correctRow }[
   `${part}`
 ]
-const known = Object.keys({ clients: clientBugs, correct }[`${part}`] ?? mistakes)
+const known = Object.keys({ clients: clientBugs, correct }[`${part}`] ?? applicationBugs)
 if (rowOf === undefined || !names.every((name) => known.includes(name)))
   throw new Error(`Name mistakes, fixed, correct or clients, and then any of ${known.join(", ")}.`)
 for (const name of names.length > 0 ? names : known) console.log(`| ${(await rowOf(name)).join(" | ")} |`)

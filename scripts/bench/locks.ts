@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util"
-import { lockBugs, lockCommand } from "../../conformance/locks/bugs.ts"
+import { installLockProgram, lockBugs } from "../../conformance/locks/bugs.ts"
 import { testLocks } from "../../src/commands/chaos/library.ts"
 import { formatChaosReport } from "../../src/commands/chaos/words.ts"
 
@@ -13,7 +13,7 @@ if (chosen.length < names.length) throw new Error(`Name any of ${Object.keys(loc
 
 for (const [name, bug] of chosen)
   for (const seed of values.seed) {
-    const report = await testLocks(lockCommand(bug, values.fixed), { seed: Number(seed) })
+    const report = await testLocks(installLockProgram(bug, values.fixed), { seed: Number(seed) })
     console.error([`# ${name}, seed ${seed}`, ...formatChaosReport(report)].join("\n"))
     const { failure, verdict, seconds } = report
     const cells = failure

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { packageRoot } from "../support/package-root.ts"
-import { cacheFolder, jarsOf } from "./jars.ts"
+import { cacheFolder, ensureJars } from "./jars.ts"
 import { checkMachine } from "./java.ts"
 
 let folder = ""
@@ -34,7 +34,7 @@ test.each([
 ])("with the programs %j, the error says what to install", async (programs, message) => {
   install(programs)
 
-  await expect(jarsOf("kafka-4.4.0", () => expect.unreachable())).rejects.toThrow(message)
+  await expect(ensureJars("kafka-4.4.0", () => expect.unreachable())).rejects.toThrow(message)
 })
 
 test("a download is announced, checks checksums, replaces an empty folder, and happens once", async () => {
@@ -42,7 +42,7 @@ test("a download is announced, checks checksums, replaces an empty folder, and h
   mkdirSync(join(folder, "cache/kafka-4.4.0"), { recursive: true })
   const said: string[] = []
 
-  const ask = () => jarsOf("kafka-4.4.0", (line) => said.push(line))
+  const ask = () => ensureJars("kafka-4.4.0", (line) => said.push(line))
   const first = await ask()
   const second = await ask()
 
@@ -53,7 +53,7 @@ test("a download is announced, checks checksums, replaces an empty folder, and h
 test("a failed download gives Maven's reason, and leaves nothing in the cache", async () => {
   install({ java: java17, mvn: "echo '[ERROR] Could not find artifact'; exit 1" })
 
-  await expect(jarsOf("kafka-4.4.9", () => {})).rejects.toThrow(
+  await expect(ensureJars("kafka-4.4.9", () => {})).rejects.toThrow(
     /could not download kafka-4.4.9.*\nCould not find artifact/,
   )
   expect(readdirSync(join(folder, "cache"))).toEqual([])
@@ -63,11 +63,11 @@ test("a cache that cannot be written names the way out", async () => {
   install({ java: java17, mvn: "" })
   writeFileSync(join(folder, "cache"), "")
 
-  await expect(jarsOf("kafka-4.4.0", () => {})).rejects.toThrow("Set QUORATE_CACHE")
+  await expect(ensureJars("kafka-4.4.0", () => {})).rejects.toThrow("Set QUORATE_CACHE")
 })
 
 test("only the name of a release reaches Maven and the cache", async () => {
-  await expect(jarsOf("kafka-../4.4.0")).rejects.toThrow("is not a release")
+  await expect(ensureJars("kafka-../4.4.0")).rejects.toThrow("is not a release")
 })
 
 test("only a checkout keeps the jars in its own folder", () => {

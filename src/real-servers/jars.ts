@@ -3,23 +3,23 @@ import { delimiter, dirname, join } from "node:path"
 import { userCacheFolder } from "../support/cache-folder.ts"
 import { QuorateError } from "../support/errors.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { checkMachine, versionOf } from "./java.ts"
-import type { Release } from "./releases.ts"
+import { checkMachine, readProgramVersion } from "./java.ts"
+import type { ServerRelease } from "./releases.ts"
 import { ServerProcesses } from "./server-processes.ts"
 
-export interface Jars {
+export interface ReleaseJars {
   readonly folder: string
   /** The jars, and the folder with the logging configuration. A class archive works only if the jars come first. */
   readonly classpath: string
 }
 
 /** The jars of a release, from Maven Central. They are downloaded once, and `say` gets a line before that. */
-export async function jarsOf(
-  release: Release,
+export async function ensureJars(
+  release: ServerRelease,
   say = (line: string): void => {
     process.stderr.write(`${line}\n`)
   },
-): Promise<Jars> {
+): Promise<ReleaseJars> {
   const [, product, version] = /^(kafka|zookeeper)-(\d+\.\d+\.\d+)$/.exec(release) ?? []
   if (product === undefined || version === undefined)
     throw new QuorateError("USAGE", `${release} is not a release. Name one such as kafka-4.4.0.`)
@@ -27,7 +27,7 @@ export async function jarsOf(
   const recipe = join(packageRoot, "spec/releases", product)
   const folder = join(cacheFolder(), release)
   if (!hasJars(folder)) {
-    versionOf("mvn")
+    readProgramVersion("mvn")
     say(`Downloading ${release} with Maven into ${folder}. This happens once, and can take a few minutes.`)
     await download(release, version, recipe, folder)
   }
@@ -43,7 +43,7 @@ export function cacheFolder(env: NodeJS.ProcessEnv = process.env, root = package
 const hasJars = (folder: string): boolean =>
   existsSync(folder) && readdirSync(folder).some((name) => /^(kafka_|zookeeper-\d).*\.jar$/.test(name))
 
-async function download(release: Release, version: string, recipe: string, folder: string): Promise<void> {
+async function download(release: ServerRelease, version: string, recipe: string, folder: string): Promise<void> {
   const processes = new ServerProcesses(newFolderIn(dirname(folder)))
   const unfinished = processes.home("jars")
   // Maven writes beside the pom.

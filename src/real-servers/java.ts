@@ -10,12 +10,12 @@ const needed =
 export const javaProgram = (): string => (process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java")
 
 /** What a program prints for `--version`. */
-export function versionOf(program: string): string {
+export function readProgramVersion(program: string): string {
   const { error, stdout, stderr } = spawnSync(program, ["--version"], { encoding: "utf8" })
   if (error === undefined) return stdout + stderr
   const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT"
-  const trouble = isMissing ? "was not found" : `did not run (${error.message})`
-  throw new QuorateError("USAGE", `${program} ${trouble}. ${needed}`, { cause: error })
+  const problem = isMissing ? "was not found" : `did not run (${error.message})`
+  throw new QuorateError("USAGE", `${program} ${problem}. ${needed}`, { cause: error })
 }
 
 export function checkMachine(platform = process.platform): void {
@@ -24,7 +24,7 @@ export function checkMachine(platform = process.platform): void {
       "USAGE",
       "Real servers do not run on Windows, which has no sh and no SIGSTOP. Use WSL, Linux or macOS.",
     )
-  const major = /^\w+ (\d+)/.exec(versionOf(javaProgram()))?.[1]
+  const major = /^\w+ (\d+)/.exec(readProgramVersion(javaProgram()))?.[1]
   const where = process.env.JAVA_HOME ? "in JAVA_HOME" : "on the path"
   if (!(Number(major) >= 17)) throw new QuorateError("USAGE", `The java ${where} is not Java 17 or later. ${needed}`)
 }

@@ -3,12 +3,12 @@ import { delimiter, join } from "node:path"
 import { type CallOptions, KafkaConnection } from "../wire/kafka/connection.ts"
 import { type Api, type KafkaRequests, type KafkaResponses, namedVersions } from "../wire/kafka/messages.ts"
 import { ZooKeeperWireSession } from "../wire/zookeeper/session.ts"
-import { type Jars, jarsOf } from "./jars.ts"
-import { format, replaceDisk } from "./kafka-format.ts"
-import { type ClusterPlan, ClusterPorts, settingsOf, usesZooKeeper } from "./kafka-settings.ts"
+import { ensureJars, type ReleaseJars } from "./jars.ts"
+import { formatDisks, replaceDisk } from "./kafka-format.ts"
+import { buildServerSettings, ClusterPorts, type RealClusterPlan, usesZooKeeper } from "./kafka-settings.ts"
 import { ServerProcesses } from "./server-processes.ts"
-import { untilStarted, waitFor } from "./waiting.ts"
-import { modeOf, startZooKeeper, type ZooKeeperServer } from "./zookeeper-server.ts"
+import { startupPolling, waitFor } from "./waiting.ts"
+import { modeOf, type RealZooKeeperServer, startZooKeeper } from "./zookeeper-server.ts"
 
 const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
 
@@ -16,15 +16,20 @@ const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopA
 export const classArchive = "classes.jsa"
 
 /** A real Kafka cluster on this machine. */
-export class KafkaCluster {
-  readonly plan: ClusterPlan
+export class RealKafkaCluster {
+  readonly plan: RealClusterPlan
   readonly processes: ServerProcesses
   readonly #classpath: string
   readonly #java: readonly string[]
   readonly #ports: ClusterPorts
   #disks = new Map<number, string>()
 
-  private constructor(plan: ClusterPlan, { classpath, folder }: Jars, processes: ServerProcesses, ports: ClusterPorts) {
+  private constructor(
+    plan: RealClusterPlan,
+    { classpath, folder }: ReleaseJars,
+    processes: ServerProcesses,
+    ports: ClusterPorts,
+  ) {
     this.processes = processes
     this.plan = plan
     this.#classpath = plan.classes === undefined ? classpath : plan.classes + delimiter + classpath
@@ -34,16 +39,16 @@ export class KafkaCluster {
     this.#ports = ports
   }
 
-  static async start(plan: ClusterPlan): Promise<KafkaCluster> {
-    const jars = await jarsOf(plan.release)
+  static async start(plan: RealClusterPlan): Promise<RealKafkaCluster> {
+    const jars = await ensureJars(plan.release)
     const processes = new ServerProcesses()
     const ports = new ClusterPorts(await processes.ports(ClusterPorts.countFor(plan)))
-    const cluster = new KafkaCluster(plan, jars, processes, ports)
+    const cluster = new RealKafkaCluster(plan, jars, processes, ports)
     await cluster.processes.starting(async () => {
       const servers = [...new Set([...plan.controllers, ...plan.brokers])]
       for (const server of servers) cluster.#configure(server)
       if (usesZooKeeper(plan)) await cluster.#startZooKeeper()
-      else cluster.#disks = await format(plan, cluster.processes, ports, cluster.#java)
+      else cluster.#disks = await formatDisks(plan, cluster.processes, ports, cluster.#java)
       for (const server of servers) if (!cluster.isRunning(server)) cluster.restart(server)
       await cluster.ready()
     })
@@ -143,7 +148,7 @@ export class KafkaCluster {
         const metadata = await this.ask(broker, "Metadata", { topics: [] })
         return metadata !== undefined && metadata.brokers.length >= brokers.length
       }
-      await waitFor(`broker ${broker} to know all brokers`, knowsAll, untilStarted)
+      await waitFor(`broker ${broker} to know all brokers`, knowsAll, startupPolling)
     }
   }
 
@@ -151,7 +156,7 @@ export class KafkaCluster {
     return this.processes.close()
   }
 
-  get #zookeeper(): ZooKeeperServer {
+  get #zookeeper(): RealZooKeeperServer {
     return { id: 1, clientPort: this.#ports.zookeeper }
   }
 
@@ -175,7 +180,7 @@ export class KafkaCluster {
 
   #configure(server: number): void {
     const data = join(this.processes.home(`${server}`), "data")
-    const settings = { ...settingsOf(server, this.plan, this.#ports), "log.dirs": data }
+    const settings = { ...buildServerSettings(server, this.plan, this.#ports), "log.dirs": data }
     this.processes.configure(`${server}`, this.plan.adjust?.(server, settings) ?? settings)
   }
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import type { ClusterPlan, ClusterPorts } from "./kafka-settings.ts"
+import type { ClusterPorts, RealClusterPlan } from "./kafka-settings.ts"
 import type { ServerProcesses } from "./server-processes.ts"
 
 /** Kafka's tools take an id that begins with a dash for an option. */
@@ -10,8 +10,8 @@ function newId(): string {
 }
 
 /** Formats the disks of a cluster with KRaft, and returns the id of each disk. */
-export async function format(
-  { brokers, controllers, hasDynamicQuorum = false, features = {}, scramUsers = [] }: ClusterPlan,
+export async function formatDisks(
+  { brokers, controllers, hasDynamicQuorum = false, features = {}, scramUsers = [] }: RealClusterPlan,
   processes: ServerProcesses,
   ports: ClusterPorts,
   java: readonly string[],

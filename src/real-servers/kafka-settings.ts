@@ -1,7 +1,7 @@
 import type { KafkaRelease } from "./releases.ts"
-import type { Settings } from "./server-processes.ts"
+import type { ServerProperties } from "./server-processes.ts"
 
-export interface ClusterPlan {
+export interface RealClusterPlan {
   readonly release: KafkaRelease
   /** With ZooKeeper, the first one becomes the controller. */
   readonly brokers: readonly number[]
@@ -18,18 +18,18 @@ export interface ClusterPlan {
   /** For KRaft: users, as `kafka-storage format --add-scram` takes them. */
   readonly scramUsers?: readonly string[]
   /** Settings for every server, beside those that a small cluster needs. */
-  readonly settings?: Settings
+  readonly settings?: ServerProperties
   /** Changes the complete settings of a server, for example to put a relay between it and another one. */
-  readonly adjust?: (server: number, settings: Settings) => Settings
+  readonly adjust?: (server: number, settings: ServerProperties) => ServerProperties
   readonly javaOptions?: readonly string[]
   /** Folder with classes of Kafka to use in place of those in the jars. */
   readonly classes?: string | undefined
 }
 
 /** Whether a cluster keeps its metadata in ZooKeeper, and not in a KRaft quorum. */
-export const usesZooKeeper = ({ controllers }: ClusterPlan): boolean => controllers.length === 0
+export const usesZooKeeper = ({ controllers }: RealClusterPlan): boolean => controllers.length === 0
 
-const small: Settings = {
+const smallClusterSettings: ServerProperties = {
   "num.network.threads": 2,
   "num.io.threads": 4,
   "log.cleaner.dedupe.buffer.size": 4_000_000,
@@ -41,7 +41,7 @@ const small: Settings = {
 }
 
 /** Times that are so short that a cluster gets over a fault in about two seconds. */
-export const quick: Settings = {
+export const shortTimeouts: ServerProperties = {
   "replica.lag.time.max.ms": 1500,
   "replica.fetch.wait.max.ms": 100,
   "replica.fetch.backoff.ms": 100,
@@ -67,7 +67,7 @@ export class ClusterPorts {
     this.#free = free
   }
 
-  static countFor({ brokers, controllers }: ClusterPlan): number {
+  static countFor({ brokers, controllers }: RealClusterPlan): number {
     return 1 + 2 * Math.max(...brokers, ...controllers)
   }
 
@@ -85,9 +85,9 @@ export class ClusterPorts {
 }
 
 /** The configuration of a server: how it finds the others, and what the plan asks for. */
-export function settingsOf(server: number, plan: ClusterPlan, ports: ClusterPorts): Settings {
+export function buildServerSettings(server: number, plan: RealClusterPlan, ports: ClusterPorts): ServerProperties {
   const broker = `PLAINTEXT://127.0.0.1:${ports.broker(server)}`
-  const common = { ...small, ...plan.settings }
+  const common = { ...smallClusterSettings, ...plan.settings }
   if (usesZooKeeper(plan))
     return {
       ...common,
@@ -102,7 +102,7 @@ export function settingsOf(server: number, plan: ClusterPlan, ports: ClusterPort
     ...(plan.controllers.includes(server) ? [{ role: "controller", listener: controller }] : []),
   ]
   const addresses = plan.controllers.map((id) => ({ id, address: `127.0.0.1:${ports.controller(id)}` }))
-  const quorum: Settings = plan.hasDynamicQuorum
+  const quorum: ServerProperties = plan.hasDynamicQuorum
     ? { "controller.quorum.bootstrap.servers": addresses.map(({ address }) => address).join(",") }
     : { "controller.quorum.voters": addresses.map(({ id, address }) => `${id}@${address}`).join(",") }
   return {

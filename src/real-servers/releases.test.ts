@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { checkRelease, modesOf, releaseOf } from "./releases.ts"
+import { checkRelease, findRunnableRelease, listSupportedModes } from "./releases.ts"
 
 test.each([
   ["kafka-3.0.2", []],
@@ -9,17 +9,13 @@ test.each([
   ["kafka-4.4", []],
   ["kafka-4.4.0/..", []],
 ])("%s runs in the modes %j", (release, modes) => {
-  expect(modesOf(release)).toEqual(modes)
+  expect(listSupportedModes(release)).toEqual(modes)
 })
 
 test("a profile maps to a release that runs on Java 17", () => {
-  expect(["2.7.0", "3.0.0", "3.3.0", "3.6.0", "4.0.0"].map((version) => releaseOf(version, "zookeeper"))).toEqual([
-    undefined,
-    "kafka-3.1.0",
-    "kafka-3.3.1",
-    "kafka-3.6.0",
-    undefined,
-  ])
+  expect(
+    ["2.7.0", "3.0.0", "3.3.0", "3.6.0", "4.0.0"].map((version) => findRunnableRelease(version, "zookeeper")),
+  ).toEqual([undefined, "kafka-3.1.0", "kafka-3.3.1", "kafka-3.6.0", undefined])
 })
 
 test("a release in a mode that it lacks is refused with the releases that have it", () => {

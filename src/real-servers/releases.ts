@@ -3,19 +3,19 @@ import { QuorateError } from "../support/errors.ts"
 /** Such as `kafka-4.4.0`. */
 export type KafkaRelease = `kafka-${string}`
 
-export type Release = KafkaRelease | `zookeeper-${string}`
+export type ServerRelease = KafkaRelease | `zookeeper-${string}`
 
 export type KafkaMode = "kraft" | "zookeeper"
 
 /** The major and minor version as one comparable number: 309 for 3.9.1. */
-export function lineOf(release: string): number {
+export function parseReleaseLine(release: string): number {
   const [, major, minor] = /^kafka-(\d)\.(\d{1,2})\.\d{1,2}$/.exec(release) ?? []
   return Number(major) * 100 + Number(minor)
 }
 
 /** The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no ZooKeeper. */
-export function modesOf(release: string): readonly KafkaMode[] {
-  const line = lineOf(release)
+export function listSupportedModes(release: string): readonly KafkaMode[] {
+  const line = parseReleaseLine(release)
   const modes: KafkaMode[] = []
   if (line >= 303) modes.push("kraft")
   if (line >= 301 && line < 400) modes.push("zookeeper")
@@ -24,7 +24,7 @@ export function modesOf(release: string): readonly KafkaMode[] {
 
 /** Throws unless the release can run in this mode. */
 export function checkRelease(release: string, mode: KafkaMode): asserts release is KafkaRelease {
-  if (modesOf(release).includes(mode)) return
+  if (listSupportedModes(release).includes(mode)) return
   const range = mode === "kraft" ? "With KRaft, 3.3 and later" : "With ZooKeeper, 3.1 to 3.9"
   throw new QuorateError(
     "USAGE",
@@ -40,7 +40,7 @@ const substitutes: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The release that stands for the `version` of a profile. Undefined if none can run in this mode. */
-export function releaseOf(version: string, mode: KafkaMode): KafkaRelease | undefined {
+export function findRunnableRelease(version: string, mode: KafkaMode): KafkaRelease | undefined {
   const release: KafkaRelease = `kafka-${substitutes.get(version) ?? version}`
-  return modesOf(release).includes(mode) ? release : undefined
+  return listSupportedModes(release).includes(mode) ? release : undefined
 }

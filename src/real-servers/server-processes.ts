@@ -17,7 +17,7 @@ import { startOrphanGuard } from "../wire/orphan-guard.ts"
 import { type ReservedPorts, reservePorts } from "../wire/ports.ts"
 import { javaProgram } from "./java.ts"
 
-export type Settings = { readonly [key: string]: string | number | boolean }
+export type ServerProperties = { readonly [key: string]: string | number | boolean }
 
 const open = new Set<ServerProcesses>()
 
@@ -25,11 +25,11 @@ const open = new Set<ServerProcesses>()
 export const closeAllServers = (): Promise<unknown> => Promise.all([...open].map((one) => one.close()))
 
 /** Java reads properties as Latin-1. */
-const escaped = (text: string): string =>
+const escapeProperty = (text: string): string =>
   text.replaceAll(/[^ -~]|\\/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`)
 
 /** Java decodes paths by the locale, and without one it knows only ASCII. */
-function environment({ env } = process): NodeJS.ProcessEnv {
+function createEnvironment({ env } = process): NodeJS.ProcessEnv {
   return /^(C|POSIX|)$/.test(env.LC_ALL || env.LC_CTYPE || env.LANG || "") ? { ...env, LC_ALL: "C.UTF-8" } : env
 }
 
@@ -69,8 +69,8 @@ export class ServerProcesses {
     return path
   }
 
-  configure(name: string, settings: Settings): string {
-    const lines = Object.entries(settings).map(([key, value]) => `${key}=${escaped(String(value))}\n`)
+  configure(name: string, settings: ServerProperties): string {
+    const lines = Object.entries(settings).map(([key, value]) => `${key}=${escapeProperty(String(value))}\n`)
     return this.write(name, "server.properties", lines.join(""))
   }
 
@@ -79,7 +79,7 @@ export class ServerProcesses {
     const log = openSync(join(this.home(name), "server.log"), "a")
     const server = spawn(program, args, {
       cwd: this.home(name),
-      env: environment(),
+      env: createEnvironment(),
       detached: true,
       stdio: ["ignore", log, log],
     })

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 
 /** For servers that start. On a busy machine that takes minutes. */
-export const untilStarted = { seconds: 170, pause: 200 }
+export const startupPolling = { seconds: 170, pause: 200 }
 
 /** Polls until the result is neither undefined nor false. */
 export async function waitFor<Value>(

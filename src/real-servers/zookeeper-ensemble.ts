@@ -1,24 +1,28 @@
-import { jarsOf } from "./jars.ts"
-import type { Release } from "./releases.ts"
-import { ServerProcesses, type Settings } from "./server-processes.ts"
-import { untilStarted, waitFor } from "./waiting.ts"
-import { modeOf, startZooKeeper, type ZooKeeperServer, zookeeperName } from "./zookeeper-server.ts"
+import { ensureJars } from "./jars.ts"
+import type { ServerRelease } from "./releases.ts"
+import { ServerProcesses, type ServerProperties } from "./server-processes.ts"
+import { startupPolling, waitFor } from "./waiting.ts"
+import { modeOf, type RealZooKeeperServer, startZooKeeper, zookeeperName } from "./zookeeper-server.ts"
 
 /** Real ZooKeeper servers on this machine, with ids from 1 on. */
 export class ZooKeeperEnsemble {
-  readonly servers: readonly ZooKeeperServer[]
+  readonly servers: readonly RealZooKeeperServer[]
   readonly processes: ServerProcesses
   readonly #classpath: string
 
-  private constructor(servers: readonly ZooKeeperServer[], processes: ServerProcesses, classpath: string) {
+  private constructor(servers: readonly RealZooKeeperServer[], processes: ServerProcesses, classpath: string) {
     this.processes = processes
     this.servers = servers
     this.#classpath = classpath
   }
 
   /** An ensemble of which no server has started yet. The jars of a Kafka release below 4.0 have a ZooKeeper too. */
-  static async stopped(size: number, release: Release, settings: Settings = {}): Promise<ZooKeeperEnsemble> {
-    const { classpath } = await jarsOf(release)
+  static async stopped(
+    size: number,
+    release: ServerRelease,
+    settings: ServerProperties = {},
+  ): Promise<ZooKeeperEnsemble> {
+    const { classpath } = await ensureJars(release)
     const processes = new ServerProcesses()
     const ports = await processes.ports(3 * size)
     const servers = Array.from({ length: size }, (_, index) => {
@@ -30,8 +34,8 @@ export class ZooKeeperEnsemble {
 
   static async start(
     size = 3,
-    release: Release = "zookeeper-3.9.4",
-    settings: Settings = {},
+    release: ServerRelease = "zookeeper-3.9.4",
+    settings: ServerProperties = {},
   ): Promise<ZooKeeperEnsemble> {
     const ensemble = await ZooKeeperEnsemble.stopped(size, release, settings)
     await ensemble.processes.starting(async () => {
@@ -62,7 +66,7 @@ export class ZooKeeperEnsemble {
     await waitFor(
       "all ZooKeeper servers to serve",
       async () => (await Promise.all(this.servers.map(modeOf))).every((mode) => mode !== undefined),
-      untilStarted,
+      startupPolling,
     )
   }
 

@@ -1,15 +1,15 @@
 import type { Address } from "../wire/dial.ts"
 import { fetchServerMode, type ZooKeeperServerMode } from "../wire/zookeeper/mode.ts"
-import type { ServerProcesses, Settings } from "./server-processes.ts"
+import type { ServerProcesses, ServerProperties } from "./server-processes.ts"
 
-export interface ZooKeeperServer {
+export interface RealZooKeeperServer {
   readonly id: number
   readonly clientPort: number
   /** Ports for the other servers of its ensemble; absent if it stands alone. */
   readonly peerPort?: number
   readonly electionPort?: number
   /** Further lines of its zoo.cfg. ZooKeeper makes a system property of each key that it does not know. */
-  readonly settings?: Settings
+  readonly settings?: ServerProperties
 }
 
 const javaOptions = [
@@ -21,7 +21,7 @@ const javaOptions = [
 ]
 
 /** Short ticks, so that an election takes about a second, and sessions of any length that a client may want. */
-const timing: Settings = {
+const timing: ServerProperties = {
   tickTime: 200,
   initLimit: 50,
   syncLimit: 10,
@@ -30,15 +30,15 @@ const timing: Settings = {
 }
 
 /** The name of the process of a ZooKeeper server. */
-export function zookeeperName({ id }: Pick<ZooKeeperServer, "id">): string {
+export function zookeeperName({ id }: Pick<RealZooKeeperServer, "id">): string {
   return `zookeeper-${id}`
 }
 
 export function startZooKeeper(
   processes: ServerProcesses,
   classpath: string,
-  server: ZooKeeperServer,
-  ensemble: readonly ZooKeeperServer[] = [],
+  server: RealZooKeeperServer,
+  ensemble: readonly RealZooKeeperServer[] = [],
 ): void {
   const name = zookeeperName(server)
   const dataDir = processes.home(name)
@@ -57,7 +57,7 @@ export function startZooKeeper(
   processes.start(name, [...javaOptions, "-cp", classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", file])
 }
 
-export const addressOf = ({ clientPort }: ZooKeeperServer): Address => ({ host: "127.0.0.1", port: clientPort })
+export const addressOf = ({ clientPort }: RealZooKeeperServer): Address => ({ host: "127.0.0.1", port: clientPort })
 
-export const modeOf = (server: ZooKeeperServer): Promise<ZooKeeperServerMode | undefined> =>
+export const modeOf = (server: RealZooKeeperServer): Promise<ZooKeeperServerMode | undefined> =>
   fetchServerMode(addressOf(server), { timeout: 1000 })

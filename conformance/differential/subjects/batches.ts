@@ -22,9 +22,9 @@ const times = {
 
 const write = (batch: WireBatch, changes: Partial<WireBatch> = {}): Buffer => writeBatches([{ ...batch, ...changes }])
 
-const flipped = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes.readUInt8(at) ^ 1, at, at + 1)
+const flipBit = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes.readUInt8(at) ^ 1, at, at + 1)
 
-const shifted = ({ records }: WireBatch, by: number): WireBatch["records"] =>
+const shiftOffsets = ({ records }: WireBatch, by: number): WireBatch["records"] =>
   records.map((one) => ({ ...one, offset: one.offset + by }))
 
 /** The ways to write a batch wrongly. Null is not among them, because Kafka then never responds. */
@@ -34,12 +34,12 @@ const flaws = {
   cutOff: (batch) => write(batch).subarray(0, -1),
   surplus: (batch) => Buffer.concat([write(batch), Buffer.of(1, 2, 3)]),
   twice: (batch) => writeBatches([batch, batch]),
-  checksum: (batch) => flipped(write(batch), batchLayout.crc),
-  unknownFormat: (batch) => flipped(write(batch), batchLayout.magic),
+  checksum: (batch) => flipBit(write(batch), batchLayout.crc),
+  unknownFormat: (batch) => flipBit(write(batch), batchLayout.magic),
   oldFormat: (batch) => write(batch, { magic: 1, compression: "none" }),
   noRecords: (batch) => write(batch, { records: [] }),
   firstOffset: (batch) =>
-    write(batch, { firstOffset: 5, lastOffset: batch.lastOffset + 5, records: shifted(batch, 5) }),
+    write(batch, { firstOffset: 5, lastOffset: batch.lastOffset + 5, records: shiftOffsets(batch, 5) }),
   lastOffset: (batch) => write(batch, { lastOffset: batch.lastOffset + 1 }),
   sameOffsets: (batch) =>
     write(batch, { compression: "none", records: batch.records.map((one) => ({ ...one, offset: 0 })) }),
@@ -71,7 +71,7 @@ export const batchPlan: fc.Arbitrary<BatchPlan> = fc.record(
   { noNullPrototype: true },
 )
 
-export function bytesOf(
+export function encodeBatchPlan(
   { count, compression, flaw, time, key, size }: BatchPlan,
   fields: Partial<WireBatch> = {},
 ): Buffer {

@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import type { Pair } from "../pair.ts"
+import type { ServerPair } from "../pair.ts"
 import { mostly, step, subject } from "../subject.ts"
 
 const software = mostly("a-1.0", "", "a b", "-a", "a.", "7")
@@ -12,7 +12,7 @@ const versions = step(
     cluster: fc.constantFrom(null, "own", "other"),
     nodeId: fc.constantFrom(-1, 1, 2),
   },
-  async (pair: Pair, { cluster, ...rest }) => {
+  async (pair: ServerPair, { cluster, ...rest }) => {
     const own = cluster === "own" && (await pair.call("DescribeCluster", {}))?.clusterId
     await pair.call("ApiVersions", { ...rest, clusterId: own || cluster })
   },
@@ -25,7 +25,7 @@ const describe = step(
     includeFencedBrokers: fc.boolean(),
     endpointType: fc.constantFrom(1, 1, 2, 0, 3),
   },
-  (pair: Pair, request) => pair.call("DescribeCluster", request),
+  (pair: ServerPair, request) => pair.call("DescribeCluster", request),
 )
 
 const findCoordinator = step(
@@ -35,7 +35,7 @@ const findCoordinator = step(
     key: fc.constantFrom("g", ""),
     coordinatorKeys: fc.constantFrom(["g"], ["g", "", "g"], []),
   },
-  (pair: Pair, request) => pair.call("FindCoordinator", request),
+  (pair: ServerPair, request) => pair.call("FindCoordinator", request),
 )
 
 const quorum = step(
@@ -45,7 +45,7 @@ const quorum = step(
     indexes: fc.constantFrom([0], [0], [1], [0, 0], []),
     times: mostly(1, 0, 2),
   },
-  (pair: Pair, { topicName, indexes, times }) =>
+  (pair: ServerPair, { topicName, indexes, times }) =>
     pair.call("DescribeQuorum", {
       topics: Array(times).fill({ topicName, partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }),
     }),
@@ -54,7 +54,7 @@ const quorum = step(
 const internalTopic = step(
   1,
   { name: fc.constantFrom("__consumer_offsets", "__transaction_state") },
-  async (pair: Pair, { name }) => {
+  async (pair: ServerPair, { name }) => {
     await pair.call("DescribeConfigs", { resources: [{ resourceType: 2, resourceName: name }] })
     await pair.call("CreateTopics", { topics: [{ name, numPartitions: 1, replicationFactor: 1 }] })
   },
@@ -76,7 +76,7 @@ const security = step(
     api: fc.constantFrom("DescribeAcls", "CreateAcls", "DeleteAcls", "SaslHandshake", "SaslAuthenticate"),
     times: fc.constantFrom(1, 2, 0),
   },
-  (pair: Pair, { api, times }) =>
+  (pair: ServerPair, { api, times }) =>
     pair.call(api, { creations: Array(times).fill(acl), filters: Array(times).fill({}), mechanism: "PLAIN" }),
 )
 

@@ -3,11 +3,11 @@ import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
 import { type NewWireRecord, newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
 import { cleanOnce } from "../kafka.ts"
-import type { Pair } from "../pair.ts"
+import type { ServerPair } from "../pair.ts"
 import { step, subject } from "../subject.ts"
 import { origin } from "./batches.ts"
-import { createLogs, type Logs, produce, topicFields } from "./logs.ts"
-import { type Identity, nobody } from "./producers.ts"
+import { createLogs, type LogRun, produce, topicFields } from "./logs.ts"
+import { noProducer, type ProducerIdAndEpoch } from "./producers.ts"
 import { versionsOf } from "./transactions.ts"
 
 const producerNames = ["plain", "idempotent", "KIP-98", "KIP-890"] as const
@@ -16,11 +16,11 @@ type ProducerName = (typeof producerNames)[number]
 interface Producer {
   readonly transactionalId: string | null
   readonly followsKip890: boolean
-  identity: Identity
+  identity: ProducerIdAndEpoch
   sequence: number
 }
 
-interface Compacted extends Logs {
+interface Compacted extends LogRun {
   readonly producers: Readonly<Record<ProducerName, Producer>>
   /** The base offsets of the segments. */
   readonly segments: number[]
@@ -37,15 +37,15 @@ const settings = {
   "message.timestamp.after.max.ms": Number.MAX_SAFE_INTEGER,
 }
 
-async function startProducer(pair: Pair, name: ProducerName): Promise<Producer> {
+async function startProducer(pair: ServerPair, name: ProducerName): Promise<Producer> {
   const transactionalId = name.startsWith("KIP") ? pair.named(name) : null
   const request = { transactionalId, transactionTimeoutMs: 600_000 }
-  const identity = (name !== "plain" && (await pair.call("InitProducerId", request))) || nobody
+  const identity = (name !== "plain" && (await pair.call("InitProducerId", request))) || noProducer
   const followsKip890 = name === "KIP-890" && pair.aside.kafka.levelOf("transaction.version") >= 2
   return { transactionalId, followsKip890, identity, sequence: 0 }
 }
 
-async function begin(pair: Pair): Promise<Compacted> {
+async function begin(pair: ServerPair): Promise<Compacted> {
   const producers = await Promise.all(producerNames.map(async (name) => [name, await startProducer(pair, name)]))
   return {
     ...(await createLogs(pair, settings)),

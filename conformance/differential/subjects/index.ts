@@ -1,4 +1,4 @@
-import type { Subject } from "../subject.ts"
+import type { DifferentialSubject } from "../subject.ts"
 import { cluster } from "./cluster.ts"
 import { compaction } from "./compaction.ts"
 import { groupSubjects } from "./groups/index.ts"
@@ -11,7 +11,7 @@ import { topics } from "./topics.ts"
 import { kip890, transactions } from "./transactions.ts"
 
 /** By the names that `--subject` takes. */
-export const subjects: Readonly<Record<string, Subject>> = {
+export const subjects: Readonly<Record<string, DifferentialSubject>> = {
   oracle,
   cluster,
   topics,

@@ -1,14 +1,14 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
-import type { Settings } from "../../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
 import { uuid } from "../../../src/wire/kafka/fields.ts"
-import type { Pair, Versions } from "../pair.ts"
+import type { RequestVersionLimits, ServerPair } from "../pair.ts"
 import { mostly, step } from "../subject.ts"
 import { origin } from "./batches.ts"
 
 /** A run with one topic of two partitions. */
-export interface Logs {
-  readonly pair: Pair
+export interface LogRun {
+  readonly pair: ServerPair
   readonly name: string
   topicId: string
   /** The offset of the last batch that was written to each partition. */
@@ -17,7 +17,7 @@ export interface Logs {
   hasBrokerTimes: boolean
 }
 
-export async function createLogs(pair: Pair, settings: Settings = {}): Promise<Logs> {
+export async function createLogs(pair: ServerPair, settings: ServerProperties = {}): Promise<LogRun> {
   const configs = Object.entries(settings).map(([name, value]) => ({ name, value: `${value}` }))
   const name = pair.named("t")
   const created = await pair.call(
@@ -32,7 +32,7 @@ export async function createLogs(pair: Pair, settings: Settings = {}): Promise<L
 export const topicChoice = fc.oneof(fc.constant("own"), mostly("own", "unknown", "invalid"))
 
 /** All the fields with which requests name a topic. */
-export function topicFields({ name, topicId }: Logs, choice: string): Record<"name" | "topic" | "topicId", string> {
+export function topicFields({ name, topicId }: LogRun, choice: string): Record<"name" | "topic" | "topicId", string> {
   if (choice === "own") return { name, topic: name, topicId }
   const other = choice === "unknown" ? `${name}-unknown` : "a b"
   return {
@@ -53,7 +53,7 @@ const isolationLevel = fc.oneof(oneOf(0, 1, 1), mostly(1, 0, 0, 0, 2))
 const offsetChoice = fc.oneof(oneOf("0", "0", "1", "-1", "-2", "1000"), fc.integer({ min: -4, max: 4 }))
 
 /** A text is an offset, and a number is a distance from the last batch. */
-const offsetIn = ({ lastOffsets }: Logs, partition: number, choice: string | number): number =>
+const resolveOffset = ({ lastOffsets }: LogRun, partition: number, choice: string | number): number =>
   typeof choice === "string" ? Number(choice) : Math.max(0, (lastOffsets[partition] ?? 0) + choice)
 
 export const fetch = step(
@@ -71,11 +71,11 @@ export const fetch = step(
     sessionId: mostly(0, 5),
     sessionEpoch: mostly(-1, 0, 0, 1, -2),
   },
-  (logs: Logs, { topic, partitions, offset, currentLeaderEpoch, lastFetchedEpoch, partitionMaxBytes, ...rest }) => {
+  (logs: LogRun, { topic, partitions, offset, currentLeaderEpoch, lastFetchedEpoch, partitionMaxBytes, ...rest }) => {
     const fields = { currentLeaderEpoch, lastFetchedEpoch, partitionMaxBytes }
     const asked = partitions.map((partition) => ({
       partition,
-      fetchOffset: offsetIn(logs, partition, offset),
+      fetchOffset: resolveOffset(logs, partition, offset),
       ...fields,
     }))
     return logs.pair.call(
@@ -95,7 +95,7 @@ export const listOffsets = step(
     time: oneOf(-1, -1, -2, -3, -3, -4, -5, -6, -7, 0, 5, 10, 15, 25),
     replicaId: mostly(-1, -2, 5),
   },
-  (logs: Logs, { topic, partitions, time, currentLeaderEpoch, ...rest }) => {
+  (logs: LogRun, { topic, partitions, time, currentLeaderEpoch, ...rest }) => {
     const timestamp = time === -3 && logs.hasBrokerTimes ? -1 : time + (time > 0 ? origin : 0)
     const asked = partitions.map((partitionIndex) => ({ partitionIndex, timestamp, currentLeaderEpoch }))
     return logs.pair.call("ListOffsets", { ...rest, topics: [{ ...topicFields(logs, topic), partitions: asked }] })
@@ -105,7 +105,7 @@ export const listOffsets = step(
 export const epochEnd = step(
   1,
   { ...where, currentLeaderEpoch, leaderEpoch: oneOf(0, 1, -1, -2) },
-  (logs: Logs, { topic, partitions, ...epochs }) =>
+  (logs: LogRun, { topic, partitions, ...epochs }) =>
     logs.pair.call("OffsetForLeaderEpoch", {
       topics: [{ ...topicFields(logs, topic), partitions: partitions.map((partition) => ({ partition, ...epochs })) }],
     }),
@@ -114,8 +114,8 @@ export const epochEnd = step(
 export const deleteRecords = step(
   1,
   { ...where, offset: offsetChoice, timeoutMs: mostly(60_000, 0, -1) },
-  (logs: Logs, { topic, partitions, offset, timeoutMs }) => {
-    const asked = partitions.map((index) => ({ partitionIndex: index, offset: offsetIn(logs, index, offset) }))
+  (logs: LogRun, { topic, partitions, offset, timeoutMs }) => {
+    const asked = partitions.map((index) => ({ partitionIndex: index, offset: resolveOffset(logs, index, offset) }))
     return logs.pair.call("DeleteRecords", { timeoutMs, topics: [{ ...topicFields(logs, topic), partitions: asked }] })
   },
 )
@@ -134,7 +134,7 @@ export const configure = step(
       "min.insync.replicas=2",
     ),
   },
-  (logs: Logs, { setting }) => {
+  (logs: LogRun, { setting }) => {
     const [name = "", value = ""] = setting.split("=")
     logs.hasBrokerTimes ||= value === "LogAppendTime"
     return logs.pair.call("IncrementalAlterConfigs", {
@@ -144,13 +144,13 @@ export const configure = step(
 )
 
 /** Producers and transactions go on with a new topic of the same name. */
-export const recreate = step(1, { isDue: oneOf(false, false, true) }, async (logs: Logs, { isDue }) => {
+export const recreate = step(1, { isDue: oneOf(false, false, true) }, async (logs: LogRun, { isDue }) => {
   if (!isDue) return
   await logs.pair.call("DeleteTopics", { topicNames: [logs.name] }, { max: 5 })
   logs.topicId = (await createLogs(logs.pair)).topicId
 })
 
-export interface Write {
+export interface ProduceChoice {
   readonly topic: string
   readonly partitions: readonly number[]
   readonly acks: number
@@ -161,10 +161,10 @@ export const writeChoices = { ...where, acks: mostly(-1, 1, 1, 1, 0, 0, 2) }
 
 /** Returns the partitions that took their batch. */
 export async function produce(
-  logs: Logs,
-  { topic, partitions, acks, transactionalId = null }: Write,
+  logs: LogRun,
+  { topic, partitions, acks, transactionalId = null }: ProduceChoice,
   batchFor: (partition: number) => Buffer | null,
-  versions: Versions = {},
+  versions: RequestVersionLimits = {},
 ): Promise<number[]> {
   const partitionData = partitions.map((index) => ({ index, records: batchFor(index) }))
   const request = {

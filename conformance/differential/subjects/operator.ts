@@ -1,8 +1,8 @@
 import fc from "fast-check"
 import { mostly, step } from "../subject.ts"
 import { partitionsChoice, topicChoice, topicFields } from "./logs.ts"
-import { identityOf, type Producers, senderChoices } from "./producers.ts"
-import { transactionsOf } from "./transactions.ts"
+import { identityOf, type ProducerRun, senderChoices } from "./producers.ts"
+import { createTransactionSubject } from "./transactions.ts"
 
 const where = { topic: topicChoice, partitions: partitionsChoice }
 
@@ -10,7 +10,7 @@ const where = { topic: topicChoice, partitions: partitionsChoice }
 const inspect = step(
   14,
   { ...where, api: fc.constantFrom("DescribeProducers", "DescribeProducers", "DescribeLogDirs") },
-  async (run: Producers, { api, topic, partitions }) => {
+  async (run: ProducerRun, { api, topic, partitions }) => {
     const topics = [{ ...topicFields(run, topic), partitions, partitionIndexes: partitions }]
     if (run.pair.exchanges.every((one) => one.api !== "DeleteRecords")) await run.pair.call(api, { topics })
   },
@@ -24,7 +24,7 @@ const list = step(
     durationFilter: fc.constantFrom(-1, -1, -5, 3_600_000),
     transactionalIdPattern: fc.constantFrom(null, null, "", ".*0", "own", "("),
   },
-  (run: Producers, { senders, ...filters }) =>
+  (run: ProducerRun, { senders, ...filters }) =>
     run.pair.call("ListTransactions", {
       ...filters,
       producerIdFilters: senders.map((one) => identityOf(run, one).producerId),
@@ -42,7 +42,7 @@ const writeMarker = step(
     coordinatorEpoch: fc.constantFrom(0, 0, -1),
     transactionVersion: fc.constantFrom(0, 1, 2),
   },
-  (run: Producers, given) => {
+  (run: ProducerRun, given) => {
     // Kafka never responds if a partition is named twice.
     const topics = [{ ...topicFields(run, given.topic), partitionIndexes: [...new Set<number>(given.partitions)] }]
     return run.pair.call("WriteTxnMarkers", { markers: [{ ...given, ...identityOf(run, given), topics }] })
@@ -50,4 +50,4 @@ const writeMarker = step(
 )
 
 /** The requests of `kafka-transactions` and `kafka-log-dirs`, while producers work. */
-export const operator = transactionsOf("KIP-890", { inspect, list, writeMarker })
+export const operator = createTransactionSubject("KIP-890", { inspect, list, writeMarker })

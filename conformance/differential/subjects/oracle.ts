@@ -7,8 +7,8 @@ import { kafkaModel } from "../../../src/oracle/strict/kafka/index.ts"
 import { readRequest, writeResponse } from "../../../src/wire/kafka/server-side.ts"
 import { listen } from "../../../src/wire/listen.ts"
 import { readMessages } from "../../../src/wire/message-socket.ts"
-import type { Pair } from "../pair.ts"
-import type { Subject } from "../subject.ts"
+import type { ServerPair } from "../pair.ts"
+import type { DifferentialSubject } from "../subject.ts"
 
 /** It waits for a timeout, which two servers do not reach at the same request. */
 const timed = "miss-rebalance"
@@ -26,7 +26,7 @@ const oldFormats = [
 ]
 
 /** The commands of `quorate test`. Its client connects to a relay, which hands each request to both servers. */
-export const oracle: Subject = {
+export const oracle: DifferentialSubject = {
   commands: new Map([...collectCommands(kafkaModel.features)].filter(([name]) => name !== timed)),
   async play(pair, calls) {
     const relay = await listen((socket) => void forward(pair, socket).catch(() => socket.destroy()))
@@ -51,7 +51,7 @@ export const oracle: Subject = {
   },
 }
 
-async function forward(pair: Pair, socket: Socket): Promise<void> {
+async function forward(pair: ServerPair, socket: Socket): Promise<void> {
   for await (const message of readMessages(socket)) {
     const received = readRequest(message)
     const { api, version, request } = received

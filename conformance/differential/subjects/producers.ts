@@ -1,27 +1,27 @@
 import fc from "fast-check"
 import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import type { Versions } from "../pair.ts"
+import type { RequestVersionLimits } from "../pair.ts"
 import { mostly } from "../subject.ts"
-import { type BatchPlan, batchPlan, bytesOf } from "./batches.ts"
-import { type Logs, produce, type Write, writeChoices } from "./logs.ts"
+import { type BatchPlan, batchPlan, encodeBatchPlan } from "./batches.ts"
+import { type LogRun, type ProduceChoice, produce, writeChoices } from "./logs.ts"
 
-export interface Identity {
+export interface ProducerIdAndEpoch {
   readonly producerId: bigint
   readonly producerEpoch: number
 }
 
-export const nobody: Identity = { producerId: -1n, producerEpoch: -1 }
+export const noProducer: ProducerIdAndEpoch = { producerId: -1n, producerEpoch: -1 }
 
 /** A run with two producers. */
-export interface Producers extends Logs {
-  readonly identities: Identity[]
+export interface ProducerRun extends LogRun {
+  readonly identities: ProducerIdAndEpoch[]
   /** The batches that were written, by identity and partition. */
   readonly written: Map<string, readonly Numbered[]>
 }
 
 type Numbered = Readonly<Record<"sequence" | "count", number>>
 
-export interface Sender {
+export interface ProducerChoice {
   readonly producer: number
   /** The distance from the producer's epoch. */
   readonly epoch: number
@@ -34,19 +34,22 @@ export const senderChoices = {
   isMadeUp: mostly(false, false, false, true),
 }
 
-export function identityOf({ identities }: Producers, { producer, epoch, isMadeUp }: Sender): Identity {
-  const { producerId, producerEpoch } = identities[producer] ?? nobody
+export function identityOf(
+  { identities }: ProducerRun,
+  { producer, epoch, isMadeUp }: ProducerChoice,
+): ProducerIdAndEpoch {
+  const { producerId, producerEpoch } = identities[producer] ?? noProducer
   return { producerId: isMadeUp ? 2n ** 40n : producerId, producerEpoch: Math.max(0, producerEpoch + epoch) }
 }
 
-export interface NumberedWrite extends Sender, Write {
+export interface SequencedWriteChoice extends ProducerChoice, ProduceChoice {
   readonly batch: BatchPlan
   /** Sends the numbers of an earlier batch again: 1 is the last one. */
   readonly repeats: number
   readonly gap: number
 }
 
-export const numberedChoices = {
+export const sequencedChoices = {
   ...senderChoices,
   ...writeChoices,
   acks: mostly(-1, -1, 1, 2),
@@ -56,11 +59,11 @@ export const numberedChoices = {
 }
 
 /** Writes a batch with sequence numbers, and returns the partitions that took it. */
-export async function produceNumbered(
-  run: Producers,
-  write: NumberedWrite,
+export async function produceSequenced(
+  run: ProducerRun,
+  write: SequencedWriteChoice,
   kind: WireBatch["kind"],
-  versions?: Versions,
+  versions?: RequestVersionLimits,
 ): Promise<number[]> {
   const { producerId: id, producerEpoch: epoch } = identityOf(run, write)
   const keyOf = (partition: number): string => `${id} ${epoch} ${partition}`
@@ -76,7 +79,7 @@ export async function produceNumbered(
   }
   function batchFor(partition: number): Buffer {
     const { sequence, count } = numbered(partition)
-    return bytesOf({ ...write.batch, count }, { kind, producer: { id, epoch, sequence } })
+    return encodeBatchPlan({ ...write.batch, count }, { kind, producer: { id, epoch, sequence } })
   }
   const taken = await produce(run, write, batchFor, versions)
   for (const one of taken)
@@ -85,6 +88,6 @@ export async function produceNumbered(
 }
 
 /** Keeps the identity of a response, if it has one. */
-export function adopt({ identities }: Producers, producer: number, response: Identity | undefined): void {
+export function adopt({ identities }: ProducerRun, producer: number, response: ProducerIdAndEpoch | undefined): void {
   if (response !== undefined && response.producerId >= 0) identities[producer] = response
 }

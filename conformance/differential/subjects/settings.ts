@@ -2,8 +2,8 @@ import fc from "fast-check"
 import { loadTable, type SettingDefinition, type SettingScope } from "../../../src/serve/settings/catalogue.ts"
 import { resourceTypes } from "../../../src/serve/settings/resources.ts"
 import { ask, awaitMetadata } from "../kafka.ts"
-import type { Pair } from "../pair.ts"
-import { mostly, type Subject, step, subject } from "../subject.ts"
+import type { ServerPair } from "../pair.ts"
+import { type DifferentialSubject, mostly, step, subject } from "../subject.ts"
 import { createLogs } from "./logs.ts"
 
 const oddValues = [
@@ -39,7 +39,7 @@ const harmless =
   /^(log\.(?!cleaner\.(io|de[d]|th|b)|flush|pre|index|local|remote|message)|compression\.(gz|lz|zs)|min\.insync|unclean|num\.partitions|ssl\.keystore\.type)|throttled/
 
 /** A setting of any release, with its default, a value at or beyond the end of its range, or an odd text. */
-export function settingOf(
+export function pickSetting(
   kind: SettingScope,
   choice: { row: number; value: number; isOdd: boolean },
 ): { name: string; value: string | null } {
@@ -61,8 +61,8 @@ const resourceChoice = {
   name: fc.oneof(fc.constantFrom("t", "default"), mostly("t", "unknown", "", "a b", "7")),
 }
 
-function resourceOf(
-  pair: Pair,
+function resolveResource(
+  pair: ServerPair,
   { resourceType, name }: { resourceType: number; name: string },
 ): { resourceType: number; resourceName: string } {
   const isOfBroker = resourceType === 4 || resourceType === 8
@@ -84,15 +84,15 @@ const alter = step(
     times: mostly(1, 1, 1, 2),
     validateOnly: mostly(false, true),
   },
-  async (pair: Pair, { api, changes, times, validateOnly, ...given }) => {
+  async (pair: ServerPair, { api, changes, times, validateOnly, ...given }) => {
     const kind = resourceTypes.get(given.resourceType)?.kind ?? "topic"
     const configs = changes.map((one) => ({
-      ...settingOf(kind === "logger" ? "topic" : kind, one.setting),
+      ...pickSetting(kind === "logger" ? "topic" : kind, one.setting),
       configOperation: one.configOperation,
     }))
     // Kafka never responds to an AlterConfigs that names a resource twice.
     await pair.call(api, {
-      resources: Array(api === "AlterConfigs" ? 1 : times).fill({ ...resourceOf(pair, given), configs }),
+      resources: Array(api === "AlterConfigs" ? 1 : times).fill({ ...resolveResource(pair, given), configs }),
       validateOnly,
     })
   },
@@ -106,23 +106,26 @@ const describe = step(
     includeSynonyms: fc.boolean(),
     includeDocumentation: mostly(false, true),
   },
-  (pair: Pair, { resources, configurationKeys, ...rest }) =>
+  (pair: ServerPair, { resources, configurationKeys, ...rest }) =>
     pair.call("DescribeConfigs", {
-      resources: resources.map((one) => ({ ...resourceOf(pair, one), configurationKeys })),
+      resources: resources.map((one) => ({ ...resolveResource(pair, one), configurationKeys })),
       ...rest,
     }),
 )
 
-const list = step(1, { resourceTypes: fc.subarray([2, 4, 8, 16, 32]), unknown: mostly([], [3]) }, (pair: Pair, given) =>
-  pair.call("ListConfigResources", { resourceTypes: [...given.resourceTypes, ...given.unknown] }),
+const list = step(
+  1,
+  { resourceTypes: fc.subarray([2, 4, 8, 16, 32]), unknown: mostly([], [3]) },
+  (pair: ServerPair, given) =>
+    pair.call("ListConfigResources", { resourceTypes: [...given.resourceTypes, ...given.unknown] }),
 )
 
 /** Each run compares the whole catalogue. */
-async function begin(pair: Pair): Promise<Pair> {
+async function begin(pair: ServerPair): Promise<ServerPair> {
   await createLogs(pair)
   for (const resourceType of [2, 4, 32])
     await pair.call("DescribeConfigs", {
-      resources: [resourceOf(pair, { resourceType, name: "t" })],
+      resources: [resolveResource(pair, { resourceType, name: "t" })],
       includeSynonyms: true,
     })
   return pair
@@ -131,7 +134,7 @@ async function begin(pair: Pair): Promise<Pair> {
 const steps = subject(begin, { alter, describe, list })
 
 /** Later runs use the same Kafka. */
-async function restore({ aside: { kafka }, release }: Pair, client: string): Promise<void> {
+async function restore({ aside: { kafka }, release }: ServerPair, client: string): Promise<void> {
   const configs = release === "3.9.1" ? [] : [{ name: "min.insync.replicas", value: "1" }]
   const { configResources } = await ask(kafka, "ListConfigResources", { resourceTypes: [16, 32] })
   const resources = [
@@ -143,7 +146,7 @@ async function restore({ aside: { kafka }, release }: Pair, client: string): Pro
   await awaitMetadata(kafka, client)
 }
 
-export const settings: Subject = {
+export const settings: DifferentialSubject = {
   ...steps,
   play: (pair, calls) => steps.play(pair, calls).finally(() => restore(pair, pair.named(""))),
 }

@@ -1,11 +1,11 @@
 import fc from "fast-check"
 import { uuid } from "../../../src/wire/kafka/fields.ts"
-import type { Pair } from "../pair.ts"
+import type { ServerPair } from "../pair.ts"
 import { mostly, step, subject } from "../subject.ts"
-import { settingChoice, settingOf } from "./settings.ts"
+import { pickSetting, settingChoice } from "./settings.ts"
 
 interface Topics {
-  readonly pair: Pair
+  readonly pair: ServerPair
   /** The last id that each name has had. */
   readonly ids: Map<string, string>
 }
@@ -34,7 +34,7 @@ const partitions = fc.constantFrom([0], [0, 1], [1, 0, 0], [7], [-1], [])
 const replicas = mostly([1], [], [1, 1], [2], [1, 2], [-1])
 const flag = fc.boolean()
 
-function referenceOf(
+function resolveReference(
   run: Topics,
   { name, by }: Record<"name" | "by", string>,
 ): { name: string | null; topicId: string } {
@@ -60,7 +60,9 @@ const create = step(
   async (run: Topics, { names, assigned, brokerIds, settings, validateOnly, ...sizes }) => {
     const assignments = assigned.map((partitionIndex) => ({ partitionIndex, brokerIds }))
     // Kafka accepts an index that is too small for one entry, and then cannot open the log.
-    const configs = settings.map((one) => settingOf("topic", one)).filter(({ name }) => name !== "segment.index.bytes")
+    const configs = settings
+      .map((one) => pickSetting("topic", one))
+      .filter(({ name }) => name !== "segment.index.bytes")
     const topics = names.map((name) => ({ name: nameOf(run, name), assignments, configs, ...sizes }))
     remember(run, (await run.pair.call("CreateTopics", { topics, validateOnly }))?.topics)
   },
@@ -83,7 +85,7 @@ const extend = step(
 
 const remove = step(2, { references }, (run: Topics, { references }) =>
   run.pair.call("DeleteTopics", {
-    topics: references.map((one) => referenceOf(run, one)),
+    topics: references.map((one) => resolveReference(run, one)),
     topicNames: references.map(({ name }) => nameOf(run, name)),
   }),
 )
@@ -97,7 +99,7 @@ const metadata = step(
     includeTopicAuthorizedOperations: flag,
   },
   async (run: Topics, { references, ...rest }) => {
-    const topics = references?.map((one) => referenceOf(run, one)) ?? null
+    const topics = references?.map((one) => resolveReference(run, one)) ?? null
     // A null list needs version 1, and a topic without a name needs version 10.
     let min = topics === null ? 1 : 0
     if (topics?.some(({ name }) => name === null)) min = 10
@@ -126,7 +128,10 @@ const page = step(
 const places = { names: fc.option(names), partitions }
 
 /** All the fields with which requests list partitions. Null stands for all. */
-const listed = (run: Topics, { names, partitions }: { names: string[] | null; partitions: readonly number[] }) =>
+const listPartitions = (
+  run: Topics,
+  { names, partitions }: { names: string[] | null; partitions: readonly number[] },
+) =>
   names?.map((one) => ({
     name: nameOf(run, one),
     topic: nameOf(run, one),
@@ -135,7 +140,7 @@ const listed = (run: Topics, { names, partitions }: { names: string[] | null; pa
   })) ?? null
 
 const elect = step(2, { ...places, electionType: fc.constantFrom(0, 0, 1, 1, 2) }, (run: Topics, given) =>
-  run.pair.call("ElectLeaders", { ...given, topicPartitions: listed(run, given) }),
+  run.pair.call("ElectLeaders", { ...given, topicPartitions: listPartitions(run, given) }),
 )
 
 const reassign = step(
@@ -152,13 +157,13 @@ const inspect = step(
   3,
   { ...places, api: fc.constantFrom("ListPartitionReassignments", "DescribeLogDirs", "DescribeProducers") },
   (run: Topics, { api, ...given }) =>
-    run.pair.call(api, { topics: listed(run, given) ?? (api === "DescribeProducers" ? [] : null) }),
+    run.pair.call(api, { topics: listPartitions(run, given) ?? (api === "DescribeProducers" ? [] : null) }),
 )
 
 const moveLogs = step(1, { names, partitions, isKnown: flag }, async (run: Topics, given) => {
   const known = given.isKnown && (await run.pair.call("DescribeLogDirs", { topics: [] }))?.results[0]?.logDir
   await run.pair.call("AlterReplicaLogDirs", {
-    dirs: [{ path: known || "/nowhere", topics: listed(run, given) ?? [] }],
+    dirs: [{ path: known || "/nowhere", topics: listPartitions(run, given) ?? [] }],
   })
 })
 

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { firstProtocol } from "../../../src/wire/kafka/apis/transactions.ts"
-import type { Pair, Versions } from "../pair.ts"
-import { mostly, type Step, type Subject, step, subject } from "../subject.ts"
+import type { RequestVersionLimits, ServerPair } from "../pair.ts"
+import { type DifferentialStep, type DifferentialSubject, mostly, step, subject } from "../subject.ts"
 import {
   createLogs,
   deleteRecords,
@@ -14,17 +14,17 @@ import {
 } from "./logs.ts"
 import {
   adopt,
-  type Identity,
   identityOf,
-  nobody,
-  numberedChoices,
-  type Producers,
-  produceNumbered,
-  type Sender,
+  noProducer,
+  type ProducerChoice,
+  type ProducerIdAndEpoch,
+  type ProducerRun,
+  produceSequenced,
   senderChoices,
+  sequencedChoices,
 } from "./producers.ts"
 
-interface Transactions extends Producers {
+interface Transactions extends ProducerRun {
   readonly followsKip890: boolean
 }
 
@@ -34,27 +34,30 @@ const who = { ...senderChoices, id: mostly("own", "own", "own", "unknown", "empt
 
 function senderFields(
   run: Transactions,
-  sender: Sender & { readonly id: string },
-): Identity & { transactionalId: string } {
+  sender: ProducerChoice & { readonly id: string },
+): ProducerIdAndEpoch & { transactionalId: string } {
   const transactionalId = sender.id === "empty" ? "" : run.pair.named(`${sender.id}${sender.producer}`)
   return { transactionalId, ...identityOf(run, sender) }
 }
 
 /** The version of a request tells the broker which protocol a producer follows. */
-export const versionsOf = ({ followsKip890 }: Pick<Transactions, "followsKip890">, api: string): Versions =>
+export const versionsOf = (
+  { followsKip890 }: Pick<Transactions, "followsKip890">,
+  api: string,
+): RequestVersionLimits =>
   followsKip890 ? { min: Number(firstProtocol[api]) + 1 } : { max: Number(firstProtocol[api]) }
 
 /** In an open transaction, Kafka 3.9 accepts a future epoch. It then rejects the marker, and the transaction never ends. */
-const mayHang = ({ pair }: Transactions, { epoch }: Sender): boolean => epoch > 0 && pair.release === "3.9.1"
+const mayHang = ({ pair }: Transactions, { epoch }: ProducerChoice): boolean => epoch > 0 && pair.release === "3.9.1"
 
 const init = step(
   3,
   { ...who, isNew: fc.boolean(), transactionTimeoutMs: mostly(timeoutMs, 0, 900_000, 900_000, 900_001) },
   async (run: Transactions, { isNew, transactionTimeoutMs, ...sender }) => {
-    const request = { ...senderFields(run, sender), ...(isNew && nobody), transactionTimeoutMs }
+    const request = { ...senderFields(run, sender), ...(isNew && noProducer), transactionTimeoutMs }
     const first = await run.pair.call("InitProducerId", request)
     // The first request may only have aborted a transaction.
-    const response = first?.errorCode ? await run.pair.call("InitProducerId", { ...request, ...nobody }) : first
+    const response = first?.errorCode ? await run.pair.call("InitProducerId", { ...request, ...noProducer }) : first
     if (sender.id === "own") adopt(run, sender.producer, response)
   },
 )
@@ -72,7 +75,7 @@ const addPartitions = step(
 const produce = step(
   14,
   {
-    ...numberedChoices,
+    ...sequencedChoices,
     ...who,
     adds: fc.constantFrom(true, true, false),
     lacksId: mostly(false, false, true),
@@ -87,13 +90,13 @@ const produce = step(
         topics: [{ name: run.name, partitions: write.partitions }],
       })
     const transactionalId = lacksId ? null : sender.transactionalId
-    const partitions = await produceNumbered(
+    const partitions = await produceSequenced(
       run,
       { ...write, transactionalId },
       "transactional",
       versionsOf(run, "Produce"),
     )
-    if (goesOnPlain) await produceNumbered(run, { ...write, partitions }, "plain")
+    if (goesOnPlain) await produceSequenced(run, { ...write, partitions }, "plain")
   },
 )
 
@@ -120,8 +123,11 @@ const describe = step(3, who, (run: Transactions, sender) =>
 )
 
 /** Two transactional producers and a consumer, and the steps of `others`. */
-export function transactionsOf(protocol: "KIP-98" | "KIP-890", others: Record<string, Step<Producers>> = {}): Subject {
-  async function begin(pair: Pair): Promise<Transactions> {
+export function createTransactionSubject(
+  protocol: "KIP-98" | "KIP-890",
+  others: Record<string, DifferentialStep<ProducerRun>> = {},
+): DifferentialSubject {
+  async function begin(pair: ServerPair): Promise<Transactions> {
     const followsKip890 = protocol === "KIP-890" && pair.aside.kafka.levelOf("transaction.version") >= 2
     const run: Transactions = {
       ...(await createLogs(pair)),
@@ -152,7 +158,7 @@ export function transactionsOf(protocol: "KIP-98" | "KIP-890", others: Record<st
   })
 }
 
-export const transactions = transactionsOf("KIP-98")
+export const transactions = createTransactionSubject("KIP-98")
 
 /** As a client does, it falls back to KIP-98 where the cluster lacks KIP-890. */
-export const kip890 = transactionsOf("KIP-890")
+export const kip890 = createTransactionSubject("KIP-890")

@@ -1,17 +1,17 @@
-import type { Attempt, Finding, Outcome } from "../finding.ts"
+import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { compareReplicas, eagerCompaction, hasOffset, pauseFollower } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
 /** A follower assumes that a leader epoch starts at the first batch that it gets, even if the cleaner has removed earlier ones. */
-export const compactedEpoch: Finding<Outcome> = {
+export const compactedEpoch: ReproducibleFinding<FindingResult> = {
   says: "A replica keeps an uncommitted record, because compaction has removed the start of the next leader epoch.",
   control: "only the control topic, which is not compacted",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => runSteps(fixture, attempt)),
 }
 
-async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+async function runSteps(fixture: KafkaFixture, { isControl, say }: FindingRunOptions): Promise<readonly KeyedTopic[]> {
   const { cluster } = fixture
   const compacted = isControl ? [] : [new KeyedTopic(fixture, "compacted")]
   const topics = [...compacted, new KeyedTopic(fixture, "control")]

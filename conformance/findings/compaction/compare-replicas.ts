@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import type { Attempt, Outcome } from "../finding.ts"
+import type { FindingResult, FindingRunOptions } from "../finding.ts"
 import { type KafkaFixture, withFixture } from "../fixture.ts"
 import type { KeyedTopic } from "./keyed-topic.ts"
 
@@ -28,17 +28,17 @@ export async function pauseFollower({ cluster }: KafkaFixture, broker: number): 
 
 /** Runs steps on three brokers, of which broker 1 is the controller. Then each broker leads in turn, and a consumer reads the topics. */
 export function compareReplicas(
-  attempt: Attempt,
-  play: (fixture: KafkaFixture) => Promise<readonly KeyedTopic[]>,
-): Promise<Outcome> {
+  attempt: FindingRunOptions,
+  runSteps: (fixture: KafkaFixture) => Promise<readonly KeyedTopic[]>,
+): Promise<FindingResult> {
   const plan = { brokers, controllers: [1], settings }
   return withFixture(attempt, plan, async (fixture) => {
-    const rows = await Promise.all((await play(fixture)).map(readFromEach))
+    const rows = await Promise.all((await runSteps(fixture)).map(readFromEach))
     const diverged = rows.filter(([, ...reads]) => new Set(reads).size > 1).map(([topic]) => topic)
     const head = ["read_committed, from", ...brokers.map((broker) => `broker ${broker}`)]
     return {
-      isBroken: diverged.length > 0,
-      logs: [head, ...rows].map(line),
+      isViolated: diverged.length > 0,
+      logs: [head, ...rows].map(formatRow),
       result: [diverged.length > 0 ? `In-sync replicas disagree on: ${diverged.join(", ")}.` : "All replicas agree."],
     }
   })
@@ -53,7 +53,7 @@ async function readFromEach(topic: KeyedTopic): Promise<readonly string[]> {
   return row
 }
 
-const line = (cells: readonly string[]): string =>
+const formatRow = (cells: readonly string[]): string =>
   cells
     .map((cell, index) => cell.padEnd(index === 0 ? 28 : 20))
     .join("")

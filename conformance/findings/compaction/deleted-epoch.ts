@@ -1,35 +1,35 @@
 import { waitFor } from "../../../src/real-servers/waiting.ts"
-import type { Attempt, Finding, Outcome } from "../finding.ts"
+import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
-import { batchesAt } from "../partition-view.ts"
-import { succeeds } from "../scripted-producer.ts"
+import { readLogFile } from "../partition-view.ts"
+import { requireOk } from "../scripted-producer.ts"
 import { compareReplicas, pauseFollower } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
 const coordinator = 1
 
 /** Deleting records moves the start of the oldest leader epoch, and with it the offset to which a former leader truncates. */
-export const deletedEpoch: Finding<Outcome> = {
+export const deletedEpoch: ReproducibleFinding<FindingResult> = {
   says: "A replica keeps a transaction open, because the start of the next leader epoch was deleted.",
   control: "only the control topic, whose records are not deleted",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => runSteps(fixture, attempt)),
 }
 
-async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+async function runSteps(fixture: KafkaFixture, { isControl, say }: FindingRunOptions): Promise<readonly KeyedTopic[]> {
   const { cluster } = fixture
   const deleted = isControl ? [] : [new KeyedTopic(fixture, "deleted")]
   const topics = [...deleted, new KeyedTopic(fixture, "control")]
   const untilSecondBatch = (broker: number): Promise<unknown> =>
     waitFor(`offset 1 on broker ${broker}`, () =>
-      topics.every(({ name }) => batchesAt(cluster, broker, `${name}-0`)?.[1]),
+      topics.every(({ name }) => readLogFile(cluster, broker, `${name}-0`)?.[1]),
     )
 
   say("broker 2 leads, and broker 3 follows; write a=1 at offset 0")
   await fixture.admin.createTopic("__transaction_state", [coordinator])
   for (const topic of topics) {
     await fixture.admin.createTopic(topic.name, [2, 3])
-    await succeeds("the producer", topic.producer.init(coordinator))
+    await requireOk("the producer", topic.producer.init(coordinator))
     await topic.write(2, "a=1")
   }
 
@@ -42,7 +42,7 @@ async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise
   await unacknowledged
 
   say("broker 3 leads; the abort marker gets offset 1; write a=2; delete the records below offset 2")
-  for (const { producer } of topics) await succeeds("the abort", producer.end(coordinator, "abort"))
+  for (const { producer } of topics) await requireOk("the abort", producer.end(coordinator, "abort"))
   await untilSecondBatch(3)
   for (const topic of topics) await topic.write(3, "a=2")
   const partitions = [{ partitionIndex: 0, offset: 2 }]

@@ -10,8 +10,8 @@ import {
   produce,
 } from "../../../src/wire/recorder/kafka/calls/logs.ts"
 import type { KafkaFixture } from "../fixture.ts"
-import { PartitionView } from "../partition-view.ts"
-import { ScriptedProducer, succeeds } from "../scripted-producer.ts"
+import { PartitionObserver } from "../partition-view.ts"
+import { requireOk, ScriptedProducer } from "../scripted-producer.ts"
 
 type Produce = ReturnType<typeof produce>
 type Fetched = KafkaResponses["Fetch"]["responses"][number]["partitions"][number]
@@ -24,13 +24,13 @@ export class KeyedTopic {
   readonly name: string
   readonly producer: ScriptedProducer
   readonly #fixture: KafkaFixture
-  readonly #view: PartitionView
+  readonly #view: PartitionObserver
 
   constructor(fixture: KafkaFixture, name: string) {
     this.name = name
     this.producer = new ScriptedProducer(fixture.client(), name, "KIP-890")
     this.#fixture = fixture
-    this.#view = new PartitionView(fixture.cluster, name, [])
+    this.#view = new PartitionObserver(fixture.cluster, name, [])
   }
 
   write(leader: number, record: string, acks: ProduceAcks = "all"): Promise<void> {
@@ -100,6 +100,6 @@ export class KeyedTopic {
     const { producer, kind } = only(readBatches(call.request.topicData?.[0]?.partitionData?.[0]?.records ?? null))
     const records = writeBatches([newBatch([{ key, value, timestamp: Date.now() }], { producer, kind })])
     const request = { ...call.request, topicData: [{ name: this.name, partitionData: [{ index: 0, records }] }] }
-    return succeeds(record, this.producer.ask(leader, { ...call, request }, "send"))
+    return requireOk(record, this.producer.ask(leader, { ...call, request }, "send"))
   }
 }

@@ -1,7 +1,7 @@
 import { isData, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import type { Attempt, Finding, Outcome } from "../finding.ts"
+import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
-import { succeeds } from "../scripted-producer.ts"
+import { requireOk } from "../scripted-producer.ts"
 import { compareReplicas, eagerCompaction, hasOffset } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
@@ -19,8 +19,8 @@ const transactional =
   (record: string): Step =>
   (topic) =>
     topic.writeInTransaction(leader, record)
-const commit: Step = ({ producer }) => succeeds("the commit", producer.end(leader, "commit"))
-const abort: Step = ({ producer }) => succeeds("the abort", producer.end(leader, "abort"))
+const commit: Step = ({ producer }) => requireOk("the commit", producer.end(leader, "commit"))
+const abort: Step = ({ producer }) => requireOk("the abort", producer.end(leader, "abort"))
 
 /** What each topic gets before, during and after the outage. */
 const scripts: Readonly<Record<string, Script>> = {
@@ -35,11 +35,11 @@ const scripts: Readonly<Record<string, Script>> = {
 }
 
 /** Replicas clean their logs independently, so the leader removes what an absent follower still needs. */
-export const returningKey: Finding<Outcome> = {
+export const returningKey: ReproducibleFinding<FindingResult> = {
   says: "A replica that is down for longer than delete.retention.ms misses a tombstone or a transaction marker.",
   control: "only the control topics, whose delete.retention.ms is longer than the outage",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => runSteps(fixture, attempt)),
 }
 
 const isCompacted = (log: readonly WireBatch[]): boolean => !hasOffset(log, 0)
@@ -50,7 +50,7 @@ const hasOnlyValues = (log: readonly WireBatch[]): boolean =>
 const control = { suffix: "-control", retention: 86_400_000, isClean: isCompacted }
 const shortRetention = { suffix: "", retention: 1000, isClean: hasOnlyValues }
 
-async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+async function runSteps(fixture: KafkaFixture, { isControl, say }: FindingRunOptions): Promise<readonly KeyedTopic[]> {
   const { cluster } = fixture
   const runs = (isControl ? [control] : [shortRetention, control]).flatMap(({ suffix, ...variant }) =>
     Object.entries(scripts).map(([name, script]) => ({
@@ -71,7 +71,7 @@ async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise
     await fixture.admin.createTopic(topic.name, [leader, 2, 3], {
       settings: { ...eagerCompaction, "delete.retention.ms": retention },
     })
-    await succeeds("the producer", topic.producer.init(leader))
+    await requireOk("the producer", topic.producer.init(leader))
   }
   await write("before")
   await untilInSync()

@@ -1,18 +1,18 @@
 import { spawn } from "node:child_process"
 import { join } from "node:path"
 import { createInterface } from "node:readline"
-import { jarsOf } from "../../../src/real-servers/jars.ts"
+import { ensureJars } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"
-import type { KafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
-import type { Settings } from "../../../src/real-servers/server-processes.ts"
+import type { RealKafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
+import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { KafkaAdmin } from "../admin.ts"
-import type { Attempt, Finding } from "../finding.ts"
+import type { FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import { until } from "../fixture.ts"
-import { oneBroker } from "../one-broker.ts"
+import { startOneBroker } from "../one-broker.ts"
 
 /** A consumer of Kafka's Java client, with auto commit off. */
-export interface Member {
+export interface JavaConsumer {
   readonly owned: ReadonlySet<string>
   readonly events: readonly string[]
   set(flag: "poll" | "assigned" | "empty" | "revoked" | "close"): void
@@ -25,23 +25,23 @@ export interface Member {
 /** A group and a topic of two partitions, which have the same name. */
 export interface JavaConsumerGroup {
   readonly name: string
-  readonly cluster: KafkaCluster
-  start(name: string, ...settings: readonly Settings[]): Member
+  readonly cluster: RealKafkaCluster
+  start(name: string, ...settings: readonly ServerProperties[]): JavaConsumer
 }
 
-export interface GroupScript extends Pick<Finding, "says" | "control"> {
+export interface GroupScript extends Pick<ReproducibleFinding, "says" | "control"> {
   /** Returns whether Kafka has violated the property. */
   play(group: JavaConsumerGroup, isControl: boolean): Promise<boolean>
 }
 
 /** One broker, and one process for the consumers of any number of scripts. That process ends with its input. */
-export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "classes">) {
-  const cluster = await oneBroker(attempt, {
+export async function startJavaConsumers(attempt: Pick<FindingRunOptions, "release" | "classes">) {
+  const cluster = await startOneBroker(attempt, {
     "offsets.topic.replication.factor": 1,
     "group.initial.rebalance.delay.ms": 3000,
   })
   const source = join(packageRoot, "conformance/findings/groups/Consumers.java")
-  const { classpath } = await jarsOf(attempt.release)
+  const { classpath } = await ensureJars(attempt.release)
   const java = spawn(javaProgram(), ["-XX:TieredStopAtLevel=1", "-cp", classpath, source], {
     stdio: ["pipe", "pipe", "inherit"],
   })
@@ -51,10 +51,15 @@ export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "cla
     listeners.get(member)?.(words)
   })
 
-  function start(group: string, say: Attempt["say"], name: string, settings: readonly Settings[]): Member {
+  function start(
+    group: string,
+    say: FindingRunOptions["say"],
+    name: string,
+    settings: readonly ServerProperties[],
+  ): JavaConsumer {
     const owned = new Set<string>()
     const events: string[] = []
-    function tell(command: string): void {
+    function sendCommand(command: string): void {
       java.stdin.write(`${group}/${name} ${command}\n`)
     }
     listeners.set(`${group}/${name}`, ([event = "", ...about]) => {
@@ -73,17 +78,17 @@ export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "cla
     }
     const { topics = group, ...all } = Object.assign(usual, ...settings)
     const pairs = Object.entries(all).map((pair) => pair.join("="))
-    tell(`start ${topics} ${pairs.join(" ")}`)
+    sendCommand(`start ${topics} ${pairs.join(" ")}`)
     const sees = (event: string) => until(`${name}: ${event}`, () => events.some((one) => one.startsWith(event)))
     return {
       owned,
       events,
       sees,
-      set: (flag) => tell(`set ${flag}`),
-      clear: (flag) => tell(`clear ${flag}`),
+      set: (flag) => sendCommand(`set ${flag}`),
+      clear: (flag) => sendCommand(`clear ${flag}`),
       owns: (count) => until(`${name} to own ${count}`, () => owned.size === count),
       close() {
-        tell("set close")
+        sendCommand("set close")
         return sees("closed")
       },
     }
@@ -93,7 +98,7 @@ export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "cla
     async play(
       script: GroupScript,
       name: string,
-      { isControl, say }: Pick<Attempt, "isControl" | "say">,
+      { isControl, say }: Pick<FindingRunOptions, "isControl" | "say">,
     ): Promise<boolean> {
       await new KafkaAdmin(cluster, 1).createTopic(name, [1], { partitions: 2 })
       return script.play(
@@ -108,12 +113,12 @@ export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "cla
   }
 }
 
-export const groupFinding = (script: GroupScript): Finding => ({
+export const newGroupFinding = (script: GroupScript): ReproducibleFinding => ({
   ...script,
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
     const consumers = await startJavaConsumers(attempt)
-    const isBroken = await consumers.play(script, "orders", attempt).finally(consumers.close)
-    return { isBroken, logs: [], result: [isBroken ? `Shown: ${script.says}` : "No property was violated."] }
+    const isViolated = await consumers.play(script, "orders", attempt).finally(consumers.close)
+    return { isViolated, logs: [], result: [isViolated ? `Shown: ${script.says}` : "No property was violated."] }
   },
 })

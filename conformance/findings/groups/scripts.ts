@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { errorName } from "../../../src/wire/kafka/errors.ts"
 import { until } from "../fixture.ts"
-import type { GroupScript, JavaConsumerGroup, Member } from "./java-consumers.ts"
+import type { GroupScript, JavaConsumer, JavaConsumerGroup } from "./java-consumers.ts"
 
 const modern = { "group.protocol": "consumer" }
 const classic = { "group.protocol": "classic" }
@@ -13,23 +13,24 @@ const cooperative = {
 const instance = { "group.instance.id": "s" }
 
 /** Whether something happens within five heartbeats of KIP-848, or eight classic ones. */
-const soon = (isSo: () => boolean): Promise<boolean> =>
+const happensSoon = (isSo: () => boolean): Promise<boolean> =>
   waitFor("it", isSo, { seconds: 25, pause: 100 }).catch(() => false)
-const ownedBy = (members: readonly Member[]): readonly string[] => members.flatMap(({ owned }) => [...owned])
-const overlap = (...members: readonly Member[]) => soon(() => new Set(ownedBy(members)).size < ownedBy(members).length)
-const staysUnowned = async (partitions: number, ...members: readonly Member[]) =>
-  !(await soon(() => ownedBy(members).length === partitions))
+const ownedBy = (members: readonly JavaConsumer[]): readonly string[] => members.flatMap(({ owned }) => [...owned])
+const overlap = (...members: readonly JavaConsumer[]) =>
+  happensSoon(() => new Set(ownedBy(members)).size < ownedBy(members).length)
+const staysUnowned = async (partitions: number, ...members: readonly JavaConsumer[]) =>
+  !(await happensSoon(() => ownedBy(members).length === partitions))
 
 async function startAlone(
   { start }: JavaConsumerGroup,
   ...given: Parameters<JavaConsumerGroup["start"]>
-): Promise<Member> {
+): Promise<JavaConsumer> {
   const member = start(...given)
   await member.owns(2)
   return member
 }
 
-function stopPolling(member: Member): Promise<unknown> {
+function stopPolling(member: JavaConsumer): Promise<unknown> {
   member.set("poll")
   return member.sees("waits poll")
 }
@@ -94,7 +95,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
           (await groups()).some((one) => one.groupId === name && one.groupState !== "Empty"),
         )
       const b = start("b", modern)
-      return soon(() => b.events.includes("failed UnknownServerException"))
+      return happensSoon(() => b.events.includes("failed UnknownServerException"))
     },
   },
   "fatal-downgrade": {
@@ -107,7 +108,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
         groupId: group.name,
         members: [{ memberId: "", groupInstanceId: "s" }],
       })
-      return soon(() => a.events.includes("failed GroupIdNotFoundException"))
+      return happensSoon(() => a.events.includes("failed GroupIdNotFoundException"))
     },
   },
   "self-fencing": {
@@ -155,7 +156,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
       await b.close()
       await sleep(7000)
       a.clear("poll")
-      return soon(() => a.events.some((event) => event.startsWith("lost")))
+      return happensSoon(() => a.events.some((event) => event.startsWith("lost")))
     },
   },
   "forgotten-rebalance": {

@@ -1,14 +1,20 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { type Answer, editAnswer, editRequest, type Hooks, type WrongServer } from "../wrong-server.ts"
+import {
+  type EditableResponse,
+  editRequest,
+  editResponse,
+  type FilterHooks,
+  type ServerMutant,
+} from "../wrong-server.ts"
 import { recode } from "./recode.ts"
 
 /** The hooks of a server that changes each successful response to a join. */
-const joining = (change: (answer: Answer<"JoinGroup">) => object) => (): Hooks => ({
-  JoinGroup: editAnswer((answer) => answer.errorCode === 0 && Object.assign(answer, change(answer))),
+const editJoinResponses = (change: (response: EditableResponse<"JoinGroup">) => object) => (): FilterHooks => ({
+  JoinGroup: editResponse((response) => response.errorCode === 0 && Object.assign(response, change(response))),
 })
 
 /** The hooks of a server that refuses commits while their group is in some state. */
-const refusingCommitsWhile = (state: string) => (): Hooks => ({
+const rejectCommitsWhile = (state: string) => (): FilterHooks => ({
   OffsetCommit: editRequest(async (request, { ask }) => {
     const { groups } = await ask("DescribeGroups", { groups: [request.groupId] })
     if (groups[0]?.groupState === state) request.generationIdOrMemberEpoch += 1
@@ -18,20 +24,22 @@ const refusingCommitsWhile = (state: string) => (): Hooks => ({
 const fenced = ["Heartbeat", "SyncGroup", "OffsetCommit"] as const
 
 /** Servers that coordinate classic groups wrongly. */
-export const wrongClassicGroups: readonly WrongServer[] = [
+export const classicGroupMutants: readonly ServerMutant[] = [
   {
     rule: "members-can-join",
     wrong: "allows only one member",
-    hooks: joining(({ members }) => (members.length > 1 ? { errorCode: errorCode("GROUP_MAX_SIZE_REACHED") } : {})),
+    hooks: editJoinResponses(({ members }) =>
+      members.length > 1 ? { errorCode: errorCode("GROUP_MAX_SIZE_REACHED") } : {},
+    ),
   },
   {
     rule: "new-members-get-an-id-first",
     wrong: "lets a member join without an id",
     hooks: () => ({
       async JoinGroup({ request, forward }) {
-        const answer = await forward()
-        request.memberId = answer.memberId
-        return answer.errorCode === errorCode("MEMBER_ID_REQUIRED") ? forward() : answer
+        const response = await forward()
+        request.memberId = response.memberId
+        return response.errorCode === errorCode("MEMBER_ID_REQUIRED") ? forward() : response
       },
     }),
   },
@@ -40,26 +48,30 @@ export const wrongClassicGroups: readonly WrongServer[] = [
     wrong: "accepts heartbeats during a rebalance",
     hooks: recode("REBALANCE_IN_PROGRESS", "NONE", "Heartbeat"),
   },
-  { rule: "generations-rise", wrong: "stays in generation 1", hooks: joining(() => ({ generationId: 1 })) },
+  { rule: "generations-rise", wrong: "stays in generation 1", hooks: editJoinResponses(() => ({ generationId: 1 })) },
   {
     rule: "rebalances-take-one-round",
     wrong: "counts a generation for each member that joins",
-    hooks: joining(({ generationId, members }) => ({ generationId: generationId + Math.max(0, members.length - 1) })),
+    hooks: editJoinResponses(({ generationId, members }) => ({
+      generationId: generationId + Math.max(0, members.length - 1),
+    })),
   },
   {
     rule: "generations-have-one-leader",
     wrong: "makes every member a leader",
-    hooks: joining(({ memberId }) => ({ leader: memberId })),
+    hooks: editJoinResponses(({ memberId }) => ({ leader: memberId })),
   },
   {
     rule: "generations-have-a-common-protocol",
     wrong: "keeps the protocol of the first generation",
-    hooks: joining(() => ({ protocolName: "range" })),
+    hooks: editJoinResponses(() => ({ protocolName: "range" })),
   },
   {
     rule: "leaders-get-all-metadata",
     wrong: "leaves the leader out of its list of members",
-    hooks: joining(({ members, leader }) => ({ members: members.filter(({ memberId }) => memberId !== leader) })),
+    hooks: editJoinResponses(({ members, leader }) => ({
+      members: members.filter(({ memberId }) => memberId !== leader),
+    })),
   },
   {
     rule: "members-need-a-common-protocol",
@@ -100,12 +112,12 @@ export const wrongClassicGroups: readonly WrongServer[] = [
   {
     rule: "members-can-commit",
     wrong: "compares a commit with the last generation",
-    hooks: refusingCommitsWhile("Stable"),
+    hooks: rejectCommitsWhile("Stable"),
   },
   {
     rule: "members-commit-before-they-rejoin",
     wrong: "raises the generation when a rebalance begins",
-    hooks: refusingCommitsWhile("PreparingRebalance"),
+    hooks: rejectCommitsWhile("PreparingRebalance"),
   },
   {
     rule: "commits-wait-for-the-assignment",
@@ -156,7 +168,9 @@ export const wrongClassicGroups: readonly WrongServer[] = [
     rule: "groups-are-described",
     wrong: "describes every group as stable",
     hooks: () => ({
-      DescribeGroups: editAnswer(({ groups }) => groups.map((group) => Object.assign(group, { groupState: "Stable" }))),
+      DescribeGroups: editResponse(({ groups }) =>
+        groups.map((group) => Object.assign(group, { groupState: "Stable" })),
+      ),
     }),
   },
   {

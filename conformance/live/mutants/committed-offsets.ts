@@ -1,22 +1,28 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { type Answer, editAnswer, editRequest, type Request, type WrongServer } from "../wrong-server.ts"
+import {
+  type EditableRequest,
+  type EditableResponse,
+  editRequest,
+  editResponse,
+  type ServerMutant,
+} from "../wrong-server.ts"
 import { recode } from "./recode.ts"
 
-const committed = ({ topics }: Request<"OffsetCommit">) => topics.flatMap((topic) => topic.partitions)
+const committed = ({ topics }: EditableRequest<"OffsetCommit">) => topics.flatMap((topic) => topic.partitions)
 
 /** In whichever shape the version has. */
-const offsetsIn = ({ topics, groups }: Answer<"OffsetFetch">) =>
+const offsetsIn = ({ topics, groups }: EditableResponse<"OffsetFetch">) =>
   [...topics, ...groups.flatMap((group) => group.topics)].flatMap((topic) => topic.partitions)
 
 /** The hooks of a server that changes each offset of a commit before it stores it. */
-const storing = (change: (one: ReturnType<typeof committed>[number]) => object) => () => ({
+const editCommits = (change: (one: ReturnType<typeof committed>[number]) => object) => () => ({
   OffsetCommit: editRequest<"OffsetCommit">((request) =>
     committed(request).map((one) => Object.assign(one, change(one))),
   ),
 })
 
 /** The hooks of a server that returns the last commit of a group whenever the broker has none. */
-function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => boolean): WrongServer["hooks"] {
+function rememberCommits(isKept: (deleted: ReadonlySet<string>, group: string) => boolean): ServerMutant["hooks"] {
   return () => {
     const offsets = new Map<string, bigint>()
     const deleted = new Set<string>()
@@ -26,9 +32,9 @@ function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => bo
           offsets.set(`${request.groupId} ${one.partitionIndex}`, one.committedOffset)
       }),
       DeleteGroups: editRequest(({ groupsNames }) => groupsNames.map((name) => deleted.add(name))),
-      OffsetFetch: editAnswer((answer, { request }) => {
+      OffsetFetch: editResponse((response, { request }) => {
         const group = request.groups.at(-1)?.groupId ?? request.groupId
-        for (const one of isKept(deleted, group) ? offsetsIn(answer) : [])
+        for (const one of isKept(deleted, group) ? offsetsIn(response) : [])
           if (one.committedOffset < 0) one.committedOffset = offsets.get(`${group} ${one.partitionIndex}`) ?? -1n
       }),
     }
@@ -36,7 +42,7 @@ function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => bo
 }
 
 /** Servers that keep the offsets of groups wrongly. */
-export const wrongCommittedOffsets: readonly WrongServer[] = [
+export const committedOffsetMutants: readonly ServerMutant[] = [
   {
     rule: "commits-are-accepted",
     wrong: "takes commits only from members",
@@ -45,21 +51,25 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
   {
     rule: "committed-offsets-are-kept",
     wrong: "keeps 32 bits of an offset",
-    hooks: storing(({ committedOffset }) => ({ committedOffset: committedOffset % 2n ** 32n })),
+    hooks: editCommits(({ committedOffset }) => ({ committedOffset: committedOffset % 2n ** 32n })),
   },
-  { rule: "commit-metadata-is-kept", wrong: "drops the metadata", hooks: storing(() => ({ committedMetadata: "" })) },
+  {
+    rule: "commit-metadata-is-kept",
+    wrong: "drops the metadata",
+    hooks: editCommits(() => ({ committedMetadata: "" })),
+  },
   {
     rule: "commit-leader-epochs-are-kept",
     wrong: "drops the leader epoch",
-    hooks: storing(() => ({ committedLeaderEpoch: -1 })),
+    hooks: editCommits(() => ({ committedLeaderEpoch: -1 })),
   },
   {
     rule: "new-groups-have-no-offsets",
     wrong: "refuses to fetch the offsets of a new group",
     hooks: () => ({
-      OffsetFetch: editAnswer((answer) => {
-        if (offsetsIn(answer).some(({ committedOffset }) => committedOffset >= 0)) return
-        for (const group of [answer, ...answer.groups]) group.errorCode = errorCode("GROUP_ID_NOT_FOUND")
+      OffsetFetch: editResponse((response) => {
+        if (offsetsIn(response).some(({ committedOffset }) => committedOffset >= 0)) return
+        for (const group of [response, ...response.groups]) group.errorCode = errorCode("GROUP_ID_NOT_FOUND")
       }),
     }),
   },
@@ -76,7 +86,7 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
     rule: "groups-are-fetched-together",
     wrong: "gives every group of a request the offsets of the first",
     hooks: () => ({
-      OffsetFetch: editAnswer(({ groups }) => {
+      OffsetFetch: editResponse(({ groups }) => {
         for (const group of groups) group.topics = groups[0]?.topics ?? []
       }),
     }),
@@ -85,7 +95,7 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
     rule: "refused-commits-change-nothing",
     wrong: "stores an offset before it checks the size of the metadata",
     hooks: () => ({
-      OffsetCommit: editAnswer(async (_, { request, forward }) => {
+      OffsetCommit: editResponse(async (_, { request, forward }) => {
         const large = committed(request).filter(({ committedMetadata }) => (committedMetadata ?? "").length > 4096)
         for (const one of large) one.committedMetadata = ""
         if (large.length > 0) await forward()
@@ -100,12 +110,12 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
   {
     rule: "commit-metadata-is-limited",
     wrong: "cuts long metadata short",
-    hooks: storing(({ committedMetadata }) => ({ committedMetadata: committedMetadata?.slice(0, 4096) })),
+    hooks: editCommits(({ committedMetadata }) => ({ committedMetadata: committedMetadata?.slice(0, 4096) })),
   },
   {
     rule: "deleted-topics-lose-their-offsets",
     wrong: "keeps offsets by the name of their topic",
-    hooks: remembering((deleted, group) => !deleted.has(group)),
+    hooks: rememberCommits((deleted, group) => !deleted.has(group)),
   },
   {
     rule: "empty-groups-can-be-deleted",
@@ -115,7 +125,7 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
   {
     rule: "deleted-groups-lose-their-offsets",
     wrong: "keeps the offsets of a deleted group",
-    hooks: remembering((deleted, group) => deleted.has(group)),
+    hooks: rememberCommits((deleted, group) => deleted.has(group)),
   },
   {
     rule: "unknown-groups-cannot-be-deleted",
@@ -125,13 +135,13 @@ export const wrongCommittedOffsets: readonly WrongServer[] = [
   {
     rule: "groups-have-one-coordinator",
     wrong: "leaves the id of the coordinator out of old answers",
-    hooks: () => ({ FindCoordinator: editAnswer((answer) => Object.assign(answer, { nodeId: -1 })) }),
+    hooks: () => ({ FindCoordinator: editResponse((response) => Object.assign(response, { nodeId: -1 })) }),
   },
   {
     rule: "only-the-coordinator-takes-commits",
     wrong: "has a second broker that takes commits too",
     hooks: () => ({
-      Metadata: editAnswer(({ brokers }) =>
+      Metadata: editResponse(({ brokers }) =>
         brokers.push(...brokers.map((one) => ({ ...one, nodeId: one.nodeId + 1 }))),
       ),
       CreateTopics: editRequest(({ topics }) => topics.map((topic) => Object.assign(topic, { replicationFactor: 1 }))),

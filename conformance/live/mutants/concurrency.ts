@@ -2,41 +2,44 @@ import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import { newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
 import {
-  acknowledged,
-  editAnswer,
+  acknowledgedPartitions,
+  type EditableRequest,
   editBatches,
   editRecords,
   editRequest,
-  fetched,
-  type Hooks,
-  type Request,
-  type WrongServer,
-  written,
+  editResponse,
+  type FilterHooks,
+  fetchedPartitions,
+  type ServerMutant,
+  writtenPartitions,
 } from "../wrong-server.ts"
 import { concurrentTransactions } from "./concurrent-transactions.ts"
 
 /** A mutant for the second phase. One that `restarts` is tested with a fault, which sets `hasRestarted`. */
-export interface ConcurrentWrongServer extends Pick<WrongServer, "rule" | "wrong"> {
+export interface ConcurrentServerMutant extends Pick<ServerMutant, "rule" | "wrong"> {
   readonly restarts?: boolean
-  hooks(machine: { readonly hasRestarted: boolean }): Hooks
+  hooks(machine: { readonly hasRestarted: boolean }): FilterHooks
 }
 
-const batchesIn = (request: Request<"Produce">): readonly WireBatch[] =>
-  written(request).flatMap(({ records }) => readBatches(records))
-const valuesIn = (request: Request<"Produce">): readonly string[] =>
+const batchesIn = (request: EditableRequest<"Produce">): readonly WireBatch[] =>
+  writtenPartitions(request).flatMap(({ records }) => readBatches(records))
+const valuesIn = (request: EditableRequest<"Produce">): readonly string[] =>
   batchesIn(request).flatMap(({ records }) => records.map(({ value }) => `${value}`))
-const isPlain = (request: Request<"Produce">): boolean => batchesIn(request).every(({ producer }) => producer.id < 0n)
+const isPlain = (request: EditableRequest<"Produce">): boolean =>
+  batchesIn(request).every(({ producer }) => producer.id < 0n)
 
-const backwards = (batch: WireBatch): WireBatch => ({
+const reverseValues = (batch: WireBatch): WireBatch => ({
   ...batch,
   records: batch.records.map((record, index) => ({ ...record, value: batch.records.at(-1 - index)?.value ?? null })),
 })
 
 /** A hook for fetches that leaves out the records with some values. */
-const hiding = (isHidden: (value: string) => boolean): NonNullable<Hooks["Fetch"]> =>
-  editAnswer((answer) => editRecords(fetched(answer), (record) => (isHidden(`${record.value}`) ? [] : record)))
+const hideRecords = (isHidden: (value: string) => boolean): NonNullable<FilterHooks["Fetch"]> =>
+  editResponse((response) =>
+    editRecords(fetchedPartitions(response), (record) => (isHidden(`${record.value}`) ? [] : record)),
+  )
 
-const logs: readonly ConcurrentWrongServer[] = [
+const logs: readonly ConcurrentServerMutant[] = [
   {
     rule: "acknowledged-records-survive",
     wrong: "loses a write that follows one of another client, and gives it the same offset",
@@ -44,16 +47,16 @@ const logs: readonly ConcurrentWrongServer[] = [
       const last = new Map<unknown, { readonly socket: unknown; readonly baseOffset: number }>()
       return {
         async Produce({ request, socket, forward }) {
-          const index = written(request)[0]?.index ?? 0
+          const index = writtenPartitions(request)[0]?.index ?? 0
           const before = last.get(index)
           last.delete(index)
           if (before !== undefined && before.socket !== socket && isPlain(request))
             return {
               responses: [{ name: request.topicData[0]?.name ?? "", partitionResponses: [{ index, ...before }] }],
             }
-          const answer = await forward()
-          for (const { baseOffset } of acknowledged(answer)) last.set(index, { socket, baseOffset })
-          return answer
+          const response = await forward()
+          for (const { baseOffset } of acknowledgedPartitions(response)) last.set(index, { socket, baseOffset })
+          return response
         },
       }
     },
@@ -68,7 +71,7 @@ const logs: readonly ConcurrentWrongServer[] = [
         Produce: editRequest((request) => {
           if (!machine.hasRestarted) last = [...last, ...valuesIn(request)].slice(-20)
         }),
-        Fetch: hiding((value) => machine.hasRestarted && last.includes(value)),
+        Fetch: hideRecords((value) => machine.hasRestarted && last.includes(value)),
       }
     },
   },
@@ -77,7 +80,7 @@ const logs: readonly ConcurrentWrongServer[] = [
     wrong: "elects no leader after a restart",
     restarts: true,
     hooks: (machine) => ({
-      Metadata: editAnswer(({ topics }) => {
+      Metadata: editResponse(({ topics }) => {
         if (machine.hasRestarted)
           for (const partition of topics.flatMap(({ partitions }) => partitions)) partition.leaderId = -1
       }),
@@ -92,7 +95,7 @@ const logs: readonly ConcurrentWrongServer[] = [
         Produce: editRequest((request) => {
           if (request.acks !== -1) for (const value of valuesIn(request)) reads.set(value, 0)
         }),
-        Fetch: hiding((value) => {
+        Fetch: hideRecords((value) => {
           const before = reads.get(value)
           if (before !== undefined) reads.set(value, before + 1)
           return (before ?? 0) > 0
@@ -104,9 +107,9 @@ const logs: readonly ConcurrentWrongServer[] = [
     rule: "consumers-read-what-was-sent",
     wrong: "writes a batch of three records, and then refuses it",
     hooks: () => ({
-      Produce: editAnswer((answer, { request }) => {
+      Produce: editResponse((response, { request }) => {
         if (isPlain(request) && valuesIn(request).length === 3)
-          for (const partition of acknowledged(answer)) partition.errorCode = errorCode("MESSAGE_TOO_LARGE")
+          for (const partition of acknowledgedPartitions(response)) partition.errorCode = errorCode("MESSAGE_TOO_LARGE")
       }),
     }),
   },
@@ -115,7 +118,7 @@ const logs: readonly ConcurrentWrongServer[] = [
     wrong: "does not know idempotent producers",
     hooks: () => ({
       Produce: editRequest((request) =>
-        editBatches(written(request), (batch) => (batch.kind === "plain" ? newBatch(batch.records) : batch)),
+        editBatches(writtenPartitions(request), (batch) => (batch.kind === "plain" ? newBatch(batch.records) : batch)),
       ),
     }),
   },
@@ -123,7 +126,7 @@ const logs: readonly ConcurrentWrongServer[] = [
     rule: "records-keep-their-order",
     wrong: "stores a batch with acks=1 backwards",
     hooks: () => ({
-      Produce: editRequest((request) => request.acks === -1 || editBatches(written(request), backwards)),
+      Produce: editRequest((request) => request.acks === -1 || editBatches(writtenPartitions(request), reverseValues)),
     }),
   },
   {
@@ -132,10 +135,10 @@ const logs: readonly ConcurrentWrongServer[] = [
     hooks: () => ({
       async Produce({ request, forward }) {
         if (isPlain(request)) return forward()
-        editBatches(written(request), backwards)
-        const answer = await forward()
-        for (const partition of acknowledged(answer)) partition.baseOffset = -1
-        return answer
+        editBatches(writtenPartitions(request), reverseValues)
+        const response = await forward()
+        for (const partition of acknowledgedPartitions(response)) partition.baseOffset = -1
+        return response
       },
     }),
   },
@@ -146,11 +149,11 @@ const logs: readonly ConcurrentWrongServer[] = [
       Produce: editRequest(
         (request) =>
           isPlain(request) &&
-          editBatches(written(request), ({ records }) =>
+          editBatches(writtenPartitions(request), ({ records }) =>
             newBatch([...records, { timestamp: Date.now(), value: "gap" }]),
           ),
       ),
-      Fetch: hiding((value) => value === "gap"),
+      Fetch: hideRecords((value) => value === "gap"),
     }),
   },
   {
@@ -159,9 +162,9 @@ const logs: readonly ConcurrentWrongServer[] = [
     hooks() {
       let leaderEpoch = 0
       return {
-        Fetch: editAnswer((answer) => {
+        Fetch: editResponse((response) => {
           leaderEpoch += 1
-          editBatches(fetched(answer), (batch) => ({ ...batch, leaderEpoch }))
+          editBatches(fetchedPartitions(response), (batch) => ({ ...batch, leaderEpoch }))
         }),
       }
     },
@@ -169,18 +172,20 @@ const logs: readonly ConcurrentWrongServer[] = [
   {
     rule: "polls-go-forward",
     wrong: "sends the batches of a fetch twice",
-    hooks: () => ({ Fetch: editAnswer((answer) => editBatches(fetched(answer), (batch) => [batch, batch])) }),
+    hooks: () => ({
+      Fetch: editResponse((response) => editBatches(fetchedPartitions(response), (batch) => [batch, batch])),
+    }),
   },
   {
     rule: "polls-skip-nothing",
     wrong: "answers a fetch with its newest batch only",
     hooks: () => ({
-      Fetch: editAnswer((answer) => {
-        for (const partition of fetched(answer))
+      Fetch: editResponse((response) => {
+        for (const partition of fetchedPartitions(response))
           partition.records = writeBatches(readBatches(partition.records).slice(-1))
       }),
     }),
   },
 ]
 
-export const concurrentWrongServers: readonly ConcurrentWrongServer[] = [...logs, ...concurrentTransactions]
+export const concurrentServerMutants: readonly ConcurrentServerMutant[] = [...logs, ...concurrentTransactions]

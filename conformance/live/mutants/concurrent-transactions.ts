@@ -1,14 +1,14 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { editAnswer, editBatches, editRequest, fetched, type WrongServer } from "../wrong-server.ts"
+import { editBatches, editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../wrong-server.ts"
 
 /** Mutants for the properties of the second phase about transactions and committed offsets. */
-export const concurrentTransactions: readonly WrongServer[] = [
+export const concurrentTransactions: readonly ServerMutant[] = [
   {
     rule: "only-committed-is-visible",
     wrong: "lists no aborted transactions",
     hooks: () => ({
-      Fetch: editAnswer((answer) => {
-        for (const partition of fetched(answer)) partition.abortedTransactions = []
+      Fetch: editResponse((response) => {
+        for (const partition of fetchedPartitions(response)) partition.abortedTransactions = []
       }),
     }),
   },
@@ -16,8 +16,8 @@ export const concurrentTransactions: readonly WrongServer[] = [
     rule: "one-outcome",
     wrong: "writes an abort marker for each transaction into one partition",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        const partitions = fetched(answer).filter(
+      Fetch: editResponse((response, { request }) => {
+        const partitions = fetchedPartitions(response).filter(
           ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
         )
         editBatches(partitions, (batch) => (batch.kind === "transactional" ? [] : batch))
@@ -28,8 +28,8 @@ export const concurrentTransactions: readonly WrongServer[] = [
     rule: "transactions-end",
     wrong: "never moves the last stable offset beyond a transaction",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        const partitions = fetched(answer).filter(
+      Fetch: editResponse((response, { request }) => {
+        const partitions = fetchedPartitions(response).filter(
           ({ partitionIndex }) => request.isolationLevel === 1 && partitionIndex === 2,
         )
         editBatches(partitions, (batch) => (batch.firstOffset < 5 ? batch : []))
@@ -40,8 +40,8 @@ export const concurrentTransactions: readonly WrongServer[] = [
     rule: "successors-fence",
     wrong: "acknowledges the commit of a fenced producer",
     hooks: () => ({
-      EndTxn: editAnswer((answer) => {
-        if (answer.errorCode === errorCode("PRODUCER_FENCED")) answer.errorCode = 0
+      EndTxn: editResponse((response) => {
+        if (response.errorCode === errorCode("PRODUCER_FENCED")) response.errorCode = 0
       }),
     }),
   },

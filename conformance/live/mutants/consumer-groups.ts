@@ -1,10 +1,10 @@
-import { editAnswer, editRequest, type WrongServer } from "../wrong-server.ts"
+import { editRequest, editResponse, type ServerMutant } from "../wrong-server.ts"
 import { recode } from "./recode.ts"
 
 const fenced = ["ConsumerGroupHeartbeat", "OffsetCommit"] as const
 
 /** Servers that coordinate groups of KIP-848 wrongly. */
-export const wrongConsumerGroups: readonly WrongServer[] = [
+export const consumerGroupMutants: readonly ServerMutant[] = [
   {
     rule: "consumer-heartbeats-are-accepted",
     wrong: "wants the rebalance timeout in every heartbeat",
@@ -19,15 +19,17 @@ export const wrongConsumerGroups: readonly WrongServer[] = [
     rule: "member-epochs-never-fall",
     wrong: "leaves the epoch out of an answer without an assignment",
     hooks: () => ({
-      ConsumerGroupHeartbeat: editAnswer((answer) => answer.assignment ?? Object.assign(answer, { memberEpoch: 0 })),
+      ConsumerGroupHeartbeat: editResponse(
+        (response) => response.assignment ?? Object.assign(response, { memberEpoch: 0 }),
+      ),
     }),
   },
   {
     rule: "consumers-get-an-epoch-at-once",
     wrong: "answers a join with the epoch of the request",
     hooks: () => ({
-      ConsumerGroupHeartbeat: editAnswer(
-        (answer, { request }) => request.memberEpoch === 0 && Object.assign(answer, { memberEpoch: 0 }),
+      ConsumerGroupHeartbeat: editResponse(
+        (response, { request }) => request.memberEpoch === 0 && Object.assign(response, { memberEpoch: 0 }),
       ),
     }),
   },
@@ -42,7 +44,7 @@ export const wrongConsumerGroups: readonly WrongServer[] = [
     rule: "every-partition-gets-an-owner",
     wrong: "assigns only the partitions that the topic had at first",
     hooks: () => ({
-      ConsumerGroupHeartbeat: editAnswer(({ assignment }) => {
+      ConsumerGroupHeartbeat: editResponse(({ assignment }) => {
         for (const topic of assignment?.topicPartitions ?? [])
           topic.partitions = topic.partitions.filter((one) => one < 2)
       }),
@@ -56,9 +58,9 @@ export const wrongConsumerGroups: readonly WrongServer[] = [
       return {
         async ConsumerGroupHeartbeat({ request: { memberId, memberEpoch }, forward }) {
           if (memberEpoch > 0 && owners.has(memberId)) return { memberId, memberEpoch }
-          const answer = await forward()
-          if (answer.assignment?.topicPartitions.length) owners.add(memberId)
-          return answer
+          const response = await forward()
+          if (response.assignment?.topicPartitions.length) owners.add(memberId)
+          return response
         },
       }
     },
@@ -92,7 +94,7 @@ export const wrongConsumerGroups: readonly WrongServer[] = [
     rule: "consumers-are-described",
     wrong: "describes members without their partitions",
     hooks: () => ({
-      ConsumerGroupDescribe: editAnswer(({ groups }) => {
+      ConsumerGroupDescribe: editResponse(({ groups }) => {
         for (const { assignment } of groups.flatMap(({ members }) => members)) assignment.topicPartitions = []
       }),
     }),

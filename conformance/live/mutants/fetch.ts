@@ -1,27 +1,29 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import type { WireRecord } from "../../../src/wire/kafka/records/batch.ts"
 import {
-  editAnswer,
   editBatches,
   editRecords,
   editRequest,
-  fetched,
-  type Hooks,
-  type WrongServer,
+  editResponse,
+  type FilterHooks,
+  fetchedPartitions,
+  type ServerMutant,
 } from "../wrong-server.ts"
-import { swapError, wanted } from "./log-hooks.ts"
+import { fetchRequestPartitions, swapError } from "./log-hooks.ts"
 
-type Part = ReturnType<typeof fetched>[number]
+type Part = ReturnType<typeof fetchedPartitions>[number]
 
-const withParts = (edit: (part: Part) => unknown) => (): Hooks => ({
-  Fetch: editAnswer((answer) => fetched(answer).map(edit)),
+const withParts = (edit: (part: Part) => unknown) => (): FilterHooks => ({
+  Fetch: editResponse((response) => fetchedPartitions(response).map(edit)),
 })
 
-const withRecords = (change: (record: WireRecord) => Partial<WireRecord>) => (): Hooks => ({
-  Fetch: editAnswer((answer) => editRecords(fetched(answer), (record) => ({ ...record, ...change(record) }))),
+const withRecords = (change: (record: WireRecord) => Partial<WireRecord>) => (): FilterHooks => ({
+  Fetch: editResponse((response) =>
+    editRecords(fetchedPartitions(response), (record) => ({ ...record, ...change(record) })),
+  ),
 })
 
-export const wrongFetch: readonly WrongServer[] = [
+export const fetchMutants: readonly ServerMutant[] = [
   {
     rule: "logs-can-be-read",
     wrong: "calls the end of a log out of range",
@@ -33,9 +35,9 @@ export const wrongFetch: readonly WrongServer[] = [
     rule: "records-are-read-in-order",
     wrong: "skips the batch in which the offset lies",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        const from = wanted(request)[0]?.fetchOffset ?? 0
-        editBatches(fetched(answer), (batch) => (batch.firstOffset < from ? [] : batch))
+      Fetch: editResponse((response, { request }) => {
+        const from = fetchRequestPartitions(request)[0]?.fetchOffset ?? 0
+        editBatches(fetchedPartitions(response), (batch) => (batch.firstOffset < from ? [] : batch))
       }),
     }),
   },
@@ -59,8 +61,9 @@ export const wrongFetch: readonly WrongServer[] = [
     rule: "fetches-make-progress",
     wrong: "cuts its answer at the limit, even inside the first batch",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        for (const part of fetched(answer)) part.records = part.records?.subarray(0, request.maxBytes) ?? null
+      Fetch: editResponse((response, { request }) => {
+        for (const part of fetchedPartitions(response))
+          part.records = part.records?.subarray(0, request.maxBytes) ?? null
       }),
     }),
   },
@@ -70,7 +73,7 @@ export const wrongFetch: readonly WrongServer[] = [
     hooks: () => ({
       Fetch: editRequest((request) => {
         request.maxBytes = 1 << 20
-        for (const part of wanted(request)) part.partitionMaxBytes = 1 << 20
+        for (const part of fetchRequestPartitions(request)) part.partitionMaxBytes = 1 << 20
       }),
     }),
   },
@@ -98,8 +101,8 @@ export const wrongFetch: readonly WrongServer[] = [
     rule: "each-partition-returns-its-records",
     wrong: "numbers the partitions of an answer by their place",
     hooks: () => ({
-      Fetch: editAnswer((answer) => {
-        const parts = fetched(answer)
+      Fetch: editResponse((response) => {
+        const parts = fetchedPartitions(response)
         if (parts.length > 1) for (const [at, part] of parts.entries()) part.partitionIndex = at
       }),
     }),
@@ -113,8 +116,8 @@ export const wrongFetch: readonly WrongServer[] = [
     rule: "sessions-deliver-new-records",
     wrong: "opens sessions, and answers only for the partitions that a request names",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        if (request.topics.length === 0) answer.responses = []
+      Fetch: editResponse((response, { request }) => {
+        if (request.topics.length === 0) response.responses = []
       }),
     }),
   },

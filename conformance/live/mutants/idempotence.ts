@@ -1,12 +1,19 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { editAnswer, type Hooks, type WrongServer } from "../wrong-server.ts"
-import { afterWrite, misnaming, type NumberedWrite, overlooking, refuse, writeAnyway } from "./producer-hooks.ts"
+import { editResponse, type FilterHooks, type ServerMutant } from "../wrong-server.ts"
+import {
+  afterWrite,
+  type InterceptedWrite,
+  ignoreErrors,
+  refuse,
+  swapProduceError,
+  writeAnyway,
+} from "./producer-hooks.ts"
 
 const outOfOrder = "OUT_OF_ORDER_SEQUENCE_NUMBER"
 
 /** Edits the responses to batches that the broker has accepted. `before` holds those that it accepted earlier under the same key. */
-function afterAccepted(edit: (write: NumberedWrite, before: readonly NumberedWrite[]) => unknown): Hooks {
-  const accepted = new Map<string, readonly NumberedWrite[]>()
+function afterAccepted(edit: (write: InterceptedWrite, before: readonly InterceptedWrite[]) => unknown): FilterHooks {
+  const accepted = new Map<string, readonly InterceptedWrite[]>()
   return afterWrite((write) => {
     if (write.answer.errorCode !== 0) return
     const before = accepted.get(write.key) ?? []
@@ -15,12 +22,12 @@ function afterAccepted(edit: (write: NumberedWrite, before: readonly NumberedWri
   })
 }
 
-const firstValue = ({ batch }: NumberedWrite): string => `${batch.records[0]?.value}`
+const firstValue = ({ batch }: InterceptedWrite): string => `${batch.records[0]?.value}`
 
-const afterResent = (edit: (write: NumberedWrite) => unknown): Hooks =>
+const afterResent = (edit: (write: InterceptedWrite) => unknown): FilterHooks =>
   afterAccepted((write, before) => before.map(firstValue).includes(firstValue(write)) && edit(write))
 
-export const wrongIdempotence: readonly WrongServer[] = [
+export const idempotenceMutants: readonly ServerMutant[] = [
   {
     rule: "producers-get-an-id",
     wrong: "offers old versions of InitProducerId, and fails on them",
@@ -71,11 +78,11 @@ export const wrongIdempotence: readonly WrongServer[] = [
     wrong: "answers a batch that is sent again with DUPLICATE_SEQUENCE_NUMBER",
     hooks: () => afterResent((write) => refuse(write, "DUPLICATE_SEQUENCE_NUMBER")),
   },
-  { rule: "sequence-gaps-are-refused", wrong: "writes batches in any order", hooks: () => overlooking(outOfOrder) },
+  { rule: "sequence-gaps-are-refused", wrong: "writes batches in any order", hooks: () => ignoreErrors(outOfOrder) },
   {
     rule: "wrong-sequences-are-out-of-order",
     wrong: "calls a batch after a gap invalid",
-    hooks: () => misnaming(outOfOrder, "INVALID_RECORD"),
+    hooks: () => swapProduceError(outOfOrder, "INVALID_RECORD"),
   },
   {
     rule: "unknown-producers-may-begin-late",
@@ -93,11 +100,11 @@ export const wrongIdempotence: readonly WrongServer[] = [
     wrong: "takes only the epoch that InitProducerId has given",
     hooks: () => afterWrite((write) => write.batch.producer.epoch > 0 && refuse(write, "PRODUCER_FENCED")),
   },
-  { rule: "old-epochs-are-refused", wrong: "ignores epochs", hooks: () => overlooking("INVALID_PRODUCER_EPOCH") },
+  { rule: "old-epochs-are-refused", wrong: "ignores epochs", hooks: () => ignoreErrors("INVALID_PRODUCER_EPOCH") },
   {
     rule: "old-epochs-are-invalid",
     wrong: "answers an old epoch with PRODUCER_FENCED, as Kafka did before 2.7",
-    hooks: () => misnaming("INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED"),
+    hooks: () => swapProduceError("INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED"),
   },
   {
     rule: "epochs-count-by-partition",
@@ -117,7 +124,7 @@ export const wrongIdempotence: readonly WrongServer[] = [
     hooks() {
       const trimmed = new Set<string>()
       return {
-        DeleteRecords: editAnswer(({ topics }) => topics.map(({ name }) => trimmed.add(name))),
+        DeleteRecords: editResponse(({ topics }) => topics.map(({ name }) => trimmed.add(name))),
         ...afterWrite(
           (write) =>
             trimmed.has(write.topic) && write.batch.producer.sequence > 0 && refuse(write, "UNKNOWN_PRODUCER_ID"),

@@ -1,29 +1,29 @@
-import type { WrongServer } from "../wrong-server.ts"
-import { wrongClassicGroups } from "./classic-groups.ts"
-import { wrongCommittedOffsets } from "./committed-offsets.ts"
-import { wrongConsumerGroups } from "./consumer-groups.ts"
-import { wrongFetch } from "./fetch.ts"
-import { wrongIdempotence } from "./idempotence.ts"
-import { wrongIsolation } from "./isolation.ts"
-import { wrongMetadata } from "./metadata.ts"
-import { wrongOffsets } from "./offsets.ts"
-import { wrongProduce } from "./produce.ts"
-import { wrongProtocol } from "./protocol.ts"
-import { wrongTopics } from "./topics.ts"
-import { wrongTransactions } from "./transactions.ts"
+import type { ServerMutant } from "../wrong-server.ts"
+import { classicGroupMutants } from "./classic-groups.ts"
+import { committedOffsetMutants } from "./committed-offsets.ts"
+import { consumerGroupMutants } from "./consumer-groups.ts"
+import { fetchMutants } from "./fetch.ts"
+import { idempotenceMutants } from "./idempotence.ts"
+import { isolationMutants } from "./isolation.ts"
+import { metadataMutants } from "./metadata.ts"
+import { offsetMutants } from "./offsets.ts"
+import { produceMutants } from "./produce.ts"
+import { protocolMutants } from "./protocol.ts"
+import { topicMutants } from "./topics.ts"
+import { transactionMutants } from "./transactions.ts"
 
 /** At least one for each rule of the Kafka model. */
-export const wrongServers: readonly WrongServer[] = [
-  ...wrongProtocol,
-  ...wrongMetadata,
-  ...wrongTopics,
-  ...wrongProduce,
-  ...wrongFetch,
-  ...wrongOffsets,
-  ...wrongIsolation,
-  ...wrongIdempotence,
-  ...wrongTransactions,
-  ...wrongCommittedOffsets,
-  ...wrongClassicGroups,
-  ...wrongConsumerGroups,
+export const serverMutants: readonly ServerMutant[] = [
+  ...protocolMutants,
+  ...metadataMutants,
+  ...topicMutants,
+  ...produceMutants,
+  ...fetchMutants,
+  ...offsetMutants,
+  ...isolationMutants,
+  ...idempotenceMutants,
+  ...transactionMutants,
+  ...committedOffsetMutants,
+  ...classicGroupMutants,
+  ...consumerGroupMutants,
 ]

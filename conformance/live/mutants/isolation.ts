@@ -1,13 +1,13 @@
 import { readBatches } from "../../../src/wire/kafka/records.ts"
-import { editAnswer, editRequest, fetched, type WrongServer } from "../wrong-server.ts"
+import { editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../wrong-server.ts"
 
-export const wrongIsolation: readonly WrongServer[] = [
+export const isolationMutants: readonly ServerMutant[] = [
   {
     rule: "aborted-records-stay-hidden",
     wrong: "leaves out the list of aborted transactions when a limit cuts its answer short",
     hooks: () => ({
-      Fetch: editAnswer((answer, { request }) => {
-        if (request.maxBytes < 1000) for (const part of fetched(answer)) part.abortedTransactions = []
+      Fetch: editResponse((response, { request }) => {
+        if (request.maxBytes < 1000) for (const part of fetchedPartitions(response)) part.abortedTransactions = []
       }),
     }),
   },
@@ -20,8 +20,8 @@ export const wrongIsolation: readonly WrongServer[] = [
     rule: "transactional-records-are-read",
     wrong: "reports every transaction as aborted",
     hooks: () => ({
-      Fetch: editAnswer((answer) => {
-        for (const part of fetched(answer))
+      Fetch: editResponse((response) => {
+        for (const part of fetchedPartitions(response))
           part.abortedTransactions = readBatches(part.records).map(({ producer, firstOffset }) => ({
             producerId: producer.id,
             firstOffset,

@@ -1,20 +1,24 @@
 import { errorCode, errorName } from "../../../src/wire/kafka/errors.ts"
 import type { Api } from "../../../src/wire/kafka/messages.ts"
-import { type Answer, editAnswer, type Hook, type Request } from "../wrong-server.ts"
+import { type EditableRequest, type EditableResponse, editResponse, type FilterHook } from "../wrong-server.ts"
 
 /** The partitions of all topics in a fetch, in ListOffsets, in its response, and in the response to Metadata. */
-export const wanted = ({ topics }: Request<"Fetch">) => topics.flatMap((topic) => topic.partitions)
-export const sought = ({ topics }: Request<"ListOffsets">) => topics.flatMap((topic) => topic.partitions)
-export const listed = ({ topics }: Answer<"ListOffsets">) => topics.flatMap((topic) => topic.partitions)
-export const described = ({ topics }: Answer<"Metadata">) => topics.flatMap((topic) => topic.partitions)
+export const fetchRequestPartitions = ({ topics }: EditableRequest<"Fetch">) =>
+  topics.flatMap((topic) => topic.partitions)
+export const offsetRequestPartitions = ({ topics }: EditableRequest<"ListOffsets">) =>
+  topics.flatMap((topic) => topic.partitions)
+export const offsetResponsePartitions = ({ topics }: EditableResponse<"ListOffsets">) =>
+  topics.flatMap((topic) => topic.partitions)
+export const metadataPartitions = ({ topics }: EditableResponse<"Metadata">) =>
+  topics.flatMap((topic) => topic.partitions)
 
 /** Puts another error, or with "NONE" a success, in place of an error anywhere in a response. */
-export function swapError<A extends Api>(from: string, to: string): Hook<A> {
+export function swapError<A extends Api>(from: string, to: string): FilterHook<A> {
   const swap = (value: unknown): void => {
     if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return
     if ("errorCode" in value && errorName(Number(value.errorCode)) === from)
       value.errorCode = to === "NONE" ? 0 : errorCode(to as Parameters<typeof errorCode>[0])
     for (const inner of Object.values(value)) swap(inner)
   }
-  return editAnswer<A>(swap)
+  return editResponse<A>(swap)
 }

@@ -1,17 +1,17 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import { apis } from "../../../src/wire/kafka/messages.ts"
-import { editAnswer, type WrongServer } from "../wrong-server.ts"
-import { described, swapError } from "./log-hooks.ts"
+import { editResponse, type ServerMutant } from "../wrong-server.ts"
+import { metadataPartitions, swapError } from "./log-hooks.ts"
 
 /** The client connects, and waits for a topic, in newer versions. So these servers get that far. */
 const isOld = (version: number): boolean => version < 8
 
-export const wrongMetadata: readonly WrongServer[] = [
+export const metadataMutants: readonly ServerMutant[] = [
   {
     rule: "any-broker-describes-the-topic",
     wrong: "lists only the first partition in old versions",
     hooks: () => ({
-      Metadata: editAnswer(({ topics }, { version }) => {
+      Metadata: editResponse(({ topics }, { version }) => {
         if (isOld(version)) for (const { partitions } of topics) partitions.splice(1)
       }),
     }),
@@ -19,7 +19,7 @@ export const wrongMetadata: readonly WrongServer[] = [
   {
     rule: "any-broker-lists-all-brokers",
     wrong: "lists no brokers in old versions",
-    hooks: () => ({ Metadata: editAnswer(({ brokers }, { version }) => isOld(version) && brokers.splice(0)) }),
+    hooks: () => ({ Metadata: editResponse(({ brokers }, { version }) => isOld(version) && brokers.splice(0)) }),
   },
   {
     rule: "brokers-name-the-same-leaders",
@@ -27,11 +27,11 @@ export const wrongMetadata: readonly WrongServer[] = [
     hooks: () => {
       let answers = 0
       return {
-        Metadata: editAnswer((answer, { version }) => {
+        Metadata: editResponse((response, { version }) => {
           answers += 1
           const id = answers
           if (isOld(version))
-            for (const part of described(answer))
+            for (const part of metadataPartitions(response))
               Object.assign(part, { leaderId: id, isrNodes: [id], replicaNodes: [id] })
         }),
       }
@@ -40,7 +40,9 @@ export const wrongMetadata: readonly WrongServer[] = [
   {
     rule: "leaders-are-in-sync-replicas",
     wrong: "does not fill in the ISR",
-    hooks: () => ({ Metadata: editAnswer((answer) => described(answer).map(({ isrNodes }) => isrNodes.splice(0))) }),
+    hooks: () => ({
+      Metadata: editResponse((response) => metadataPartitions(response).map(({ isrNodes }) => isrNodes.splice(0))),
+    }),
   },
   {
     rule: "missing-topics-are-unknown",
@@ -51,8 +53,8 @@ export const wrongMetadata: readonly WrongServer[] = [
     rule: "api-versions-agree",
     wrong: "has a table of its own for old versions of ApiVersions",
     hooks: () => ({
-      ApiVersions: editAnswer((answer, { version }) => {
-        if (version < 3) answer.apiKeys = answer.apiKeys.filter(({ apiKey }) => apiKey !== apis.DeleteRecords.key)
+      ApiVersions: editResponse((response, { version }) => {
+        if (version < 3) response.apiKeys = response.apiKeys.filter(({ apiKey }) => apiKey !== apis.DeleteRecords.key)
       }),
     }),
   },

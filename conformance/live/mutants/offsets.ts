@@ -1,27 +1,33 @@
-import { type Answer, editAnswer, editRequest, type Hooks, type WrongServer } from "../wrong-server.ts"
-import { listed, sought, swapError } from "./log-hooks.ts"
+import {
+  type EditableResponse,
+  editRequest,
+  editResponse,
+  type FilterHooks,
+  type ServerMutant,
+} from "../wrong-server.ts"
+import { offsetRequestPartitions, offsetResponsePartitions, swapError } from "./log-hooks.ts"
 
-type Part = Answer<"ListOffsets">["topics"][number]["partitions"][number]
+type Part = EditableResponse<"ListOffsets">["topics"][number]["partitions"][number]
 
 const latest = -1
 const earliest = -2
 const largestTime = -3
 
 /** Changes the responses to those requests whose time passes a test. */
-const withOffsets = (isMeant: (time: number) => boolean, change: (part: Part) => Partial<Part>) => (): Hooks => ({
-  ListOffsets: editAnswer((answer, { request }) => {
-    if (sought(request).every(({ timestamp }) => isMeant(timestamp)))
-      for (const part of listed(answer)) Object.assign(part, change(part))
+const withOffsets = (isMeant: (time: number) => boolean, change: (part: Part) => Partial<Part>) => (): FilterHooks => ({
+  ListOffsets: editResponse((response, { request }) => {
+    if (offsetRequestPartitions(request).every(({ timestamp }) => isMeant(timestamp)))
+      for (const part of offsetResponsePartitions(response)) Object.assign(part, change(part))
   }),
 })
 
-const withCuts = (change: (offset: number) => number) => (): Hooks => ({
+const withCuts = (change: (offset: number) => number) => (): FilterHooks => ({
   DeleteRecords: editRequest(({ topics }) => {
     for (const part of topics.flatMap(({ partitions }) => partitions)) part.offset = change(part.offset)
   }),
 })
 
-export const wrongOffsets: readonly WrongServer[] = [
+export const offsetMutants: readonly ServerMutant[] = [
   {
     rule: "latest-offset-follows-all-records",
     wrong: "gives the offset of the last record as the latest",
@@ -51,7 +57,7 @@ export const wrongOffsets: readonly WrongServer[] = [
     wrong: "looks for the first record after a time",
     hooks: () => ({
       ListOffsets: editRequest((request) => {
-        for (const part of sought(request)) if (part.timestamp >= 0) part.timestamp += 1
+        for (const part of offsetRequestPartitions(request)) if (part.timestamp >= 0) part.timestamp += 1
       }),
     }),
   },
@@ -81,7 +87,7 @@ export const wrongOffsets: readonly WrongServer[] = [
     rule: "deleting-again-changes-nothing",
     wrong: "answers DeleteRecords with the offset of the request",
     hooks: () => ({
-      DeleteRecords: editAnswer(({ topics }, { request }) => {
+      DeleteRecords: editResponse(({ topics }, { request }) => {
         const offset = request.topics[0]?.partitions[0]?.offset ?? -1
         for (const part of topics.flatMap(({ partitions }) => partitions)) if (offset >= 0) part.lowWatermark = offset
       }),

@@ -1,13 +1,13 @@
-import { acknowledged, editAnswer, editRequest, type WrongServer } from "../wrong-server.ts"
+import { acknowledgedPartitions, editRequest, editResponse, type ServerMutant } from "../wrong-server.ts"
 import { swapError } from "./log-hooks.ts"
 
-export const wrongProduce: readonly WrongServer[] = [
+export const produceMutants: readonly ServerMutant[] = [
   {
     rule: "writes-are-appended",
     wrong: "answers each write with offset 0",
     hooks: () => ({
-      Produce: editAnswer((answer) => {
-        for (const part of acknowledged(answer)) part.baseOffset = 0
+      Produce: editResponse((response) => {
+        for (const part of acknowledgedPartitions(response)) part.baseOffset = 0
       }),
     }),
   },
@@ -15,8 +15,8 @@ export const wrongProduce: readonly WrongServer[] = [
     rule: "offsets-have-no-gaps",
     wrong: "counts the offsets of writes from 1",
     hooks: () => ({
-      Produce: editAnswer((answer) => {
-        for (const part of acknowledged(answer)) part.baseOffset += 1
+      Produce: editResponse((response) => {
+        for (const part of acknowledgedPartitions(response)) part.baseOffset += 1
       }),
     }),
   },
@@ -33,8 +33,8 @@ export const wrongProduce: readonly WrongServer[] = [
     rule: "each-partition-gets-its-batch",
     wrong: "answers only the first batch of a request with its offset",
     hooks: () => ({
-      Produce: editAnswer((answer) => {
-        for (const part of acknowledged(answer).slice(1)) part.baseOffset = -1
+      Produce: editResponse((response) => {
+        for (const part of acknowledgedPartitions(response).slice(1)) part.baseOffset = -1
       }),
     }),
   },
@@ -71,7 +71,7 @@ export const wrongProduce: readonly WrongServer[] = [
     rule: "only-leaders-take-writes",
     wrong: "poses as two brokers, and takes each write at both",
     hooks: () => ({
-      Metadata: editAnswer(({ brokers }) =>
+      Metadata: editResponse(({ brokers }) =>
         brokers.push(...brokers.map((one) => ({ ...one, nodeId: one.nodeId + 1 }))),
       ),
       CreateTopics: editRequest(({ topics }) => {

@@ -2,17 +2,23 @@ import { Readable } from "node:stream"
 import type { Api } from "../../../src/wire/kafka/messages.ts"
 import { newBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { writeBatches } from "../../../src/wire/kafka/records.ts"
-import { editAnswer, fetched, type Hook, type Hooks, type WrongServer } from "../wrong-server.ts"
+import {
+  editResponse,
+  type FilterHook,
+  type FilterHooks,
+  fetchedPartitions,
+  type ServerMutant,
+} from "../wrong-server.ts"
 
 const rule = "requests-are-answered"
 const features = ["fetch"]
 
-function unanswering(wrong: string, shows: RegExp, hooks: Hooks): WrongServer {
+function newProtocolMutant(wrong: string, shows: RegExp, hooks: FilterHooks): ServerMutant {
   return { rule, features, wrong, shows, hooks: () => hooks }
 }
 
 /** A hook that sends other bytes in place of the right response, its length and its id. */
-function editBytes<A extends Api>(edit: (bytes: Buffer) => Buffer): Hook<A> {
+function editBytes<A extends Api>(edit: (bytes: Buffer) => Buffer): FilterHook<A> {
   return async ({ forward, bytesOf }) => edit(bytesOf((await forward()) as never))
 }
 
@@ -32,41 +38,43 @@ function* gigabytes(): Generator<Buffer> {
 }
 
 /** Servers that hang, close, or send something that is no response. */
-export const wrongProtocol: readonly WrongServer[] = [
-  unanswering("never answers a write", /no response within/, { Produce: () => "silence" }),
-  unanswering("closes the connection at a write", /closed the connection/, { Produce: () => "close" }),
-  unanswering("stops in the middle of a response", /no response within/, {
+export const protocolMutants: readonly ServerMutant[] = [
+  newProtocolMutant("never answers a write", /no response within/, { Produce: () => "silence" }),
+  newProtocolMutant("closes the connection at a write", /closed the connection/, { Produce: () => "close" }),
+  newProtocolMutant("stops in the middle of a response", /no response within/, {
     Produce: editBytes((bytes) => bytes.subarray(0, -1)),
   }),
-  unanswering("answers in HTTP", /as text: "HTTP"/, { Produce: () => Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n") }),
-  unanswering("announces a negative length", /a message of -1 bytes/, { Produce: () => int32(-1) }),
-  unanswering("streams gigabytes", /2147483647 bytes, above the limit/, {
+  newProtocolMutant("answers in HTTP", /as text: "HTTP"/, {
+    Produce: () => Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n"),
+  }),
+  newProtocolMutant("announces a negative length", /a message of -1 bytes/, { Produce: () => int32(-1) }),
+  newProtocolMutant("streams gigabytes", /2147483647 bytes, above the limit/, {
     Produce({ socket }) {
       Readable.from(gigabytes(), { objectMode: false }).pipe(socket)
       return "silence"
     },
   }),
-  unanswering("answers twice", /which matches no in-flight request/, {
+  newProtocolMutant("answers twice", /which matches no in-flight request/, {
     Produce: editBytes((bytes) => Buffer.concat([bytes, bytes])),
   }),
-  unanswering("answers with a wrong id", /correlation id -7/, {
+  newProtocolMutant("answers with a wrong id", /correlation id -7/, {
     Produce: editBytes((bytes) => withLength(int32(-7), bytes.subarray(8))),
   }),
-  unanswering("answers nonsense", /a message that cannot be read/, {
+  newProtocolMutant("answers nonsense", /a message that cannot be read/, {
     Produce: editBytes((bytes) => withLength(bytes.subarray(4, 8), Buffer.alloc(100, 0xff))),
   }),
   {
-    ...unanswering("sends a field too many", /after the last field: 4/, {
+    ...newProtocolMutant("sends a field too many", /after the last field: 4/, {
       Produce: editBytes((bytes) => withLength(bytes.subarray(4), int32(0))),
     }),
     rule: "answers-end-with-their-last-field",
   },
-  unanswering("leaves the topic out of an answer", /no entry for partition/, {
-    Produce: editAnswer(({ responses }) => responses.pop()),
+  newProtocolMutant("leaves the topic out of an answer", /no entry for partition/, {
+    Produce: editResponse(({ responses }) => responses.pop()),
   }),
-  unanswering("changes the end of a batch, and keeps its CRC", /states the CRC/, {
-    Fetch: editAnswer((answer) =>
-      fetched(answer).map(({ records }) => records?.length && records.fill(0xff, records.length - 1)),
+  newProtocolMutant("changes the end of a batch, and keeps its CRC", /states the CRC/, {
+    Fetch: editResponse((response) =>
+      fetchedPartitions(response).map(({ records }) => records?.length && records.fill(0xff, records.length - 1)),
     ),
   }),
   {
@@ -79,7 +87,9 @@ export const wrongProtocol: readonly WrongServer[] = [
         newBatch([{ value: Buffer.alloc(2 ** 26), timestamp: 0 }], { compression: "gzip" }),
       ])
       return {
-        Fetch: editAnswer((answer) => fetched(answer).map((partition) => Object.assign(partition, { records }))),
+        Fetch: editResponse((response) =>
+          fetchedPartitions(response).map((partition) => Object.assign(partition, { records })),
+        ),
       }
     },
   },

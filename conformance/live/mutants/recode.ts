@@ -1,6 +1,6 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import type { Api } from "../../../src/wire/kafka/messages.ts"
-import { editAnswer, type Hooks } from "../wrong-server.ts"
+import { editResponse, type FilterHooks } from "../wrong-server.ts"
 
 type ErrorName = Parameters<typeof errorCode>[0]
 
@@ -11,7 +11,7 @@ function replace(value: unknown, from: number, to: number): void {
 }
 
 /** The hooks of a server that gives one error in place of another, wherever it is in the responses of some APIs. */
-export function recode(from: ErrorName, to: ErrorName, ...apis: readonly Api[]): () => Hooks {
-  const hook = editAnswer((answer) => replace(answer, errorCode(from), errorCode(to)))
+export function recode(from: ErrorName, to: ErrorName, ...apis: readonly Api[]): () => FilterHooks {
+  const hook = editResponse((response) => replace(response, errorCode(from), errorCode(to)))
   return () => Object.fromEntries(apis.map((api) => [api, hook]))
 }

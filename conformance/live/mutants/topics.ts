@@ -1,18 +1,24 @@
 import { writeBatch } from "../../../src/wire/kafka/records.ts"
-import { editAnswer, editRequest, type Hooks, type Request, type WrongServer } from "../wrong-server.ts"
+import {
+  type EditableRequest,
+  editRequest,
+  editResponse,
+  type FilterHooks,
+  type ServerMutant,
+} from "../wrong-server.ts"
 import { swapError } from "./log-hooks.ts"
 
-type NewTopic = Request<"CreateTopics">["topics"][number]
+type NewTopic = EditableRequest<"CreateTopics">["topics"][number]
 
-const withNewTopics = (change: (topic: NewTopic) => Partial<NewTopic>) => (): Hooks => ({
+const withNewTopics = (change: (topic: NewTopic) => Partial<NewTopic>) => (): FilterHooks => ({
   CreateTopics: editRequest(({ topics }) => topics.map((topic) => Object.assign(topic, change(topic)))),
 })
 
 /** Keeps the first id of each topic, and shows it in place of later ones. */
-function withFirstIds(): Hooks {
+function withFirstIds(): FilterHooks {
   const ids = new Map<string, string>()
   return {
-    Metadata: editAnswer(({ topics }, { version }) => {
+    Metadata: editResponse(({ topics }, { version }) => {
       for (const topic of topics.filter(({ errorCode }) => errorCode === 0 && version >= 10)) {
         topic.topicId = ids.get(topic.name) ?? topic.topicId
         ids.set(topic.name, topic.topicId)
@@ -22,11 +28,11 @@ function withFirstIds(): Hooks {
 }
 
 /** Puts a record into each topic whose name was used before. */
-function withOldRecords(): Hooks {
+function withOldRecords(): FilterHooks {
   const used = new Set<string>()
   const returned = new Set<string>()
   return {
-    CreateTopics: editAnswer(({ topics }) => {
+    CreateTopics: editResponse(({ topics }) => {
       for (const { name, errorCode } of topics) {
         if (errorCode !== 0) continue
         if (used.has(name)) returned.add(name)
@@ -42,7 +48,7 @@ function withOldRecords(): Hooks {
   }
 }
 
-export const wrongTopics: readonly WrongServer[] = [
+export const topicMutants: readonly ServerMutant[] = [
   {
     rule: "topics-can-be-created",
     wrong: "wants three replicas of each topic",

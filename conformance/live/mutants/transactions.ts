@@ -1,27 +1,34 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { type Answer, editAnswer, editRequest, type Hooks, type Request, type WrongServer } from "../wrong-server.ts"
-import { afterWrite, endingWith, misnaming, overlooking, refuse } from "./producer-hooks.ts"
+import {
+  type EditableRequest,
+  type EditableResponse,
+  editRequest,
+  editResponse,
+  type FilterHooks,
+  type ServerMutant,
+} from "../wrong-server.ts"
+import { afterWrite, ignoreErrors, refuse, swapEndTxnError, swapProduceError } from "./producer-hooks.ts"
 
 const invalidState = { errorCode: errorCode("INVALID_TXN_STATE") }
 
 /** Edits the response to an end that follows an end with the same epoch, with no partition or group added in between. */
-function afterRepeatedEnd(edit: (answer: Answer<"EndTxn">) => unknown): Hooks {
+function afterRepeatedEnd(edit: (response: EditableResponse<"EndTxn">) => unknown): FilterHooks {
   const ended = new Map<string, number>()
   const begin = ({ transactionalId }: { readonly transactionalId: string }): boolean => ended.delete(transactionalId)
   return {
     AddPartitionsToTxn: editRequest(begin),
     AddOffsetsToTxn: editRequest(begin),
-    EndTxn: editAnswer((answer, { request: { transactionalId, producerEpoch } }) => {
-      if (answer.errorCode !== 0) return
-      if (ended.get(transactionalId) === producerEpoch) edit(answer)
+    EndTxn: editResponse((response, { request: { transactionalId, producerEpoch } }) => {
+      if (response.errorCode !== 0) return
+      if (ended.get(transactionalId) === producerEpoch) edit(response)
       ended.set(transactionalId, producerEpoch)
     }),
   }
 }
 
-const offsetsIn = ({ topics }: Request<"TxnOffsetCommit">) => topics.flatMap(({ partitions }) => partitions)
+const offsetsIn = ({ topics }: EditableRequest<"TxnOffsetCommit">) => topics.flatMap(({ partitions }) => partitions)
 
-const ofFirstProtocol: readonly WrongServer[] = [
+const ofFirstProtocol: readonly ServerMutant[] = [
   {
     rule: "transactions-accept-writes",
     wrong: "takes only one batch for each partition and epoch",
@@ -50,47 +57,47 @@ const ofFirstProtocol: readonly WrongServer[] = [
   {
     rule: "ends-can-be-repeated",
     wrong: "forgets a transaction when it ends",
-    hooks: () => afterRepeatedEnd((answer) => Object.assign(answer, invalidState)),
+    hooks: () => afterRepeatedEnd((response) => Object.assign(response, invalidState)),
   },
   {
     rule: "outcomes-are-final",
     wrong: "acknowledges an abort after the commit",
-    hooks: () => ({ EndTxn: endingWith("INVALID_TXN_STATE", "NONE") }),
+    hooks: () => ({ EndTxn: swapEndTxnError("INVALID_TXN_STATE", "NONE") }),
   },
   {
     rule: "ends-need-a-transaction",
     wrong: "acknowledges an end without a transaction",
-    hooks: () => ({ EndTxn: endingWith("INVALID_TXN_STATE", "NONE") }),
+    hooks: () => ({ EndTxn: swapEndTxnError("INVALID_TXN_STATE", "NONE") }),
   },
   {
     rule: "writes-need-an-added-partition",
     wrong: "does not ask the coordinator before a write",
-    hooks: () => overlooking("INVALID_TXN_STATE", "TRANSACTION_ABORTABLE"),
+    hooks: () => ignoreErrors("INVALID_TXN_STATE", "TRANSACTION_ABORTABLE"),
   },
   {
     rule: "misplaced-requests-have-an-invalid-state",
     wrong: "calls an end without a transaction an invalid request",
-    hooks: () => ({ EndTxn: endingWith("INVALID_TXN_STATE", "INVALID_REQUEST") }),
+    hooks: () => ({ EndTxn: swapEndTxnError("INVALID_TXN_STATE", "INVALID_REQUEST") }),
   },
   {
     rule: "new-instances-get-a-new-epoch",
     wrong: "answers InitProducerId with the epoch 0 each time",
-    hooks: () => ({ InitProducerId: editAnswer((answer) => Object.assign(answer, { producerEpoch: 0 })) }),
+    hooks: () => ({ InitProducerId: editResponse((response) => Object.assign(response, { producerEpoch: 0 })) }),
   },
   {
     rule: "old-instances-are-fenced",
     wrong: "writes the records of a replaced producer",
-    hooks: () => overlooking("INVALID_PRODUCER_EPOCH"),
+    hooks: () => ignoreErrors("INVALID_PRODUCER_EPOCH"),
   },
   {
     rule: "old-instances-are-fenced",
     wrong: "acknowledges the commit of a replaced producer",
-    hooks: () => ({ EndTxn: endingWith("PRODUCER_FENCED", "NONE") }),
+    hooks: () => ({ EndTxn: swapEndTxnError("PRODUCER_FENCED", "NONE") }),
   },
   {
     rule: "fenced-requests-name-the-epoch",
     wrong: "answers the write of a replaced producer with INVALID_TXN_STATE",
-    hooks: () => misnaming("INVALID_PRODUCER_EPOCH", "INVALID_TXN_STATE"),
+    hooks: () => swapProduceError("INVALID_PRODUCER_EPOCH", "INVALID_TXN_STATE"),
   },
   {
     rule: "offsets-commit-with-their-transaction",
@@ -122,7 +129,7 @@ const ofFirstProtocol: readonly WrongServer[] = [
   },
 ]
 
-const ofKip890: readonly WrongServer[] = [
+const ofKip890: readonly ServerMutant[] = [
   {
     rule: "writes-join-the-transaction",
     wrong: "still waits for AddPartitionsToTxn",
@@ -132,7 +139,7 @@ const ofKip890: readonly WrongServer[] = [
     rule: "offsets-join-the-transaction",
     wrong: "still waits for AddOffsetsToTxn",
     hooks: () => ({
-      TxnOffsetCommit: editAnswer(({ topics }) => {
+      TxnOffsetCommit: editResponse(({ topics }) => {
         for (const partition of topics.flatMap(({ partitions }) => partitions)) Object.assign(partition, invalidState)
       }),
     }),
@@ -141,13 +148,13 @@ const ofKip890: readonly WrongServer[] = [
     rule: "ends-raise-the-epoch",
     wrong: "answers an end with the epoch of its request",
     hooks: () => ({
-      EndTxn: editAnswer((answer, { request: { producerEpoch } }) => Object.assign(answer, { producerEpoch })),
+      EndTxn: editResponse((response, { request: { producerEpoch } }) => Object.assign(response, { producerEpoch })),
     }),
   },
   {
     rule: "repeated-ends-give-the-same-epoch",
     wrong: "fences an end that is sent again",
-    hooks: () => afterRepeatedEnd((answer) => Object.assign(answer, { errorCode: errorCode("PRODUCER_FENCED") })),
+    hooks: () => afterRepeatedEnd((response) => Object.assign(response, { errorCode: errorCode("PRODUCER_FENCED") })),
   },
   {
     rule: "aborts-need-no-transaction",
@@ -165,15 +172,15 @@ const ofKip890: readonly WrongServer[] = [
   {
     rule: "late-writes-are-fenced",
     wrong: "writes records with the epoch of the last transaction",
-    hooks: () => overlooking("INVALID_PRODUCER_EPOCH"),
+    hooks: () => ignoreErrors("INVALID_PRODUCER_EPOCH"),
   },
   {
     rule: "fenced-requests-begin-nothing",
     wrong: "adds the partition of a write before it checks the epoch",
     hooks: () =>
       afterWrite(
-        ({ passing: { request, ask }, batch: { producer }, topic, answer }) =>
-          answer.errorCode === errorCode("INVALID_PRODUCER_EPOCH") &&
+        ({ passing: { request, ask }, batch: { producer }, topic, answer: response }) =>
+          response.errorCode === errorCode("INVALID_PRODUCER_EPOCH") &&
           ask("AddPartitionsToTxn", {
             transactionalId: request.transactionalId ?? "",
             producerId: producer.id,
@@ -187,8 +194,8 @@ const ofKip890: readonly WrongServer[] = [
     wrong: "applies an end with the previous epoch to the open transaction",
     hooks: () => ({
       EndTxn: async ({ request, forward }) => {
-        const answer = await forward()
-        if (answer.errorCode !== errorCode("PRODUCER_FENCED")) return answer
+        const response = await forward()
+        if (response.errorCode !== errorCode("PRODUCER_FENCED")) return response
         request.producerEpoch += 1
         return forward()
       },
@@ -196,4 +203,4 @@ const ofKip890: readonly WrongServer[] = [
   },
 ]
 
-export const wrongTransactions: readonly WrongServer[] = [...ofFirstProtocol, ...ofKip890]
+export const transactionMutants: readonly ServerMutant[] = [...ofFirstProtocol, ...ofKip890]

@@ -1,14 +1,14 @@
 import * as fc from "fast-check"
-import type { Settings } from "../../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
 
 /** Valid values of one setting, or of a few that belong together. */
-export type Choice = readonly Settings[]
+export type SettingAlternatives = readonly ServerProperties[]
 
-export const values = (name: string, ...all: readonly Settings[string][]): Choice =>
+export const values = (name: string, ...all: readonly ServerProperties[string][]): SettingAlternatives =>
   all.map((value) => ({ [name]: value }))
 
 /** Takes each choice once in so many times. */
-export const someOf = (choices: readonly Choice[], times: number): fc.Arbitrary<Settings> =>
+export const someOf = (choices: readonly SettingAlternatives[], times: number): fc.Arbitrary<ServerProperties> =>
   fc
     .tuple(
       ...choices.map((choice) =>
@@ -20,5 +20,5 @@ export const someOf = (choices: readonly Choice[], times: number): fc.Arbitrary<
 /** Knuth's multiplicative hash, which spreads consecutive seeds. */
 const seedMultiplier = 2_654_435_761
 
-export const drawn = <Value>(arbitrary: fc.Arbitrary<Value>, seed: number): Value =>
+export const sampleOne = <Value>(arbitrary: fc.Arbitrary<Value>, seed: number): Value =>
   fc.sample(arbitrary, { seed: Math.imul(seed, seedMultiplier), numRuns: 2, unbiased: true })[1] as Value

@@ -1,12 +1,12 @@
 import * as fc from "fast-check"
-import { type Choice, someOf, values } from "./choices.ts"
+import { type SettingAlternatives, someOf, values } from "./choices.ts"
 import { aclSets, type KafkaConfiguration } from "./kafka.ts"
 
 /**
  * The settings of `KafkaConfig` in 3.9.1 and 4.4.0 that a client of a healthy cluster can notice. Left out are those of TLS and of
  * logins, which `conformance/wire` tests, and those of share groups, streams groups and tiered storage, which no run uses.
  */
-const ofBrokers: readonly Choice[] = [
+const ofBrokers: readonly SettingAlternatives[] = [
   // Topics
   values("auto.create.topics.enable", true),
   values("num.partitions", 3, 8),

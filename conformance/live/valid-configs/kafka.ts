@@ -2,11 +2,11 @@ import { execFileSync } from "node:child_process"
 import { join } from "node:path"
 import { collectErrors } from "../../../src/commands/test/kafka/terms/refusals.ts"
 import { ownPrefix } from "../../../src/commands/test/options.ts"
-import { cacheFolder, jarsOf } from "../../../src/real-servers/jars.ts"
+import { cacheFolder, ensureJars } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"
-import type { KafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
 import type { KafkaRelease } from "../../../src/real-servers/releases.ts"
-import type { Settings } from "../../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { aclCodes } from "../../../src/wire/kafka/apis/rights.ts"
@@ -42,10 +42,10 @@ const users = [...Object.keys(aclSets), "stranger"]
 export interface KafkaConfiguration {
   readonly release: KafkaRelease
   readonly brokers: 1 | 3
-  readonly settings: Settings
-  readonly features?: Settings
+  readonly settings: ServerProperties
+  readonly features?: ServerProperties
   /** For the user of `rights`. */
-  readonly quotas: Settings
+  readonly quotas: ServerProperties
   /** Without them, the cluster has no authorizer. */
   readonly rights?: keyof typeof aclSets | undefined
 }
@@ -61,7 +61,7 @@ export const loginOf = (user: User = "listed"): Record<string, string> => ({
 /** Starts a cluster. Users log in at `url`, and `cluster.url` is for its administrator. */
 export async function startConfigured(
   given: KafkaConfiguration,
-): Promise<{ readonly cluster: KafkaCluster; readonly url: string }> {
+): Promise<{ readonly cluster: RealKafkaCluster; readonly url: string }> {
   const { release, brokers, settings, features = {}, rights } = given
   const { ports, release: releasePorts } = await reservePorts(brokers)
   const hasPolicy = Object.keys(settings).some((name) => name.startsWith("policy."))
@@ -82,7 +82,7 @@ export async function startConfigured(
     { ...access, ...settings },
     {
       features: features as Record<string, number>,
-      classes: hasPolicy ? await compiledPolicy(release) : undefined,
+      classes: hasPolicy ? await compilePolicy(release) : undefined,
       adjust: (server, all) => ({
         ...all,
         listeners: `${all.listeners},SASL_PLAINTEXT://127.0.0.1:${ports[server - 1]}`,
@@ -94,12 +94,12 @@ export async function startConfigured(
 }
 
 /** Debian's Java runtime has no `javac`, but it has the module of the compiler. */
-async function compiledPolicy(release: KafkaRelease): Promise<string> {
+async function compilePolicy(release: KafkaRelease): Promise<string> {
   const classes = join(cacheFolder(), "topic-policy")
   const source = join(packageRoot, "conformance/live/valid-configs/TopicPolicy.java")
   execFileSync(javaProgram(), [
     "-cp",
-    (await jarsOf(release)).classpath,
+    (await ensureJars(release)).classpath,
     "com.sun.tools.javac.Main",
     "-proc:none",
     "-d",
@@ -109,18 +109,20 @@ async function compiledPolicy(release: KafkaRelease): Promise<string> {
   return classes
 }
 
-async function grant(cluster: KafkaCluster, { rights, quotas }: KafkaConfiguration): Promise<void> {
-  const patiently = { timeout: 60_000, connectTimeout: 60_000 }
-  const isDone = (answer: unknown): boolean => answer !== undefined && collectErrors(answer).length === 0
+async function grant(cluster: RealKafkaCluster, { rights, quotas }: KafkaConfiguration): Promise<void> {
+  const longTimeouts = { timeout: 60_000, connectTimeout: 60_000 }
+  const isDone = (response: unknown): boolean => response !== undefined && collectErrors(response).length === 0
   const ops = Object.entries(quotas).map(([key, value]) => ({ key, value: Number(value) }))
   const entries = [{ entity: [{ entityType: "user", entityName: rights ?? "listed" }], ops }]
   if (ops.length > 0)
-    await waitFor("the quotas", async () => isDone(await cluster.ask(1, "AlterClientQuotas", { entries }, patiently)))
+    await waitFor("the quotas", async () =>
+      isDone(await cluster.ask(1, "AlterClientQuotas", { entries }, longTimeouts)),
+    )
   if (rights === undefined) return
   const creations = Object.entries<readonly Acl[]>(aclSets).flatMap(([user, acls]) =>
-    acls.flatMap((acl) => creationsOf(user, acl)),
+    acls.flatMap((acl) => buildAclCreations(user, acl)),
   )
-  await cluster.ask(1, "CreateAcls", { creations }, patiently)
+  await cluster.ask(1, "CreateAcls", { creations }, longTimeouts)
   for (const broker of cluster.plan.brokers)
     await waitFor(
       "the ACLs",
@@ -130,7 +132,7 @@ async function grant(cluster: KafkaCluster, { rights, quotas }: KafkaConfigurati
     )
 }
 
-const creationsOf = (user: string, [resource, ...operations]: Acl) =>
+const buildAclCreations = (user: string, [resource, ...operations]: Acl) =>
   operations.map((operation) => ({
     resourceType: aclCodes.resources[resource],
     resourceName: resource === "cluster" ? "kafka-cluster" : ownPrefix,

@@ -4,7 +4,7 @@ import { formatReport } from "../../../src/commands/test/messages/report-lines.t
 import type { TestReport } from "../../../src/commands/test/report.ts"
 import { testServer } from "../../../src/commands/test/test-server.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
-import { drawn } from "./choices.ts"
+import { sampleOne } from "./choices.ts"
 import { loginOf, startConfigured } from "./kafka.ts"
 import { kafkaConfigurations } from "./kafka-settings.ts"
 import { zooKeeperSettings } from "./zookeeper-settings.ts"
@@ -15,7 +15,7 @@ const usage =
 const say = (line: string): boolean => process.stdout.write(`${line}\n`)
 
 async function testKafka(seed: number): Promise<TestReport> {
-  const configuration = drawn(kafkaConfigurations, seed)
+  const configuration = sampleOne(kafkaConfigurations, seed)
   say(`Seed ${seed}: ${JSON.stringify(configuration)}`)
   const { cluster, url } = await startConfigured(configuration)
   return testServer(url, { seed, allowShared: true, clientProperties: loginOf(configuration.rights) }).finally(() =>
@@ -24,7 +24,7 @@ async function testKafka(seed: number): Promise<TestReport> {
 }
 
 async function testZooKeeper(seed: number): Promise<TestReport> {
-  const settings = drawn(zooKeeperSettings, seed)
+  const settings = sampleOne(zooKeeperSettings, seed)
   say(`Seed ${seed}: ${JSON.stringify(settings)}`)
   const ensemble = await ZooKeeperEnsemble.start(3, undefined, settings)
   return testServer(ensemble.url, { seed }).finally(() => ensemble.close())

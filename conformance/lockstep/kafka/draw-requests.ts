@@ -1,9 +1,9 @@
 import type { PartitionView, TopicRequest } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
-import { type Option, someOf, weighted } from "../chance.ts"
+import { pickSome, pickWeighted, type WeightedValues } from "../chance.ts"
 
 /** What the requests of one round are generated from. */
-export interface Situation {
+export interface RoundContext {
   readonly chance: Chance
   readonly brokers: readonly number[]
   /** The brokers that run and are not paused. */
@@ -17,32 +17,35 @@ export interface Situation {
 const partitionsMax = 2
 
 /** The next request for a topic, or none. Requests that can change the topic are the most likely. */
-export function drawRequest(situation: Situation, partitions: readonly PartitionView[] = []): TopicRequest | undefined {
+export function generateRequest(
+  situation: RoundContext,
+  partitions: readonly PartitionView[] = [],
+): TopicRequest | undefined {
   const { chance, deletes } = situation
   const partition = chance.below(Math.max(1, partitions.length))
   const view = partitions[partition]
   if (view === undefined)
-    return weighted(chance, [
-      [9, [drawCreation(situation)]],
+    return pickWeighted(chance, [
+      [9, [generateCreation(situation)]],
       [1, [{ is: "delete" }, ...misplaced(0)]],
     ])
-  const ofPartition = weighted(chance, partitionRequests(situation, view))
-  return weighted<TopicRequest | undefined>(chance, [
+  const ofPartition = pickWeighted(chance, partitionRequests(situation, view))
+  return pickWeighted<TopicRequest | undefined>(chance, [
     [150, [partition === 0 ? ofPartition : { ...ofPartition, partition }]],
     [14, [1, 2, 3].map((minInsyncReplicas) => ({ is: "configure", minInsyncReplicas }))],
     [6, [true, false, false].map((uncleanElection) => ({ is: "configure", uncleanElection }))],
     [partitions.length < partitionsMax ? 2 : 0, expansions(situation, view)],
     [deletes ? 3 : 0, [{ is: "delete" }]],
-    [1, [drawCreation(situation), ...misplaced(partitions.length)]],
+    [1, [generateCreation(situation), ...misplaced(partitions.length)]],
     [6, [undefined]],
   ])
 }
 
-export function drawCreation({ chance, brokers }: Pick<Situation, "chance" | "brokers">): TopicRequest {
+export function generateCreation({ chance, brokers }: Pick<RoundContext, "chance" | "brokers">): TopicRequest {
   const factor = chance.pick([1, 2, 2, 2, 3, 3, 3])
   return {
     is: "create",
-    assignment: Array.from({ length: chance.happens(0.1) ? 2 : 1 }, () => someOf(chance, brokers, factor)),
+    assignment: Array.from({ length: chance.happens(0.1) ? 2 : 1 }, () => pickSome(chance, brokers, factor)),
     minInsyncReplicas: 1 + chance.below(chance.happens(0.1) ? 3 : factor),
     uncleanElection: chance.happens(0.2),
   }
@@ -53,13 +56,13 @@ type PartitionRequest = Extract<
   { readonly partition?: number; readonly is: "write" | "reassign" | "cancel" | `elect-${string}` }
 >
 
-function partitionRequests(situation: Situation, view: PartitionView): readonly Option<PartitionRequest>[] {
+function partitionRequests(situation: RoundContext, view: PartitionView): readonly WeightedValues<PartitionRequest>[] {
   const { chance, record } = situation
   const isMoving = view.adding.length + view.removing.length > 0
   return [
     [view.leader === null ? 5 : 42, [{ is: "write", record }]],
     [view.leader === null ? 1 : 8, [{ is: "write", record, acks: 1 }]],
-    [60, [{ is: "reassign", replicas: weighted(chance, targets(situation, view)) }]],
+    [60, [{ is: "reassign", replicas: pickWeighted(chance, targets(situation, view)) }]],
     [isMoving ? 25 : 2, [{ is: "cancel" }]],
     [view.leader === view.replicas[0] ? 3 : 20, [{ is: "elect-preferred" }]],
     [view.leader === null ? 20 : 2, [{ is: "elect-unclean" }]],
@@ -67,7 +70,10 @@ function partitionRequests(situation: Situation, view: PartitionView): readonly 
 }
 
 /** Move, add or remove one replica; reorder them; any list; a list that is not valid. */
-function targets({ chance, brokers, running }: Situation, view: PartitionView): readonly Option<readonly number[]>[] {
+function targets(
+  { chance, brokers, running }: RoundContext,
+  view: PartitionView,
+): readonly WeightedValues<readonly number[]>[] {
   const now = view.replicas.filter((id) => !view.removing.includes(id))
   const free = brokers.filter((id) => !now.includes(id))
   const movesTo = (to: number) => now.map((from) => now.map((id) => (id === from ? to : id)))
@@ -76,18 +82,18 @@ function targets({ chance, brokers, running }: Situation, view: PartitionView): 
     [6, free.flatMap(movesTo)],
     [6, free.map((id) => [...now, id])],
     [now.length > 1 ? 6 : 0, now.map((removed) => now.filter((id) => id !== removed))],
-    [8, [someOf(chance, now, now.length)]],
-    [6, [someOf(chance, brokers, 1 + chance.below(3))]],
+    [8, [pickSome(chance, now, now.length)]],
+    [6, [pickSome(chance, brokers, 1 + chance.below(3))]],
     [2, [[], [...now, ...now.slice(0, 1)], [...now, brokers.length + 1]]],
   ]
 }
 
 /** Kafka places the new partition, or the request does. It may name the wrong number of replicas. */
-function expansions({ chance, brokers }: Situation, { replicas }: PartitionView): readonly TopicRequest[] {
+function expansions({ chance, brokers }: RoundContext, { replicas }: PartitionView): readonly TopicRequest[] {
   const sizes = [replicas.length, replicas.length, 1 + chance.below(3)]
   return [
     { is: "add-partition" },
-    ...sizes.map((size) => ({ is: "add-partition", replicas: someOf(chance, brokers, size) }) as const),
+    ...sizes.map((size) => ({ is: "add-partition", replicas: pickSome(chance, brokers, size) }) as const),
   ]
 }
 

@@ -7,7 +7,7 @@ import {
 } from "../../../src/commands/lockstep/real/playable.ts"
 import type { ServerEvent } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
-import { weighted } from "../chance.ts"
+import { pickWeighted } from "../chance.ts"
 
 /** The event for each server of a role that has a status. */
 const eventsOf = (
@@ -18,14 +18,14 @@ const eventsOf = (
 ): readonly ServerEvent[] => statuses[role].flatMap((one, at) => (one === status ? [{ is, role, id: at + 1 }] : []))
 
 /** The events that bring back all servers, the quorum first. */
-export const recoveries = (statuses: ServerStatuses): readonly ServerEvent[] =>
+export const listRecoveries = (statuses: ServerStatuses): readonly ServerEvent[] =>
   (["quorum", "broker"] as const).flatMap((role) => [
     ...eventsOf(statuses, "start", role, "down"),
     ...eventsOf(statuses, "resume", role, "paused"),
   ])
 
 /** The next event of a server. The more brokers are up, the more likely one fails. One stays up, and a lost quorum returns soon. */
-export function drawServerEvent(chance: Chance, statuses: ServerStatuses): ServerEvent {
+export function generateServerEvent(chance: Chance, statuses: ServerStatuses): ServerEvent {
   const spare = upOf(statuses.broker).length - 1
   const down = statuses.broker.filter((status) => status === "down").length
   const quorumRisk = upOf(statuses.quorum).length === 3 ? 3 : 1
@@ -43,7 +43,7 @@ export function drawServerEvent(chance: Chance, statuses: ServerStatuses): Serve
     [hasQuorum(statuses) ? 5 : 30, "resume", "quorum", "paused"],
   ] as const
   const isPlayable = (server: ServerEvent): boolean => whyUnrunnable(statuses, { server }) === undefined
-  return weighted(
+  return pickWeighted(
     chance,
     options.map(([weight, is, role, status]) => [weight, eventsOf(statuses, is, role, status).filter(isPlayable)]),
   )

@@ -8,11 +8,11 @@ import type {
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { EpisodeSize } from "../subject.ts"
-import { drawCreation, drawRequest } from "./draw-requests.ts"
-import { drawServerEvent, recoveries } from "./draw-servers.ts"
+import { generateCreation, generateRequest } from "./draw-requests.ts"
+import { generateServerEvent, listRecoveries } from "./draw-servers.ts"
 
 /** Requests for all topics, between events of servers. Only half of the episodes delete topics, which can lock a broker out. */
-export function* drawEpisode(
+export function* generateEpisode(
   chance: Chance,
   shape: ClusterShape,
   size: EpisodeSize,
@@ -30,18 +30,18 @@ export function* drawEpisode(
     for (let left = count; left > 0 && hasQuorum(statusesAfter(shape, rounds)); left -= 1) {
       const running = upOf(statusesAfter(shape, rounds).broker)
       const situation = { chance, brokers, running, deletes, record: rounds.length }
-      const move = forEachTopic((topic) => drawRequest(situation, rounds.at(-1)?.topics?.[topic]))
+      const move = forEachTopic((topic) => generateRequest(situation, rounds.at(-1)?.topics?.[topic]))
       if (Object.keys(move.requests ?? {}).length > 0) yield move
     }
   }
 
-  yield forEachTopic(() => drawCreation({ chance, brokers }))
+  yield forEachTopic(() => generateCreation({ chance, brokers }))
   yield forEachTopic(() => ({ is: "write", record: rounds.length }))
   for (let fault = 0; fault < size.faults; fault += 1) {
     yield* requestRounds(1 + chance.below(4))
-    yield { server: drawServerEvent(chance, statusesAfter(shape, rounds)) }
+    yield { server: generateServerEvent(chance, statusesAfter(shape, rounds)) }
   }
-  for (const server of recoveries(statusesAfter(shape, rounds))) {
+  for (const server of listRecoveries(statusesAfter(shape, rounds))) {
     yield* requestRounds(1 + chance.below(2))
     yield { server }
   }

@@ -6,12 +6,12 @@ import { RealCluster } from "../../../src/commands/lockstep/real/real-cluster.ts
 import { readRecording } from "../../../src/commands/lockstep/recording/read.ts"
 import type { ClusterShape, LockstepMove, RecordedRound } from "../../../src/commands/lockstep/recording/tape.ts"
 import { formatRecording } from "../../../src/commands/lockstep/recording/write.ts"
-import { outagesOf } from "../shrink.ts"
-import type { Place, Subject } from "../subject.ts"
-import { drawEpisode } from "./draw.ts"
+import { findOutages } from "../shrink.ts"
+import type { DifferenceLocation, LockstepSubject } from "../subject.ts"
+import { generateEpisode } from "./draw.ts"
 import { withVariants } from "./variants.ts"
 
-export interface KafkaTypes {
+export interface KafkaLockstepTypes {
   readonly shape: ClusterShape
   readonly move: LockstepMove
   readonly round: RecordedRound
@@ -19,31 +19,35 @@ export interface KafkaTypes {
 }
 
 /** Kafka in either mode. Many timelines share a cluster, each as a topic. */
-export const kafka: Subject<KafkaTypes> = {
+export const kafka: LockstepSubject<KafkaLockstepTypes> = {
   start: (shape) => RealCluster.start(shape),
   whyUnplayable: (shape, before, move) => whyUnrunnable(statusesAfter(shape, before), move),
   // One topic then keeps a broker from all others.
   isLast: ({ lockedOut = [] }) => lockedOut.length > 0,
-  draw: drawEpisode,
+  draw: generateEpisode,
   read: readRecording,
   text: formatRecording,
-  compare: (tape, profile) => compareRecording(tape, profile === undefined ? {} : { profile }),
+  compare: (recording, profile) => compareRecording(recording, profile === undefined ? {} : { profile }),
   symptomOf: signatureOf,
-  tell: formatDifferenceLines,
+  describeDifference: formatDifferenceLines,
   report: formatComparisonLines,
   moveOf: ({ server, requests }) => (server === undefined ? { requests } : { server }),
   narrow,
-  parts: outagesOf,
+  parts: findOutages,
   withVariants,
 }
 
 /** The same with longer or shorter sessions. */
-export const kafkaWith = (sessionSeconds: number | undefined): Subject<KafkaTypes> =>
+export const kafkaWith = (sessionSeconds: number | undefined): LockstepSubject<KafkaLockstepTypes> =>
   sessionSeconds === undefined
     ? kafka
     : { ...kafka, start: (shape) => RealCluster.start(shape, { sessionMs: 1000 * sessionSeconds }) }
 
-function narrow(round: RecordedRound, index: number, differences: readonly Place[]): RecordedRound | undefined {
+function narrow(
+  round: RecordedRound,
+  index: number,
+  differences: readonly DifferenceLocation[],
+): RecordedRound | undefined {
   if (differences.some(({ topic }) => topic === null)) return round
   const only = <T>(byTopic: Readonly<Record<string, T>> = {}): Record<string, T> =>
     Object.fromEntries(Object.entries(byTopic).filter(([name]) => differences.some(({ topic }) => topic === name)))

@@ -9,10 +9,10 @@ const variantsMax = 60
  * leaves out one request, or a random share of them. The first request creates the topic, and stays. A timeline of several
  * topics has no variants.
  */
-export function withVariants(story: readonly LockstepMove[]): readonly LockstepMove[] {
-  if (story.some(({ requests = {} }) => Object.keys(requests).length > 1)) return story
-  const chance = chanceFrom(story.length)
-  const optional = story
+export function withVariants(timeline: readonly LockstepMove[]): readonly LockstepMove[] {
+  if (timeline.some(({ requests = {} }) => Object.keys(requests).length > 1)) return timeline
+  const chance = chanceFrom(timeline.length)
+  const optional = timeline
     .slice(0, -1)
     .filter(({ requests }) => requests !== undefined)
     .slice(1)
@@ -22,7 +22,7 @@ export function withVariants(story: readonly LockstepMove[]): readonly LockstepM
     randomShare(at),
   )
   const leftOut: readonly (readonly LockstepMove[])[] = [[], optional, ...singles, ...shares]
-  return story.map((move) => {
+  return timeline.map((move) => {
     const [request] = Object.values(move.requests ?? {})
     if (request === undefined) return move
     return {

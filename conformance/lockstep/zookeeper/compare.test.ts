@@ -3,20 +3,20 @@ import { expect, test } from "vitest"
 import { listStoredRecordings } from "../../../src/commands/lockstep/recording/stored.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareEnsemble } from "./compare.ts"
-import { readEnsembleTape } from "./tape.ts"
+import { readEnsembleRecording } from "./tape.ts"
 import { symptomOf } from "./words.ts"
 
 const stored = listStoredRecordings(packageRoot).filter(({ system }) => system === "zookeeper")
 
 test.each(stored)("the model of ZooKeeper follows $name", ({ file }) => {
-  const tape = readEnsembleTape(file)
-  expect(compareEnsemble(tape)).toEqual({ events: tape.rounds.length, differences: [] })
+  const recording = readEnsembleRecording(file)
+  expect(compareEnsemble(recording)).toEqual({ events: recording.rounds.length, differences: [] })
 })
 
 test.each([
   [{ logOnDisk: "sent" }, "after start: zxid"],
   [{ newEpochZxid: "hidden" }, "after start: zxid"],
 ] as const)("the comparison notices the rule %o", (rules, symptom) => {
-  const tape = readEnsembleTape(join(packageRoot, "spec/tapes/zookeeper-3.9.4-3-servers.jsonl"))
-  expect(compareEnsemble(tape, rules).differences.map(symptomOf)).toEqual([symptom])
+  const recording = readEnsembleRecording(join(packageRoot, "spec/tapes/zookeeper-3.9.4-3-servers.jsonl"))
+  expect(compareEnsemble(recording, rules).differences.map(symptomOf)).toEqual([symptom])
 })

@@ -1,7 +1,7 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { initialState } from "../../../src/engine/index.ts"
-import { EnsembleInstance, modelFor, type Rules } from "./instance.ts"
-import type { EnsembleRound, EnsembleTape } from "./tape.ts"
+import { createModel, EnsembleInstance, type EnsembleRuleOverrides } from "./instance.ts"
+import type { EnsembleRecording, EnsembleRound } from "./tape.ts"
 
 export interface EnsembleDifference {
   readonly round: number
@@ -20,11 +20,11 @@ export interface EnsembleComparison {
  * The model follows a recording until its first difference. The sizes of files decide whether a leader sends its log or its tree.
  * The model has no sizes, so it keeps the states after both, as long as they agree with the recording.
  */
-export function compareEnsemble(tape: EnsembleTape, rules: Rules = {}): EnsembleComparison {
-  const sendsLog = modelFor(tape, rules)
-  const sendsTree = modelFor(tape, { logOnDisk: "tooLarge", ...rules })
+export function compareEnsemble(recording: EnsembleRecording, rules: EnsembleRuleOverrides = {}): EnsembleComparison {
+  const sendsLog = createModel(recording, rules)
+  const sendsTree = createModel(recording, { logOnDisk: "tooLarge", ...rules })
   let states = [initialState(sendsLog)]
-  for (const [round, real] of tape.rounds.entries()) {
+  for (const [round, real] of recording.rounds.entries()) {
     const tried = states.flatMap((state) => [
       new EnsembleInstance(sendsLog, state),
       new EnsembleInstance(sendsTree, state),
@@ -33,9 +33,9 @@ export function compareEnsemble(tape: EnsembleTape, rules: Rules = {}): Ensemble
     states = distinct(tried.filter((_, at) => sameData(seen[at], real)).map(({ state }) => state))
     const [model = real] = seen
     if (states.length > 0) continue
-    return { events: round + 1, differences: [{ round, story: tape.rounds.slice(0, round + 1), real, model }] }
+    return { events: round + 1, differences: [{ round, story: recording.rounds.slice(0, round + 1), real, model }] }
   }
-  return { events: tape.rounds.length, differences: [] }
+  return { events: recording.rounds.length, differences: [] }
 }
 
 const distinct = <T>(all: readonly T[]): T[] =>

@@ -21,17 +21,26 @@ import {
   zooKeeper,
 } from "../../../src/model/zookeeper/index.ts"
 import { invariant, QuorateError } from "../../../src/support/errors.ts"
-import { type EnsembleMove, type EnsembleRound, type EnsembleTape, recordsAmong, type Served } from "./tape.ts"
+import {
+  type EnsembleMove,
+  type EnsembleRecording,
+  type EnsembleRound,
+  type EnsembleServerView,
+  recordsAmong,
+} from "./tape.ts"
 
 type Reply = Extract<ZkClientEvent, { kind: "reply" }>
 
 /** What the model does differently from the release of a recording. */
-export type Rules = Partial<ZooKeeperConfig["zookeeper"]>
+export type EnsembleRuleOverrides = Partial<ZooKeeperConfig["zookeeper"]>
 
 const client = "client1"
 const stepsMax = 10_000
 
-export function modelFor({ cluster: { release, servers }, rounds }: EnsembleTape, rules: Rules): Model<ZooKeeperState> {
+export function createModel(
+  { cluster: { release, servers }, rounds }: EnsembleRecording,
+  rules: EnsembleRuleOverrides,
+): Model<ZooKeeperState> {
   const zookeeper = { profile: release, grain: "server", ...rules }
   const budgets = { serverCrashes: rounds.length }
   return zooKeeper(zooKeeperConfig.parse({ servers, newServers: servers, zookeeper, budgets }))
@@ -71,7 +80,7 @@ export class EnsembleInstance {
     return Object.fromEntries(served)
   }
 
-  #servedBy(id: number): Served | undefined {
+  #servedBy(id: number): EnsembleServerView | undefined {
     const reply = this.#call(id, { op: "getChildren", path: "/" })
     const result = reply?.results[0]
     if (reply === undefined || !result?.ok) return undefined

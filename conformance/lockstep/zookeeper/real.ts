@@ -1,14 +1,25 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { sameData } from "../../../src/engine/data.ts"
-import { untilStarted, waitFor } from "../../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
-import { addressOf, modeOf, type ZooKeeperServer, zookeeperName } from "../../../src/real-servers/zookeeper-server.ts"
+import {
+  addressOf,
+  modeOf,
+  type RealZooKeeperServer,
+  zookeeperName,
+} from "../../../src/real-servers/zookeeper-server.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { asConnectionError, ConnectionError } from "../../../src/wire/trouble.ts"
 import { newSessionCredentials, ZooKeeperConnection } from "../../../src/wire/zookeeper/connection.ts"
 import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
 import { requests, type ZooKeeperWireReply } from "../../../src/wire/zookeeper/requests.ts"
-import { type EnsembleMove, type EnsembleRound, type EnsembleTape, recordsAmong, type Served } from "./tape.ts"
+import {
+  type EnsembleMove,
+  type EnsembleRecording,
+  type EnsembleRound,
+  type EnsembleServerView,
+  recordsAmong,
+} from "./tape.ts"
 
 type Serving = EnsembleRound["serving"]
 
@@ -24,7 +35,7 @@ export class RealEnsemble {
     this.#ensemble = ensemble
   }
 
-  static async start({ servers, release }: EnsembleTape["cluster"]): Promise<RealEnsemble> {
+  static async start({ servers, release }: EnsembleRecording["cluster"]): Promise<RealEnsemble> {
     return new RealEnsemble(await ZooKeeperEnsemble.stopped(servers, release))
   }
 
@@ -47,15 +58,15 @@ export class RealEnsemble {
     return this.#ensemble.close()
   }
 
-  #server(id: number): ZooKeeperServer {
+  #server(id: number): RealZooKeeperServer {
     const server = this.#ensemble.servers[id - 1]
     invariant(server, `no server ${id}`)
     return server
   }
 
-  async #start(server: ZooKeeperServer): Promise<void> {
+  async #start(server: RealZooKeeperServer): Promise<void> {
     this.#ensemble.restart(zookeeperName(server))
-    const connection = await waitFor(`server ${server.id} to listen`, () => open(server), untilStarted)
+    const connection = await waitFor(`server ${server.id} to listen`, () => open(server), startupPolling)
     connection.close()
   }
 
@@ -78,21 +89,21 @@ export class RealEnsemble {
     return before
   }
 
-  async #read(servers: readonly ZooKeeperServer[]): Promise<Serving> {
-    const serving: Record<number, Served> = {}
+  async #read(servers: readonly RealZooKeeperServer[]): Promise<Serving> {
+    const serving: Record<number, EnsembleServerView> = {}
     for (const server of servers) {
       const role = await modeOf(server)
       if (role !== "leader" && role !== "follower") continue
       const reply = await this.#call(server, { f: "children", path: "/" })
       if (reply?.children === undefined) continue
-      const zxid: Served["zxid"] = [Math.floor(reply.zxid / 2 ** 32), reply.zxid % 2 ** 32]
+      const zxid: EnsembleServerView["zxid"] = [Math.floor(reply.zxid / 2 ** 32), reply.zxid % 2 ** 32]
       serving[server.id] = { role, zxid, records: recordsAmong(reply.children) }
     }
     return serving
   }
 
   /** Undefined if the server does not serve. The client claims to have seen no zxid, so no server rejects it for that. */
-  async #call(server: ZooKeeperServer, operation: ZooKeeperWireOperation): Promise<ZooKeeperWireReply | undefined> {
+  async #call(server: RealZooKeeperServer, operation: ZooKeeperWireOperation): Promise<ZooKeeperWireReply | undefined> {
     const connection = await open(server)
     if (connection === undefined) return undefined
     try {
@@ -109,7 +120,7 @@ export class RealEnsemble {
   }
 }
 
-async function open(server: ZooKeeperServer): Promise<ZooKeeperConnection | undefined> {
+async function open(server: RealZooKeeperServer): Promise<ZooKeeperConnection | undefined> {
   const connection = await ZooKeeperConnection.open(addressOf(server), { timeout: 10_000 }).catch(asConnectionError)
   return connection instanceof ConnectionError ? undefined : connection
 }

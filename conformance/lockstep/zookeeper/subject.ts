@@ -1,45 +1,48 @@
-import { outagesOf } from "../shrink.ts"
-import type { Subject } from "../subject.ts"
+import { findOutages } from "../shrink.ts"
+import type { LockstepSubject } from "../subject.ts"
 import { compareEnsemble, type EnsembleComparison } from "./compare.ts"
-import { drawEnsembleEpisode } from "./draw.ts"
+import { generateEnsembleEpisode } from "./draw.ts"
 import { RealEnsemble } from "./real.ts"
 import {
   type EnsembleMove,
+  type EnsembleRecording,
   type EnsembleRound,
-  type EnsembleTape,
-  ensembleTapeText,
-  readEnsembleTape,
+  formatEnsembleRecording,
+  readEnsembleRecording,
   runningAfter,
 } from "./tape.ts"
-import { report, symptomOf, tell } from "./words.ts"
+import { describeDifference, report, symptomOf } from "./words.ts"
 
-export interface ZooKeeperTypes {
-  readonly shape: EnsembleTape["cluster"]
+export interface ZooKeeperLockstepTypes {
+  readonly shape: EnsembleRecording["cluster"]
   readonly move: EnsembleMove
   readonly round: EnsembleRound
   readonly comparison: EnsembleComparison
 }
 
 /** ZooKeeper alone. Every write can change the next election, so timelines never share an ensemble. */
-export const zooKeeperAlone: Subject<ZooKeeperTypes> = {
+export const zooKeeperAlone: LockstepSubject<ZooKeeperLockstepTypes> = {
   start: (shape) => RealEnsemble.start(shape),
   whyUnplayable,
   isLast: () => false,
-  draw: (chance, { servers }, { faults }, rounds) => drawEnsembleEpisode(chance, servers, faults, rounds),
-  read: readEnsembleTape,
-  text: ensembleTapeText,
-  compare: (tape, profile) => compareEnsemble(tape, profile === undefined ? {} : { profile }),
+  draw: (chance, { servers }, { faults }, rounds) => generateEnsembleEpisode(chance, servers, faults, rounds),
+  read: readEnsembleRecording,
+  text: formatEnsembleRecording,
+  compare: (recording, profile) => compareEnsemble(recording, profile === undefined ? {} : { profile }),
   moveOf: ({ answer: _, serving: __, ...move }) => move,
   symptomOf,
-  tell,
+  describeDifference,
   report,
   narrow: (round) => round,
-  parts: (story) => [...outagesOf(story), ...story.filter(({ write }) => write !== undefined).map((move) => [move])],
-  withVariants: (story) => story,
+  parts: (timeline) => [
+    ...findOutages(timeline),
+    ...timeline.filter(({ write }) => write !== undefined).map((move) => [move]),
+  ],
+  withVariants: (timeline) => timeline,
 }
 
 function whyUnplayable(
-  { servers }: EnsembleTape["cluster"],
+  { servers }: EnsembleRecording["cluster"],
   before: readonly EnsembleMove[],
   { server, write }: EnsembleMove,
 ): string | undefined {

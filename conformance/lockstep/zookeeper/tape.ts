@@ -35,24 +35,24 @@ const round = z
     "expected either `server` or `write`",
   )
 
-export type Served = z.output<typeof served>
+export type EnsembleServerView = z.output<typeof served>
 export type EnsembleRound = z.output<typeof round>
 export type EnsembleMove = Pick<EnsembleRound, "server" | "write">
 
 /** What happened on a ZooKeeper ensemble. At first no server has started, and all disks are empty. */
-export interface EnsembleTape extends Omit<z.output<typeof head>, "format"> {
+export interface EnsembleRecording extends Omit<z.output<typeof head>, "format"> {
   readonly rounds: readonly EnsembleRound[]
 }
 
-export const isEnsembleTape = (file: string): boolean =>
+export const isEnsembleRecording = (file: string): boolean =>
   readHead(file, z.object({ format: z.string() })).format === format
 
-export function readEnsembleTape(file: string): EnsembleTape {
+export function readEnsembleRecording(file: string): EnsembleRecording {
   const [{ format: _, ...rest }, rounds] = readLines(file, head, round)
   return { ...rest, rounds }
 }
 
-export const ensembleTapeText = ({ rounds, ...rest }: EnsembleTape): string =>
+export const formatEnsembleRecording = ({ rounds, ...rest }: EnsembleRecording): string =>
   [{ format, ...rest }, ...rounds].map((line) => `${JSON.stringify(line)}\n`).join("")
 
 /** The servers that run after some moves. */

@@ -3,7 +3,7 @@ import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.
 import { startEnsemble } from "../../../src/serve/index.ts"
 import { scripts } from "./scripts.ts"
 import { create } from "./steps.ts"
-import { Transcript } from "./transcript.ts"
+import { ZooKeeperTranscript } from "./transcript.ts"
 
 const set = { tickTime: 200, minSessionTimeout: 1000, maxSessionTimeout: 60_000 }
 const containerCheck = "znode.container.checkIntervalMs"
@@ -18,7 +18,7 @@ afterAll(() => Promise.all([real.close(), served.stop()]))
 test.for(Object.entries(scripts))("a served ensemble responds as ZooKeeper does: %s", async ([name, script]) => {
   const root = `/${name}`
   async function linesOf({ url }: { readonly url: string }): Promise<readonly string[]> {
-    const server = new Transcript({ host: "127.0.0.1", port: Number(new URL(url).port) })
+    const server = new ZooKeeperTranscript({ host: "127.0.0.1", port: Number(new URL(url).port) })
     const client = await server.open()
     expect(await client.send(create(root))).toMatchObject({ path: root })
     await script(client, { root, a: `${root}/a`, b: `${root}/b`, deep: `${root}/a/deep` }, server).finally(() =>

@@ -2,12 +2,12 @@ import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { newSessionCredentials } from "../../../src/wire/zookeeper/connection.ts"
 import { requests } from "../../../src/wire/zookeeper/requests.ts"
 import { acl, children, create, exists, get, multi, raw, remove, set } from "./steps.ts"
-import type { Client, Transcript } from "./transcript.ts"
+import type { TranscriptClient, ZooKeeperTranscript } from "./transcript.ts"
 
 /** A new node for one script, and three paths below it: `deep` is a child of `a`. */
-export type Paths = Readonly<Record<"root" | "a" | "b" | "deep", string>>
+export type ScriptPaths = Readonly<Record<"root" | "a" | "b" | "deep", string>>
 
-type Script = (client: Client, paths: Paths, server: Transcript) => Promise<unknown>
+type Script = (client: TranscriptClient, paths: ScriptPaths, server: ZooKeeperTranscript) => Promise<unknown>
 
 const ephemeral = true
 const sequential = true
@@ -15,7 +15,7 @@ const persistent = 0
 const recursive = 1
 const container = 4
 
-const untilGone = ({ connection }: Client, path: string): Promise<boolean> =>
+const untilGone = ({ connection }: TranscriptClient, path: string): Promise<boolean> =>
   waitFor(`the end of ${path}`, async () => !(await connection.send(requests.operation(exists(path)))).exists)
 
 /** What `quorate test` leaves out, because other correct servers may differ in it. */

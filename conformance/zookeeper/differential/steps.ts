@@ -40,10 +40,10 @@ const rawTypes = {
 } as const
 
 /** An int, a long, a string or a list of strings. */
-export type Field = number | bigint | string | readonly string[]
+export type JuteField = number | bigint | string | readonly string[]
 
 /** A request with exactly these fields. Its response is compared byte for byte. */
-export function raw(name: keyof typeof rawTypes, ...fields: readonly Field[]): RawRequest {
+export function raw(name: keyof typeof rawTypes, ...fields: readonly JuteField[]): RawRequest {
   const [type, skipped] = rawTypes[name]
   const read = (code: number, from: JuteReader) =>
     code === 0 ? { value: from.bytes(from.left - skipped).toString("latin1") } : readStatus(code)
@@ -51,11 +51,11 @@ export function raw(name: keyof typeof rawTypes, ...fields: readonly Field[]): R
   return { label, type, body: fields.reduce(write, new JuteWriter()).done(), read }
 }
 
-function write(to: JuteWriter, field: Field): JuteWriter {
+function write(to: JuteWriter, field: JuteField): JuteWriter {
   if (typeof field === "number") return to.int(field)
   if (typeof field === "bigint") return to.bigint(field)
   return typeof field === "string" ? to.text(field) : to.texts(field)
 }
 
 /** A list of one ACL entry, with all permissions. */
-export const acl = (scheme = "world", id = "anyone"): readonly Field[] => [1, 31, scheme, id]
+export const acl = (scheme = "world", id = "anyone"): readonly JuteField[] => [1, 31, scheme, id]

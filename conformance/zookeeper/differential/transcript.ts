@@ -13,7 +13,7 @@ import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "..
 /** A request that our client has no operation for. */
 export type RawRequest = ZooKeeperWireRequest & { readonly label: string }
 
-export interface Client {
+export interface TranscriptClient {
   readonly ticket: SessionCredentials
   readonly connection: ZooKeeperConnection
   /** Sends one request after the other, and returns the last response. */
@@ -24,7 +24,7 @@ export interface Client {
 const recentMs = 600_000
 
 /** What one server tells its clients, as lines that are equal for servers that behave alike. */
-export class Transcript {
+export class ZooKeeperTranscript {
   readonly lines: string[] = []
   readonly #address: Address
   readonly #connections: ZooKeeperConnection[] = []
@@ -35,7 +35,7 @@ export class Transcript {
     this.#address = address
   }
 
-  async open(ticket = newSessionCredentials(30_000), lastZxid = 0): Promise<Client> {
+  async open(ticket = newSessionCredentials(30_000), lastZxid = 0): Promise<TranscriptClient> {
     const events: string[] = []
     const connection = await ZooKeeperConnection.open(
       this.#address,
@@ -46,7 +46,7 @@ export class Transcript {
     const outcome = await connection.handshake(ticket, lastZxid).catch((error) => asConnectionError(error).message)
     const isRefused = typeof outcome === "string"
     this.note(`connect for ${ticket.timeout} ms`, isRefused ? outcome : outcome.timeout)
-    const send: Client["send"] = async (...steps) => {
+    const send: TranscriptClient["send"] = async (...steps) => {
       let last: ZooKeeperWireReply | undefined
       for (const step of steps) {
         const request = "f" in step ? requests.operation(step, { create2: true, getChildren2: true }) : step

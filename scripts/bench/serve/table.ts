@@ -2,11 +2,11 @@ import { execFileSync, spawn } from "node:child_process"
 import { once } from "node:events"
 import { join } from "node:path"
 import { Kafka, logLevel } from "kafkajs"
-import { commandWith } from "../../../conformance/clients/install.ts"
+import { installProgram } from "../../../conformance/clients/install.ts"
 import { libraries } from "../../../conformance/clients/libraries.ts"
 import { startHealthyKafka } from "../../../conformance/live/healthy-kafka.ts"
 import { startOtherBroker } from "../../../conformance/servers/other-brokers.ts"
-import { jarsOf } from "../../../src/real-servers/jars.ts"
+import { ensureJars } from "../../../src/real-servers/jars.ts"
 import { formatNumber } from "../../../src/support/text.ts"
 import { writeRequest } from "../../../src/wire/kafka/messages.ts"
 import { writeBatch } from "../../../src/wire/kafka/records.ts"
@@ -14,7 +14,7 @@ import { writeBatch } from "../../../src/wire/kafka/records.ts"
 const serversIn = (url: string): string => url.trim().replace("kafka://", "")
 
 async function startOfKafka(): Promise<number> {
-  await jarsOf("kafka-4.4.0")
+  await ensureJars("kafka-4.4.0")
   const start = performance.now()
   const cluster = await startHealthyKafka("kafka-4.4.0", 3, { "auto.create.topics.enable": true })
   const retry = { initialRetryTime: 10, maxRetryTime: 10, retries: 1000 }
@@ -45,7 +45,7 @@ function ourStarts(dist: string): readonly [first: number, further: number] {
 }
 
 function rate(url: string, size: number, batches: number, topic = "orders"): number {
-  const [python, ...args] = commandWith(libraries.librdkafka, join(import.meta.dirname, "rate.py"))
+  const [python, ...args] = installProgram(libraries.librdkafka, join(import.meta.dirname, "rate.py"))
   return Number(execFileSync(python, [...args, serversIn(url), `${size}`, `${batches}`, topic]))
 }
 

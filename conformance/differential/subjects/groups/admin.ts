@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import { step } from "../../subject.ts"
 import { createLogs } from "../logs.ts"
-import { groupIdOf, type Run } from "./clients.ts"
+import { type GroupRun, groupIdOf } from "./clients.ts"
 import { afterDeletion } from "./offsets.ts"
 
 const groups = fc.oneof(fc.constant(["own"]), fc.array(oneOf("own", "own", "other", ""), { maxLength: 3 }))
@@ -10,7 +10,7 @@ const groups = fc.oneof(fc.constant(["own"]), fc.array(oneOf("own", "own", "othe
 const describe = step(
   2,
   { groups, includeAuthorizedOperations: fc.boolean() },
-  async (run: Run, { groups, ...rest }) => {
+  async (run: GroupRun, { groups, ...rest }) => {
     const groupIds = groups.map((one) => groupIdOf(run, one))
     await run.pair.call("DescribeGroups", { groups: groupIds, ...rest })
     await run.pair.call("ConsumerGroupDescribe", { groupIds, ...rest })
@@ -26,21 +26,21 @@ const list = step(
     ),
     typesFilter: fc.subarray(["classic", "Consumer", " classic", "share", "other"], { maxLength: 2 }),
   },
-  ({ pair }: Run, filters) => pair.call("ListGroups", filters),
+  ({ pair }: GroupRun, filters) => pair.call("ListGroups", filters),
 )
 
-const deleteGroups = step(1, { groups }, (run: Run, { groups }) =>
+const deleteGroups = step(1, { groups }, (run: GroupRun, { groups }) =>
   run.pair.call("DeleteGroups", { groupsNames: groups.map((one) => groupIdOf(run, one)) }),
 )
 
 export const adminSteps = { describe, list, deleteGroups }
 
-export const addPartitions = step(1, { count: oneOf(3, 4, 5) }, ({ pair, logs: { name } }: Run, { count }) =>
+export const addPartitions = step(1, { count: oneOf(3, 4, 5) }, ({ pair, logs: { name } }: GroupRun, { count }) =>
   pair.call("CreatePartitions", { timeoutMs: 60_000, topics: [{ name, count, assignments: null }] }),
 )
 
 /** Replaces the topic by a new one with the same name. That is slow in Kafka, so it is rare. */
-export const recreateTopic = step(1, { happens: oneOf(false, false, true) }, async (run: Run, { happens }) => {
+export const recreateTopic = step(1, { happens: oneOf(false, false, true) }, async (run: GroupRun, { happens }) => {
   if (!happens) return
   run.pair.age = 0
   await run.pair.call("DeleteTopics", { timeoutMs: 60_000, topics: [{ name: run.logs.name }] })

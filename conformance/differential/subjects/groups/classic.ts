@@ -6,27 +6,31 @@ import { ask } from "../../kafka.ts"
 import { mostly, step } from "../../subject.ts"
 import {
   awaitKafka,
-  type Client,
   clientAt,
   clientsOf,
   electsAtRandom,
+  fetchMembership,
+  type GroupRun,
+  type GroupRunClient,
   groupChoice,
   groupIdOf,
   isAmong,
   isTargetDue,
-  membershipOf,
-  type Run,
   readJoinResponses,
   senderChoices,
   senderOf,
 } from "./clients.ts"
-import { assignmentBytes, subscriptionBytes } from "./embedded.ts"
+import { encodeAssignment, encodeSubscription } from "./embedded.ts"
 
 /** No timer ends during a run. */
 const longMs = 300_000
 
 /** Sends a valid JoinGroup with some changes. A client learns nothing from a request under another name. */
-async function sendJoin(run: Run, client: Client, changes: KafkaRequests["JoinGroup"] = {}): Promise<void> {
+async function sendJoin(
+  run: GroupRun,
+  client: GroupRunClient,
+  changes: KafkaRequests["JoinGroup"] = {},
+): Promise<void> {
   const { pair, groupId, logs } = run
   const request = {
     groupId,
@@ -35,10 +39,10 @@ async function sendJoin(run: Run, client: Client, changes: KafkaRequests["JoinGr
     memberId: client.memberId,
     groupInstanceId: client.instanceId,
     protocolType: "consumer",
-    protocols: [{ name: "range", metadata: subscriptionBytes(3, [logs.name], []) }],
+    protocols: [{ name: "range", metadata: encodeSubscription(3, [logs.name], []) }],
     ...changes,
   }
-  const { type, members } = await membershipOf(run)
+  const { type, members } = await fetchMembership(run)
   if (type === "consumer") {
     // Kafka 4.4.0 drops an empty KIP-848 group from memory at a join with an id, but not from its log or from later reads.
     if (members.length === 0) request.memberId = ""
@@ -85,11 +89,11 @@ export const join = step(
     suffixes: mostly([""], ["-unknown"], ["", "-unknown"], ["", ""], []),
     owned: fc.subarray([0, 1]),
   },
-  async (run: Run, { who, flaw, restarts, assignors, form, suffixes, owned }) => {
+  async (run: GroupRun, { who, flaw, restarts, assignors, form, suffixes, owned }) => {
     if (suffixes.length === 0 && (await isTargetDue(run))) return
     const client = clientAt(run, who, "classic")
     const topic = run.logs.name
-    const metadata = subscriptionBytes(
+    const metadata = encodeSubscription(
       form,
       suffixes.map((suffix) => topic + suffix),
       [{ topic, partitions: owned }],
@@ -104,15 +108,15 @@ export const join = step(
 
 /** Sends a valid SyncGroup with some changes. A leader deals out two partitions. */
 async function sendSync(
-  run: Run,
-  client: Client,
+  run: GroupRun,
+  client: GroupRunClient,
   changes: KafkaRequests["SyncGroup"] = {},
-  form: Parameters<typeof assignmentBytes>[0] = "plain",
+  form: Parameters<typeof encodeAssignment>[0] = "plain",
 ): Promise<void> {
   const members = run.clients.filter(({ memberId }) => client.joined?.members.some((one) => one.memberId === memberId))
   const assignments = members.map(({ memberId }, at) => ({
     memberId,
-    assignment: assignmentBytes(
+    assignment: encodeAssignment(
       form,
       [{ topic: run.logs.name, partitions: [0, 1].filter((one) => one % members.length === at) }].filter(
         (one) => one.partitions.length > 0,
@@ -147,7 +151,7 @@ export const sync = step(
       { assignments: [{ memberId: "nobody" }] },
     ),
   },
-  (run: Run, { who, flaw, group, form, changes }) => {
+  (run: GroupRun, { who, flaw, group, form, changes }) => {
     const client = clientAt(run, who)
     const { epoch: generationId, ...sender } = senderOf(client, flaw)
     return sendSync(run, client, { groupId: groupIdOf(run, group), generationId, ...sender, ...changes }, form)
@@ -158,7 +162,7 @@ export const sync = step(
 export const rebalance = step(
   2,
   { who: senderChoices.who, syncs: oneOf(true, true, false) },
-  async (run: Run, { who, syncs }) => {
+  async (run: GroupRun, { who, syncs }) => {
     const first = clientAt(run, who, "classic")
     const clients = [first, ...clientsOf(run, "classic").filter((one) => one !== first && one.memberId !== "")]
     for (const client of clients) {
@@ -171,7 +175,7 @@ export const rebalance = step(
   },
 )
 
-export const heartbeat = step(3, { ...senderChoices, group: groupChoice }, (run: Run, { who, flaw, group }) => {
+export const heartbeat = step(3, { ...senderChoices, group: groupChoice }, (run: GroupRun, { who, flaw, group }) => {
   const { epoch: generationId, ...sender } = senderOf(clientAt(run, who), flaw)
   return run.pair.call("Heartbeat", { groupId: groupIdOf(run, group), generationId, ...sender })
 })
@@ -179,7 +183,7 @@ export const heartbeat = step(3, { ...senderChoices, group: groupChoice }, (run:
 export const leave = step(
   2,
   { ...senderChoices, group: groupChoice, shifts: fc.oneof(fc.constant([0]), fc.array(fc.nat(2), { maxLength: 3 })) },
-  async (run: Run, { who, flaw, group, shifts }) => {
+  async (run: GroupRun, { who, flaw, group, shifts }) => {
     const members = shifts
       .map((shift) => senderOf(clientAt(run, who + shift), flaw))
       .map(({ epoch, ...member }) => member)

@@ -3,43 +3,43 @@ import fc from "fast-check"
 import type { KafkaConnection } from "../../../../src/wire/kafka/connection.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
 import type { KafkaResponses } from "../../../../src/wire/kafka/messages.ts"
-import type { Exchange } from "../../exchange.ts"
+import type { ComparedExchange } from "../../exchange.ts"
 import { ask } from "../../kafka.ts"
-import type { Pair } from "../../pair.ts"
+import type { ServerPair } from "../../pair.ts"
 import { mostly } from "../../subject.ts"
-import { createLogs, type Logs } from "../logs.ts"
+import { createLogs, type LogRun } from "../logs.ts"
 
-export interface Role {
+export interface ConsumerRole {
   readonly protocol: "classic" | "consumer"
   readonly instanceId: string | null
 }
 
 /** What a consumer remembers of its responses. */
-export interface Client extends Role {
+export interface GroupRunClient extends ConsumerRole {
   memberId: string
   /** Or its generation. */
   epoch: number
   owned: NonNullable<KafkaResponses["ConsumerGroupHeartbeat"]["assignment"]>["topicPartitions"]
   /** Its last JoinGroup until it has read the response, and its last SyncGroup. */
-  join?: Exchange<"JoinGroup"> | undefined
-  sync?: Exchange<"SyncGroup"> | undefined
+  join?: ComparedExchange<"JoinGroup"> | undefined
+  sync?: ComparedExchange<"SyncGroup"> | undefined
   joined?: KafkaResponses["JoinGroup"]
 }
 
 /** A run with one topic and the consumers of one group. */
-export interface Run {
-  readonly pair: Pair
+export interface GroupRun {
+  readonly pair: ServerPair
   readonly groupId: string
-  readonly clients: readonly Client[]
-  logs: Logs
+  readonly clients: readonly GroupRunClient[]
+  logs: LogRun
   /** The last classic leader that a response has named. */
   leader?: string
   producer?: { readonly producerId: bigint; readonly producerEpoch: number } | undefined
 }
 
 export const runWith =
-  (...roles: readonly Role[]) =>
-  async (pair: Pair): Promise<Run> => ({
+  (...roles: readonly ConsumerRole[]) =>
+  async (pair: ServerPair): Promise<GroupRun> => ({
     pair,
     groupId: pair.named("g"),
     logs: await createLogs(pair),
@@ -47,7 +47,7 @@ export const runWith =
   })
 
 /** Updates each consumer whose held JoinGroup has got its response. */
-export function readJoinResponses(run: Run): void {
+export function readJoinResponses(run: GroupRun): void {
   for (const client of run.clients) {
     const response = client.join?.response
     if (response === undefined) continue
@@ -62,27 +62,27 @@ export function readJoinResponses(run: Run): void {
 }
 
 /** The consumers of a protocol, once they have read their responses. */
-export function clientsOf(run: Run, protocol?: Role["protocol"]): readonly Client[] {
+export function clientsOf(run: GroupRun, protocol?: ConsumerRole["protocol"]): readonly GroupRunClient[] {
   readJoinResponses(run)
   return run.clients.filter((one) => one.protocol === (protocol ?? one.protocol))
 }
 
-export function clientAt(run: Run, who: number, protocol?: Role["protocol"]): Client {
+export function clientAt(run: GroupRun, who: number, protocol?: ConsumerRole["protocol"]): GroupRunClient {
   const clients = clientsOf(run, protocol)
-  return clients[who % clients.length] as Client
+  return clients[who % clients.length] as GroupRunClient
 }
 
 export const groupChoice = mostly("own", "other", "other", "")
 
-export const groupIdOf = ({ groupId }: Run, choice: string): string =>
+export const groupIdOf = ({ groupId }: GroupRun, choice: string): string =>
   choice && (choice === "own" ? groupId : `${groupId}-${choice}`)
 
-export interface Identity {
+export interface GroupMemberIdentity {
   readonly memberId: string
   readonly groupInstanceId: string | null
 }
 
-interface Sender extends Identity {
+interface Sender extends GroupMemberIdentity {
   readonly epoch: number
 }
 
@@ -98,7 +98,7 @@ const flaws = {
   noEpoch: () => ({ epoch: -1 }),
   anonymous: () => ({ memberId: "", groupInstanceId: null, epoch: -1 }),
   anonymousBelow: () => ({ memberId: "", groupInstanceId: null, epoch: -3 }),
-} satisfies Record<string, (client: Client) => Partial<Sender>>
+} satisfies Record<string, (client: GroupRunClient) => Partial<Sender>>
 
 type Flaw = keyof typeof flaws
 
@@ -111,17 +111,17 @@ export const senderChoices = {
   ),
 }
 
-export function senderOf(client: Client, flaw: Flaw): Sender {
+export function senderOf(client: GroupRunClient, flaw: Flaw): Sender {
   return { memberId: client.memberId, groupInstanceId: client.instanceId, epoch: client.epoch, ...flaws[flaw](client) }
 }
 
 interface Membership {
-  readonly type: Role["protocol"]
-  readonly members: readonly (Identity & { readonly isClassic: boolean })[]
+  readonly type: ConsumerRole["protocol"]
+  readonly members: readonly (GroupMemberIdentity & { readonly isClassic: boolean })[]
 }
 
 /** The group as Kafka has it now. */
-export async function membershipOf({ pair, groupId }: Run): Promise<Membership> {
+export async function fetchMembership({ pair, groupId }: GroupRun): Promise<Membership> {
   const [modern] = (await ask(pair.aside.kafka, "ConsumerGroupDescribe", { groupIds: [groupId] })).groups
   if (modern?.errorCode === 0)
     return {
@@ -136,7 +136,10 @@ export async function membershipOf({ pair, groupId }: Run): Promise<Membership> 
   return { type: "classic", members: (classic?.members ?? []).map((one) => ({ ...one, isClassic: true })) }
 }
 
-export const isAmong = (named: readonly Identity[], { memberId, groupInstanceId }: Identity): boolean =>
+export const isAmong = (
+  named: readonly GroupMemberIdentity[],
+  { memberId, groupInstanceId }: GroupMemberIdentity,
+): boolean =>
   named.some(
     (one) => one.memberId === memberId || (groupInstanceId !== null && one.groupInstanceId === groupInstanceId),
   )
@@ -145,8 +148,12 @@ export const isAmong = (named: readonly Identity[], { memberId, groupInstanceId 
  * Whether Kafka might pick a new leader among several members if these left. It picks by the hashes of random ids, so even two real
  * clusters would differ, and runs leave such requests out.
  */
-export async function electsAtRandom(run: Run, leaving: readonly Identity[], successors = 0): Promise<boolean> {
-  const { type, members } = await membershipOf(run)
+export async function electsAtRandom(
+  run: GroupRun,
+  leaving: readonly GroupMemberIdentity[],
+  successors = 0,
+): Promise<boolean> {
+  const { type, members } = await fetchMembership(run)
   const others = members.filter((one) => !isAmong(leaving, one))
   if (others.length === members.length) return false
   if (type === "consumer")
@@ -160,14 +167,17 @@ export async function electsAtRandom(run: Run, leaving: readonly Identity[], suc
 const polling = { tries: 500, pauseMs: 2 }
 
 /** Waits for work that Kafka does in another thread. If it never agrees with the served cluster, later requests show that. */
-export async function awaitKafka({ pair }: Run, read: (server: KafkaConnection) => Promise<unknown>): Promise<void> {
+export async function awaitKafka(
+  { pair }: GroupRun,
+  read: (server: KafkaConnection) => Promise<unknown>,
+): Promise<void> {
   const served = await read(pair.aside.served)
   for (let tries = 0; tries < polling.tries && (await read(pair.aside.kafka)) !== served; tries += 1)
     await sleep(polling.pauseMs)
 }
 
 /** A newcomer without topics must wait then, because Kafka 4.4.0 computes that target as if all members had the same topics. */
-export async function isTargetDue({ pair, groupId }: Run): Promise<boolean> {
+export async function isTargetDue({ pair, groupId }: GroupRun): Promise<boolean> {
   const { groups } = await ask(pair.aside.kafka, "ConsumerGroupDescribe", { groupIds: [groupId] })
   return groups[0]?.groupState === "Assigning"
 }

@@ -7,19 +7,19 @@ import { array, bytes, int32, string, structs, type WireFields } from "../../../
 const partitions = structs({ topic: string, partitions: array(int32) })
 const userData = bytes.nullable()
 
-function written(fields: WireFields, version: number, value: MessageStruct): Buffer {
+function encode(fields: WireFields, version: number, value: MessageStruct): Buffer {
   const to = new ByteWriter().number("int16", version)
   writeStruct(to, fields, value, { version: Math.max(version, 0), isFlexible: false })
   return to.done()
 }
 
 /** `form` is a version, or a way to be unreadable. */
-export function subscriptionBytes(
+export function encodeSubscription(
   form: number | "cut" | "text" | "",
   topics: readonly string[],
   owned: typeof partitions.fallback,
 ): Buffer {
-  if (form === "cut") return subscriptionBytes(3, topics, owned).subarray(0, -1)
+  if (form === "cut") return encodeSubscription(3, topics, owned).subarray(0, -1)
   if (typeof form === "string") return Buffer.from(form)
   const fields = {
     topics: array(string),
@@ -28,15 +28,15 @@ export function subscriptionBytes(
     generation: int32.since(2),
     rackId: string.since(3),
   }
-  return written(fields, form, { topics, owned, rackId: "rack" })
+  return encode(fields, form, { topics, owned, rackId: "rack" })
 }
 
-export function assignmentBytes(
+export function encodeAssignment(
   form: "plain" | "withUserData" | "text" | "",
   assigned: typeof partitions.fallback,
 ): Buffer {
   if (form === "text" || form === "") return Buffer.from(form)
-  return written({ assigned: partitions, userData }, 1, {
+  return encode({ assigned: partitions, userData }, 1, {
     assigned,
     userData: form === "plain" ? null : Buffer.from("own"),
   })

@@ -1,18 +1,18 @@
-import { type Subject, subject } from "../../subject.ts"
+import { type DifferentialSubject, subject } from "../../subject.ts"
 import { addPartitions, adminSteps, recreateTopic } from "./admin.ts"
 import { heartbeat, join, leave, rebalance, sync } from "./classic.ts"
-import { type Role, runWith } from "./clients.ts"
+import { type ConsumerRole, runWith } from "./clients.ts"
 import { consumerHeartbeat, joinWithoutId } from "./kip-848.ts"
 import { offsetSteps } from "./offsets.ts"
 
-const classic = (instanceId: string | null = null): Role => ({ protocol: "classic", instanceId })
-const modern = (instanceId: string | null = null): Role => ({ protocol: "consumer", instanceId })
+const classic = (instanceId: string | null = null): ConsumerRole => ({ protocol: "classic", instanceId })
+const modern = (instanceId: string | null = null): ConsumerRole => ({ protocol: "consumer", instanceId })
 
 const common = { ...offsetSteps, ...adminSteps, leave }
 const classicSteps = { ...common, join, sync, rebalance, heartbeat, recreateTopic }
 
 /** Groups of either protocol and of both, with their offsets. */
-export const groupSubjects: Readonly<Record<string, Subject>> = {
+export const groupSubjects: Readonly<Record<string, DifferentialSubject>> = {
   "classic-groups": subject(runWith(classic(), classic(), classic("s"), classic("t")), classicSteps),
   "consumer-groups": subject(runWith(modern(), modern(), modern("s"), modern("s")), {
     ...common,

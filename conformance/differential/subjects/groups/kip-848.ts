@@ -3,9 +3,9 @@ import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
 import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
-import { mostly, type Step, step } from "../../subject.ts"
+import { type DifferentialStep, mostly, step } from "../../subject.ts"
 import { topicFields } from "../logs.ts"
-import { awaitKafka, clientAt, electsAtRandom, isTargetDue, type Run, senderChoices, senderOf } from "./clients.ts"
+import { awaitKafka, clientAt, electsAtRandom, type GroupRun, isTargetDue, senderChoices, senderOf } from "./clients.ts"
 
 const malformed: readonly KafkaRequests["ConsumerGroupHeartbeat"][] = [
   { groupId: "" },
@@ -29,7 +29,7 @@ interface Options {
 }
 
 /** ConsumerGroupHeartbeat. A client that is not in the group joins it. */
-export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): Step<Run> =>
+export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): DifferentialStep<GroupRun> =>
   step(
     16,
     {
@@ -48,7 +48,7 @@ export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): S
       missesResponse: mostly(false, true),
     },
     async (
-      run: Run,
+      run: GroupRun,
       { who, flaw, changes, forcedEpoch, isFull, suffixes, pattern, claims, rackId, assignor, missesResponse },
     ) => {
       const { pair, groupId, logs } = run
@@ -92,7 +92,7 @@ export const consumerHeartbeat = ({ assignors, hasPattern = false }: Options): S
   )
 
 /** A member without an id gets one from the coordinator, in version 0. */
-export const joinWithoutId = step(1, {}, ({ pair, logs }: Run) =>
+export const joinWithoutId = step(1, {}, ({ pair, logs }: GroupRun) =>
   pair.call("ConsumerGroupHeartbeat", {
     groupId: pair.named(pair.exchanges.length),
     rebalanceTimeoutMs: 300_000,
@@ -101,7 +101,7 @@ export const joinWithoutId = step(1, {}, ({ pair, logs }: Run) =>
   }),
 )
 
-const awaitPattern = (run: Run): Promise<void> =>
+const awaitPattern = (run: GroupRun): Promise<void> =>
   awaitKafka(
     run,
     async (server) => (await ask(server, "ConsumerGroupDescribe", { groupIds: [run.groupId] })).groups[0]?.groupEpoch,

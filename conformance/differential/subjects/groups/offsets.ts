@@ -3,7 +3,7 @@ import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
 import { mostly, step } from "../../subject.ts"
 import { partitionsChoice, topicFields } from "../logs.ts"
-import { clientAt, groupChoice, groupIdOf, type Run, senderChoices, senderOf } from "./clients.ts"
+import { clientAt, type GroupRun, groupChoice, groupIdOf, senderChoices, senderOf } from "./clients.ts"
 
 const where = {
   group: groupChoice,
@@ -26,8 +26,8 @@ type CommitChoices = {
     : never
 }
 
-function commitOf(
-  run: Run,
+function buildCommit(
+  run: GroupRun,
   { who, flaw, group, topics, partitions, offset, committedLeaderEpoch, length }: CommitChoices,
 ): KafkaRequests["TxnOffsetCommit"] {
   const { epoch, ...sender } = senderOf(clientAt(run, who), flaw)
@@ -45,13 +45,13 @@ function commitOf(
   }
 }
 
-const commit = step(4, commitChoices, async (run: Run, given) => {
-  await run.pair.call("OffsetCommit", commitOf(run, given))
+const commit = step(4, commitChoices, async (run: GroupRun, given) => {
+  await run.pair.call("OffsetCommit", buildCommit(run, given))
   await publish(run, given)
 })
 
 /** A commit without a storable offset can create a group without a record. Kafka's reads see it only after some other write. */
-async function publish({ pair, logs }: Run, { length }: CommitChoices): Promise<void> {
+async function publish({ pair, logs }: GroupRun, { length }: CommitChoices): Promise<void> {
   if (length !== 4097) return
   await pair.call("OffsetCommit", {
     groupId: pair.named("writer"),
@@ -59,31 +59,35 @@ async function publish({ pair, logs }: Run, { length }: CommitChoices): Promise<
   })
 }
 
-async function producerOf(run: Run): Promise<KafkaRequests["EndTxn"]> {
+async function ensureProducer(run: GroupRun): Promise<KafkaRequests["EndTxn"]> {
   const transactionalId = run.pair.named("x")
   run.producer ??= await run.pair.call("InitProducerId", { transactionalId, transactionTimeoutMs: 300_000 })
   const { producerId = -1n, producerEpoch = -1 } = run.producer ?? {}
   return { transactionalId, producerId, producerEpoch }
 }
 
-const commitInTransaction = step(3, { ...commitChoices, isAdded: mostly(true, false) }, async (run: Run, given) => {
-  const producer = await producerOf(run)
-  if (given.isAdded) await run.pair.call("AddOffsetsToTxn", { ...producer, groupId: run.groupId })
-  await run.pair.call("TxnOffsetCommit", { ...producer, ...commitOf(run, given) })
-  await publish(run, given)
-})
+const commitInTransaction = step(
+  3,
+  { ...commitChoices, isAdded: mostly(true, false) },
+  async (run: GroupRun, given) => {
+    const producer = await ensureProducer(run)
+    if (given.isAdded) await run.pair.call("AddOffsetsToTxn", { ...producer, groupId: run.groupId })
+    await run.pair.call("TxnOffsetCommit", { ...producer, ...buildCommit(run, given) })
+    await publish(run, given)
+  },
+)
 
-async function end(run: Run, committed: boolean): Promise<void> {
-  const response = await run.pair.call("EndTxn", { ...(await producerOf(run)), committed })
+async function end(run: GroupRun, committed: boolean): Promise<void> {
+  const response = await run.pair.call("EndTxn", { ...(await ensureProducer(run)), committed })
   if (response?.errorCode === 0 && response.producerEpoch >= 0) run.producer = response
 }
 
-const endTransaction = step(1, { committed: oneOf(true, true, false) }, (run: Run, { committed }) =>
+const endTransaction = step(1, { committed: oneOf(true, true, false) }, (run: GroupRun, { committed }) =>
   end(run, committed),
 )
 
 /** Kafka 3.9 remembers a transaction whose offsets were deleted, and so keeps an empty group at the next deletion. The model does not. */
-export async function afterDeletion(run: Run): Promise<void> {
+export async function afterDeletion(run: GroupRun): Promise<void> {
   if (run.pair.release === "3.9.1" && run.producer) await end(run, true)
 }
 
@@ -97,7 +101,7 @@ const fetchOffsets = step(
     requireStable: fc.boolean(),
     more: mostly([], ["own"], ["other"]),
   },
-  (run: Run, { who, flaw, isMember, asksAll, requireStable, group, more, partitions, ...given }) => {
+  (run: GroupRun, { who, flaw, isMember, asksAll, requireStable, group, more, partitions, ...given }) => {
     const { memberId, epoch } = senderOf(clientAt(run, who), flaw)
     const topics = asksAll
       ? null
@@ -115,7 +119,7 @@ const fetchOffsets = step(
   },
 )
 
-const deleteOffsets = step(2, where, async (run: Run, { group, topics, partitions }) => {
+const deleteOffsets = step(2, where, async (run: GroupRun, { group, topics, partitions }) => {
   await run.pair.call("OffsetDelete", {
     groupId: groupIdOf(run, group),
     topics: topics.map((topic) => ({

@@ -1,5 +1,5 @@
 import type { AdminRequest, AdminTopicSettings } from "../../../model/broker/requests.ts"
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { errorCode, errorName } from "../../../wire/kafka/errors.ts"
 import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
@@ -11,7 +11,7 @@ export type TopicResponse = readonly [topic: string, error: string]
 
 /** The broker that takes the requests, and the topics as they were last seen. */
 export interface AdminTarget {
-  readonly kafka: KafkaCluster
+  readonly kafka: RealKafkaCluster
   readonly broker: number
   readonly topics: TopicViews
 }
@@ -71,7 +71,7 @@ async function sendBatch<One extends { readonly name: string }>(
 }
 
 /** With ZooKeeper, some responses wait for leaders that may never come. `withPatience` makes up for the short wait. */
-const timeoutOf = ({ plan }: KafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
+const timeoutOf = ({ plan }: RealKafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
 
 function configsOf({
   minInsyncReplicas,

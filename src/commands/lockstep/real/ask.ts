@@ -1,4 +1,4 @@
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../wire/kafka/messages.ts"
 
 /** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */
@@ -9,7 +9,7 @@ export const produceTimeoutMs = responseTimeoutMs - 5000
 
 /** Sends one request. Undefined if no response came. */
 export function ask<A extends Api>(
-  kafka: KafkaCluster,
+  kafka: RealKafkaCluster,
   server: number,
   api: A,
   request: KafkaRequests[A],

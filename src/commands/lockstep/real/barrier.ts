@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
 import type { ClusterSnapshot } from "./look.ts"
 import { fetchWaitMs } from "./settings.ts"
@@ -16,10 +16,10 @@ const allBrokers = { resourceType: resourceTypes.broker, resourceName: "" }
  * value of a setting has applied each earlier change, also one that no response shows.
  */
 export class MetadataBarrier {
-  readonly #kafka: KafkaCluster
+  readonly #kafka: RealKafkaCluster
   #count = 1_000_000
 
-  constructor(kafka: KafkaCluster) {
+  constructor(kafka: RealKafkaCluster) {
     this.#kafka = kafka
   }
 

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { readRecords } from "../../../wire/kafka/records.ts"
 
-const dataOf = ({ processes }: KafkaCluster, broker: number): string => join(processes.folder, `${broker}`, "data")
+const dataOf = ({ processes }: RealKafkaCluster, broker: number): string => join(processes.folder, `${broker}`, "data")
 
 /** The records of a partition, such as `orders-0`, in the files of a broker. */
-export function readLogRecords(kafka: KafkaCluster, broker: number, partition: string): readonly number[] {
+export function readLogRecords(kafka: RealKafkaCluster, broker: number, partition: string): readonly number[] {
   const folder = join(dataOf(kafka, broker), partition)
   const read = (): readonly number[] =>
     readdirSync(folder)
@@ -17,13 +17,13 @@ export function readLogRecords(kafka: KafkaCluster, broker: number, partition: s
 }
 
 /** The id of the topic that the log of a partition belongs to. Undefined until the broker has written it. */
-export function readTopicId(kafka: KafkaCluster, broker: number, partition: string): string | undefined {
+export function readTopicId(kafka: RealKafkaCluster, broker: number, partition: string): string | undefined {
   const text = unlessMissing(() => readFileSync(join(dataOf(kafka, broker), partition, "partition.metadata"), "utf8"))
   return /^topic_id: (\S+)/m.exec(text ?? "")?.[1]
 }
 
 /** The high watermarks with which a broker would start again, by the name of the partition. */
-export function readCheckpoint(kafka: KafkaCluster, broker: number): ReadonlyMap<string, number> {
+export function readCheckpoint(kafka: RealKafkaCluster, broker: number): ReadonlyMap<string, number> {
   const text = unlessMissing(() => readFileSync(join(dataOf(kafka, broker), "replication-offset-checkpoint"), "utf8"))
   const lines = [...(text ?? "").matchAll(/^(\S+) (\d+) (\d+)$/gm)]
   return new Map(lines.map(([, topic, index, offset]) => [`${topic}-${index}`, Number(offset)]))

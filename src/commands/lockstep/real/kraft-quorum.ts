@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
-import { lineOf } from "../../../real-servers/releases.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import { parseReleaseLine } from "../../../real-servers/releases.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import { ask } from "./ask.ts"
@@ -16,9 +16,9 @@ const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionI
 /** Controllers that are processes of their own. Their node ids follow those of the brokers. */
 export class KraftQuorum implements RealQuorum {
   readonly processes: ServerProcesses
-  readonly #kafka: KafkaCluster
+  readonly #kafka: RealKafkaCluster
 
-  constructor(kafka: KafkaCluster) {
+  constructor(kafka: RealKafkaCluster) {
     this.processes = kafka.processes
     this.#kafka = kafka
   }
@@ -78,7 +78,7 @@ export class KraftQuorum implements RealQuorum {
 
   /** Eligible leader replicas came with 4.0, and only `DescribeTopicPartitions` shows them. */
   async #describe(broker: number, brokerMetadata: MetadataByBroker): Promise<readonly DescribedTopic[] | undefined> {
-    if (lineOf(this.#kafka.plan.release) < 400) return brokerMetadata.get(broker)?.topics
+    if (parseReleaseLine(this.#kafka.plan.release) < 400) return brokerMetadata.get(broker)?.topics
     const response = await ask(this.#kafka, broker, "DescribeTopicPartitions", { topics: [] })
     return response?.nextCursor === null ? response.topics : undefined
   }

@@ -1,4 +1,4 @@
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import type { PartitionView } from "../recording/tape.ts"
 import { ask } from "./ask.ts"
@@ -60,7 +60,7 @@ type End = readonly [partition: string, end: number | string]
 
 /** The latest offsets of the partitions that a broker leads. */
 async function fetchEndOffsets(
-  kafka: KafkaCluster,
+  kafka: RealKafkaCluster,
   broker: number,
   stored: ControllerView["topics"],
 ): Promise<readonly End[] | undefined> {

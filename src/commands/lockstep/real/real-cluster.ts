@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
-import { untilStarted } from "../../../real-servers/waiting.ts"
+import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import { startupPolling } from "../../../real-servers/waiting.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { ClusterShape, LockstepMove, RecordedRound, ServerEvent } from "../recording/tape.ts"
 import { MetadataBarrier } from "./barrier.ts"
@@ -36,7 +36,7 @@ export class RealCluster {
     this.#watch = new ServerMonitor(servers)
     this.#barrier = new MetadataBarrier(servers.kafka)
     const stuckMs = lagDetectionFactor * lagMsOf(sessionMs) + isrChangeMs
-    this.#finder = new SettleDetector({ stuckMs, giveUpMs: untilStarted.seconds * 1000 + stuckMs })
+    this.#finder = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
   }
 
   /** Returns once all servers run and are at rest. None of them outlives this process. */
@@ -55,7 +55,7 @@ export class RealCluster {
   }
 
   /** The brokers, with their ports, settings and logs. Use `act` to kill, pause or start one. */
-  get kafka(): KafkaCluster {
+  get kafka(): RealKafkaCluster {
     return this.#servers.kafka
   }
 
@@ -120,7 +120,7 @@ export class RealCluster {
    * may keep their sessions. Their open fetches have ended when this returns.
    */
   async until(missing: (observed: ObservedCluster) => readonly string[], stuckMs: number): Promise<ObservedCluster> {
-    const finder = new SettleDetector({ stuckMs, giveUpMs: untilStarted.seconds * 1000 + stuckMs })
+    const finder = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
     const { snapshot } = await finder.find(async () => {
       if (this.#isClosed) throw new Error("The cluster is closed.")
       const snapshot = await takeSnapshot(this.#servers)

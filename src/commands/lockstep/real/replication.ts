@@ -1,4 +1,4 @@
-import { lineOf } from "../../../real-servers/releases.ts"
+import { parseReleaseLine } from "../../../real-servers/releases.ts"
 import type { PartitionView } from "../recording/tape.ts"
 import { ask, resourceTypes } from "./ask.ts"
 import { readCheckpoint, readTopicId } from "./disks.ts"
@@ -74,7 +74,7 @@ function mayEndWait({ isr, replicas, logs, end }: PartitionView, { minIsr }: Rep
 async function fetchMinIsrs(servers: RealServers, topics: readonly string[]): Promise<(topic: string) => number> {
   const [broker] = servers.up("broker")
   // The setting holds the high watermark back since 3.7 (KAFKA-15583).
-  if (broker === undefined || topics.length === 0 || lineOf(servers.kafka.plan.release) < 307) return () => 1
+  if (broker === undefined || topics.length === 0 || parseReleaseLine(servers.kafka.plan.release) < 307) return () => 1
   // Without ZooKeeper, the request would block a thread of the broker.
   if (!hasQuorum(servers.statuses)) return () => Number.POSITIVE_INFINITY
   const configurationKeys = ["min.insync.replicas"]

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { upTo } from "../../../model/up-to.ts"
-import { jarsOf } from "../../../real-servers/jars.ts"
-import { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import { ensureJars } from "../../../real-servers/jars.ts"
+import { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { checkRelease } from "../../../real-servers/releases.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
-import { untilStarted } from "../../../real-servers/waiting.ts"
+import { startupPolling } from "../../../real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../real-servers/zookeeper-ensemble.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { ClusterShape, ServerEvent } from "../recording/tape.ts"
@@ -28,11 +28,11 @@ const serversMax = 9
 
 /** The processes of a cluster, and the status that the events have given each. */
 export class RealServers {
-  readonly kafka: KafkaCluster
+  readonly kafka: RealKafkaCluster
   readonly quorum: RealQuorum
   readonly #statuses: { readonly broker: ServerStatus[]; readonly quorum: ServerStatus[] }
 
-  private constructor(shape: ClusterShape, kafka: KafkaCluster, quorum: RealQuorum) {
+  private constructor(shape: ClusterShape, kafka: RealKafkaCluster, quorum: RealQuorum) {
     this.kafka = kafka
     this.quorum = quorum
     this.#statuses = { broker: upTo(shape.brokers).map(() => "up"), quorum: upTo(shape.quorum).map(() => "up") }
@@ -46,17 +46,17 @@ export class RealServers {
         "USAGE",
         `A real cluster has 1 to ${serversMax} brokers, and as many servers in its quorum.`,
       )
-    await jarsOf(release, options.say)
+    await ensureJars(release, options.say)
     const settings = { ...buildBrokerSettings(sessionMsOf(shape, options)), ...options.settings }
     const plan = { ...options, release, brokers: upTo(shape.brokers), settings }
     if (mode === "kraft") {
       const controllers = upTo(shape.quorum).map((id) => shape.brokers + id)
-      const kafka = await KafkaCluster.start({ ...plan, controllers })
+      const kafka = await RealKafkaCluster.start({ ...plan, controllers })
       return new RealServers(shape, kafka, new KraftQuorum(kafka))
     }
     const ensemble = await ZooKeeperEnsemble.start(shape.quorum, release)
     try {
-      const kafka = await KafkaCluster.start({
+      const kafka = await RealKafkaCluster.start({
         ...plan,
         controllers: [],
         zookeeper: ensemble.url.replace(/^\w+:\/\//, ""),
@@ -123,6 +123,6 @@ export class RealServers {
 }
 
 async function stopInTime(processes: ServerProcesses, name: string): Promise<void> {
-  const isLate = await Promise.race([processes.stop(name), sleep(untilStarted.seconds * 1000, true, { ref: false })])
+  const isLate = await Promise.race([processes.stop(name), sleep(startupPolling.seconds * 1000, true, { ref: false })])
   if (isLate) throw new InconclusiveRoundError("restless", `a server does not stop.\n${processes.lastLines(name)}`)
 }

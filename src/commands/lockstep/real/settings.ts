@@ -1,9 +1,9 @@
-import type { ClusterPlan } from "../../../real-servers/kafka-settings.ts"
-import type { Settings } from "../../../real-servers/server-processes.ts"
+import type { RealClusterPlan } from "../../../real-servers/kafka-settings.ts"
+import type { ServerProperties } from "../../../real-servers/server-processes.ts"
 import type { ClusterShape } from "../recording/tape.ts"
 
 /** What a run may set differently. */
-export interface RealClusterOptions extends Pick<ClusterPlan, "settings" | "features" | "classes"> {
+export interface RealClusterOptions extends Pick<RealClusterPlan, "settings" | "features" | "classes"> {
   /** The length of a broker's session. A longer one suits a busy machine, but each kill takes that long. */
   readonly sessionMs?: number
   /** Gets a line before a release is downloaded. By default, the line goes to stderr. */
@@ -30,7 +30,7 @@ export const fetchWaitMs = 150
 const never = 24 * 3_600_000
 
 /** Kafka's timers either fire within a round, or never. */
-export function buildBrokerSettings(sessionMs: number): Settings {
+export function buildBrokerSettings(sessionMs: number): ServerProperties {
   return {
     "broker.session.timeout.ms": sessionMs,
     "zookeeper.session.timeout.ms": sessionMs,

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs"
 import { join } from "node:path"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
-import { lineOf } from "../../../real-servers/releases.ts"
+import { parseReleaseLine } from "../../../real-servers/releases.ts"
 import type { ServerEvent } from "../recording/tape.ts"
 import { InconclusiveRoundError } from "./errors.ts"
 import type { TopicViews } from "./look.ts"
@@ -64,7 +64,7 @@ export class ServerMonitor {
     if (usesZooKeeper(kafka.plan) || !hasQuorum(statuses)) return []
     const isHidden = ({ is, id }: ServerEvent): boolean => {
       if (statuses.broker[id - 1] === "up") return false
-      return is === "stop" ? lineOf(kafka.plan.release) >= 400 : !statuses.broker.includes("up")
+      return is === "stop" ? parseReleaseLine(kafka.plan.release) >= 400 : !statuses.broker.includes("up")
     }
     const hidden = this.#events
       .filter((event) => isHidden(event) && !isSessionOver(this.#logs.ofAll("quorum"), event.id))
@@ -75,7 +75,7 @@ export class ServerMonitor {
   /** A new controller of 4.0 also starts sessions for the brokers that are away (KAFKA-19130). */
   #renewedSessions(): readonly number[] {
     const { kafka, statuses } = this.#servers
-    if (lineOf(kafka.plan.release) !== 400) return []
+    if (parseReleaseLine(kafka.plan.release) !== 400) return []
     const logs = this.#servers.up("quorum").flatMap((id) => sinceActivation(this.#logs.of("quorum", id)) ?? [])
     const away = statuses.broker.flatMap((status, at) => (status === "up" ? [] : [at + 1]))
     return logs.length === 0 ? [] : away.filter((id) => !logs.some((log) => isSessionOver(log, id)))

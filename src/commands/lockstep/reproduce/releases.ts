@@ -6,7 +6,7 @@ import { parseReleaseName } from "../../../formats/spec/release-names.ts"
 import { readBaselineValues } from "../../../formats/trace/baseline.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import { newestBaseline } from "../../../formats/trace/trace.ts"
-import { checkRelease, releaseOf } from "../../../real-servers/releases.ts"
+import { checkRelease, findRunnableRelease } from "../../../real-servers/releases.ts"
 import { invariant } from "../../../support/errors.ts"
 import { packageRoot } from "../../../support/package-root.ts"
 import { type ConfigDifference, findConfigDifferences, modeOf } from "./setting.ts"
@@ -24,12 +24,12 @@ export function chooseRelease(trace: Trace, wanted: string | undefined): string 
   if (wanted !== undefined) {
     const { product = "kafka", version: number = wanted } = parseReleaseName(wanted) ?? {}
     const version = product === "kafka" ? number : wanted
-    const release = releaseOf(/^\d+\.\d+$/.test(version) ? `${version}.0` : "", mode) ?? `kafka-${version}`
+    const release = findRunnableRelease(/^\d+\.\d+$/.test(version) ? `${version}.0` : "", mode) ?? `kafka-${version}`
     checkRelease(release, mode)
     return release
   }
   const runnable = readProfiles(packageRoot, systems, trace.system).flatMap(({ name, version }) => {
-    const release = releaseOf(version, mode)
+    const release = findRunnableRelease(version, mode)
     return release === undefined ? [] : [{ name, release, isPatch: name.endsWith(version) }]
   })
   // A patch release with a profile of its own runs only if it fits better than all others.

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
 import { isObstacle } from "../src/commands/lockstep/reproduce/plan.ts"
-import { planOrSubstitute } from "../src/commands/lockstep/reproduce/stand-in.ts"
+import { planOrSubstitute } from "../src/commands/lockstep/reproduce/substitute.ts"
 import { type Bug, readBugs } from "../src/formats/spec/bugs.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"

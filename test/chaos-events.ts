@@ -8,8 +8,8 @@ import {
   sinks,
 } from "../src/commands/chaos/judge/events.ts"
 import { findIdCandidates } from "../src/commands/chaos/judge/fields.ts"
+import { computeRunState, type KafkaRunState, learnProfile } from "../src/commands/chaos/judge/run-state.ts"
 import { hasInputSource, type RunSpecification } from "../src/commands/chaos/judge/specification.ts"
-import { computeRunState, type KafkaRunState, learnProfile } from "../src/commands/chaos/judge/standing.ts"
 import { decideVerdict } from "../src/commands/chaos/judge/verdict.ts"
 import { createSetup } from "../src/commands/chaos/options/setup.ts"
 import type { ChaosOptions, FaultKind } from "../src/commands/chaos/types.ts"

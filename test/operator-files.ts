@@ -1,9 +1,9 @@
 import { noReplicas } from "../src/commands/survive/cluster.ts"
 import { readInputs } from "../src/commands/survive/files/read-inputs.ts"
-import type { ClusterOverrides } from "../src/commands/survive/interpret/given.ts"
-import { interpretInputs } from "../src/commands/survive/interpret/understand.ts"
-import { classifyTopics } from "../src/commands/survive/kinds.ts"
+import type { ClusterOverrides } from "../src/commands/survive/interpret/cluster-overrides.ts"
+import { interpretInputs } from "../src/commands/survive/interpret/interpret.ts"
 import { summarizeCluster } from "../src/commands/survive/layout.ts"
+import { classifyTopics } from "../src/commands/survive/topic-classes.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()

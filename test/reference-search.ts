@@ -1,7 +1,7 @@
 import { newInterner, rowKey } from "../src/engine/components.ts"
-import { newPropertyChecker } from "../src/engine/judge.ts"
 import type { Model, Step } from "../src/engine/model.ts"
 import type { Property } from "../src/engine/property.ts"
+import { newPropertyChecker } from "../src/engine/property-checker.ts"
 import { enabledSteps, initialState, take } from "../src/engine/walk.ts"
 
 /** The part of an exhaustive report that must not depend on how the search works. */

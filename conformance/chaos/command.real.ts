@@ -11,8 +11,8 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { listen } from "../../src/wire/listen.ts"
 import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
+import { applicationBugs, testApplicationBug } from "./application-bugs.ts"
 import { type ClientBug, clientBugs, installClientProgram, showsBug } from "./client-bugs.ts"
-import { applicationBugs, testApplicationBug } from "./mistakes.ts"
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-chaos-"))
 afterAll(() => rmSync(cwd, { recursive: true }))

@@ -1,4 +1,4 @@
-import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
 import type { KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"

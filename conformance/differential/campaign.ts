@@ -1,4 +1,4 @@
-import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
 import { shrink } from "../../src/commands/test/run/shrink.ts"
 import { generateCalls } from "../../src/oracle/strict/core/cases.ts"
 import type { CommandCall } from "../../src/oracle/strict/core/feature.ts"

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
-import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
 import type { ServedCluster } from "../../src/serve/library.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import type { MessageStruct } from "../../src/wire/kafka/codec.ts"

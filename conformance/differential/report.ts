@@ -1,5 +1,5 @@
 import { inspect } from "node:util"
-import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import type { CampaignResult, DifferentialFinding } from "./campaign.ts"
 import type { ComparedExchange } from "./exchange.ts"

@@ -4,7 +4,7 @@ import type {
   RecordedRound,
   ServerEvent,
   TopicRequest,
-} from "../../src/commands/lockstep/recording/tape.ts"
+} from "../../src/commands/lockstep/recording/recording.ts"
 import { alignColumns } from "../../src/support/columns.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 

@@ -1,4 +1,5 @@
 import type { Socket } from "node:net"
+import { ConnectionError } from "../../src/wire/connection-error.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
 import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
@@ -7,8 +8,7 @@ import { type Api, apis, namedVersions } from "../../src/wire/kafka/messages.ts"
 import { type ReceivedRequest, readRequest, writeResponse } from "../../src/wire/kafka/server-side.ts"
 import { listen, type TcpListener } from "../../src/wire/listen.ts"
 import { readMessages } from "../../src/wire/message-socket.ts"
-import { ConnectionError } from "../../src/wire/trouble.ts"
-import type { FilterHook, FilterHooks, InterceptedRequest } from "./wrong-server.ts"
+import type { FilterHook, FilterHooks, InterceptedRequest } from "./server-mutant.ts"
 
 const timeout = 60_000
 

@@ -9,7 +9,7 @@ import {
   editResponse,
   type FilterHooks,
   fetchedPartitions,
-} from "./wrong-server.ts"
+} from "./server-mutant.ts"
 
 const small = [-2, -1, 0, 1, 2, 3, 16, 27, 100]
 const large = [...small, 2 ** 31 - 1, -(2 ** 31)]

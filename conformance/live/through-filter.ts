@@ -5,7 +5,7 @@ import { testServer } from "../../src/commands/test/test-server.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import { BrokerFilter } from "./filter.ts"
-import type { FilterHooks, ServerMutant } from "./wrong-server.ts"
+import type { FilterHooks, ServerMutant } from "./server-mutant.ts"
 
 /** Tests a real broker through a filter. Throws the first mistake of a hook. */
 export async function testThrough(broker: Address, hooks: FilterHooks, options: TestOptions): Promise<TestReport> {

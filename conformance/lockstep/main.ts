@@ -4,8 +4,8 @@ import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"
 import { kafkaWith } from "./kafka/subject.ts"
 import { type LockstepCommandOptions, parseOptions } from "./options.ts"
+import { ensembleRelease, isEnsembleRecording } from "./zookeeper/recording.ts"
 import { zooKeeperAlone } from "./zookeeper/subject.ts"
-import { ensembleRelease, isEnsembleRecording } from "./zookeeper/tape.ts"
 
 function recordRelease(options: LockstepCommandOptions): Promise<number> {
   const {

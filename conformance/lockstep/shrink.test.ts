@@ -4,7 +4,7 @@ import type {
   RecordedRound,
   ServerEvent,
   TopicRequest,
-} from "../../src/commands/lockstep/recording/tape.ts"
+} from "../../src/commands/lockstep/recording/recording.ts"
 import { findRecurring, shrinkRecording } from "./examine.ts"
 import { type KafkaLockstepTypes, kafka } from "./kafka/subject.ts"
 import { findOutages } from "./shrink.ts"

@@ -4,7 +4,7 @@ import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import { batchesFrom } from "../../src/model/compaction/log.ts"
 import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
-import { definePrecondition, type Preconditions } from "../preconditions/need.ts"
+import { definePrecondition, type Preconditions } from "../preconditions/precondition.ts"
 import { findWrongKeys, runningReaders } from "./facts.ts"
 import { findCleaningPass } from "./replicas.ts"
 

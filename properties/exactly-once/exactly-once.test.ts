@@ -3,7 +3,7 @@ import { heal } from "../../src/engine/healing.ts"
 import { exhaustive, replay } from "../../src/engine/index.ts"
 import { exactlyOnceConfig, promptInExactlyOnce } from "../../src/model/groups/exactly-once/config.ts"
 import { exactlyOnce } from "../../src/model/groups/exactly-once/model.ts"
-import { createExactlyOnceSetup, type ExactlyOnceState } from "../../src/model/groups/exactly-once/world.ts"
+import { createExactlyOnceSetup, type ExactlyOnceState } from "../../src/model/groups/exactly-once/setup.ts"
 import { exactlyOnceProperties } from "./index.ts"
 
 /** Two instances, one record and one pause. */

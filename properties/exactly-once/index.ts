@@ -7,7 +7,7 @@ import {
   type ExactlyOnceState,
   outputLog,
   producerOf,
-} from "../../src/model/groups/exactly-once/world.ts"
+} from "../../src/model/groups/exactly-once/setup.ts"
 import { recordName } from "../../src/model/groups/history.ts"
 import { groupAt } from "../../src/model/groups/state.ts"
 import type { TxnLogRecord, TxnResult } from "../../src/model/transactions/entries.ts"

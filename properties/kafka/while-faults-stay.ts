@@ -4,7 +4,7 @@ import { internalTopicKeys } from "../../src/model/transactions/replicated/confi
 import { upTo } from "../../src/model/up-to.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { leadersKnowTheirIsr } from "./leaders-know-their-isr.ts"
-import { type ProbeClient, startClient } from "./new-client.ts"
+import { type ProbeClient, startClient } from "./probe-client.ts"
 import { type KafkaClusterState, lacksOnlyALeader, replicaOf, storedMetadata, upBrokers } from "./stored-partitions.ts"
 
 /** The partitions of all topics that clients use and nobody deletes, also those that never had a leader. */

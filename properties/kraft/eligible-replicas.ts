@@ -4,7 +4,7 @@ import { topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { findMissingRecord } from "../kafka/acknowledged-records-survive.ts"
 import { storedMetadata, storedPartitions } from "../kafka/stored-partitions.ts"
-import { findMetadataChange } from "./appended.ts"
+import { findMetadataChange } from "./metadata-change.ts"
 
 /** The controller elects an eligible replica without looking at its log, so that log must be complete. */
 export const eligibleReplicasAreComplete = always<KraftCluster>({

@@ -1,7 +1,7 @@
 import { type AlwaysNext, alwaysNext, type Step } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { findMetadataChange, type MetadataChange } from "./appended.ts"
+import { findMetadataChange, type MetadataChange } from "./metadata-change.ts"
 
 /**
  * A fenced broker, and one that is shutting down, cannot lead. If it joined an ISR, nobody might be left who can. It may remain in

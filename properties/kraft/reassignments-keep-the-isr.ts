@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../src/engine/index.ts"
 import { isBeingReassigned, topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { findMetadataChange } from "./appended.ts"
+import { findMetadataChange } from "./metadata-change.ts"
 
 /** Replicas that are to be removed still protect the records. They may go once others do so in their place. */
 export const reassignmentsKeepTheIsr = alwaysNext<KraftCluster>({

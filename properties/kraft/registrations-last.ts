@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../src/engine/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { findMetadataChange } from "./appended.ts"
+import { findMetadataChange } from "./metadata-change.ts"
 
 /** Requests of a broker carry its epoch. If that changed while it runs, the controller would reject those on their way. */
 export const registrationsLast = alwaysNext<KraftCluster>({

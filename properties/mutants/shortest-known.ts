@@ -1,6 +1,6 @@
 import { exhaustive } from "../../src/engine/index.ts"
-import { createMutantCheck } from "./judged.ts"
 import type { PropertyMutant } from "./mutant.ts"
+import { createMutantCheck } from "./mutant-check.ts"
 
 /** The length of the shortest trace that violates a property, and how it was found. */
 interface ShortestKnown {

@@ -5,7 +5,7 @@ import {
   listPartitions,
   shareAssignor,
 } from "../../src/model/groups/config.ts"
-import { definePrecondition, type Preconditions } from "./need.ts"
+import { definePrecondition, type Preconditions } from "./precondition.ts"
 
 const allOf = ({ consumers }: GroupsConfig): readonly GroupConsumerSettings[] => Object.values(consumers)
 const firstOf = (config: GroupsConfig): readonly GroupConsumerSettings[] =>

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import type { ZooKeeperBehaviour, ZooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { type AllowedEvents, readAllowedEvents } from "./events.ts"
-import { definePrecondition, type Precondition } from "./need.ts"
+import { definePrecondition, type Precondition } from "./precondition.ts"
 
 /** The configuration of an ensemble, alone or with Kafka. */
 export type EnsembleConfig = ZooKeeperConfig | ClusterConfig

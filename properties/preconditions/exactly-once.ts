@@ -1,5 +1,5 @@
 import type { ExactlyOnceConfig } from "../../src/model/groups/exactly-once/config.ts"
-import { definePrecondition, type Preconditions } from "./need.ts"
+import { definePrecondition, type Preconditions } from "./precondition.ts"
 
 /** Whether two independent instances share the input, and a pause can move a partition between them. */
 function hasHandover({ consumers, budgets }: ExactlyOnceConfig): boolean {

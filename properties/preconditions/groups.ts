@@ -1,6 +1,6 @@
 import type { TransactionRules } from "../../src/model/transactions/config.ts"
 import type { AllowedEvents } from "./events.ts"
-import type { Precondition, Preconditions } from "./need.ts"
+import type { Precondition, Preconditions } from "./precondition.ts"
 
 type Setup = AllowedEvents & { readonly rules: TransactionRules }
 

@@ -4,13 +4,13 @@ import type { ZooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { brokerGoalPreconditions, controllerGoalPreconditions } from "./kafka-goals.ts"
 import { administrationPreconditions, kafkaPropertyPreconditions, recoveryPreconditions } from "./kafka-properties.ts"
 import { kraftGoalPreconditions } from "./kraft-goals.ts"
-import type { Preconditions } from "./need.ts"
 import { noticePreconditions } from "./notices.ts"
+import type { Preconditions } from "./precondition.ts"
 import { replicatedPreconditions } from "./transactions.ts"
 import { zooKeeperGoalPreconditions } from "./zookeeper-goals.ts"
 import { zooKeeperPropertyPreconditions } from "./zookeeper-properties.ts"
 
-export { splitByPreconditions } from "./need.ts"
+export { splitByPreconditions } from "./precondition.ts"
 
 export const zooKeeperPreconditions: Preconditions<ZooKeeperConfig> = {
   ...zooKeeperPropertyPreconditions,

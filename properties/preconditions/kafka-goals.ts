@@ -12,7 +12,7 @@ import {
   isReplicated,
   stops,
 } from "./leader-changes.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 const losesLeader = (cluster: ClusterFacts): boolean =>
   deposesLeader(cluster) || (isReplicated(cluster) && cluster.has(...stops, "diskFailures"))

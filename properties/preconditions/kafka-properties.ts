@@ -1,7 +1,7 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import { keepsController, keepsLeaders, keepsWriting, linksHeal, outages, writesAgain } from "./availability.ts"
 import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 const isPipelined = ({ kafka }: ClusterFacts): boolean => kafka.pipelining === true && kafka.produceRequests > 1
 

@@ -1,7 +1,7 @@
 import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import { type ClusterFacts, clusterGoalPrecondition } from "./cluster-facts.ts"
 import { countSessionLosses, isReassigned, stops } from "./leader-changes.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 type Kraft = ClusterFacts<KraftClusterConfig>
 

@@ -1,6 +1,6 @@
 import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import { electsUncleanly } from "./leader-changes.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 function acks({ kafka, isWritten }: ClusterFacts): readonly string[] {
   if (!isWritten) return []

@@ -4,7 +4,7 @@ import { type AnyClusterConfig, clusterPrecondition } from "./cluster-facts.ts"
 import { type AllowedEvents, readAllowedEvents } from "./events.ts"
 import { groupPreconditions } from "./groups.ts"
 import { deposesLeader, electsUncleanly } from "./leader-changes.ts"
-import { definePrecondition, type Preconditions } from "./need.ts"
+import { definePrecondition, type Preconditions } from "./precondition.ts"
 
 /** What the preconditions of transactions read of a configuration, whatever keeps the logs. */
 interface Setup extends AllowedEvents {

@@ -1,5 +1,5 @@
 import { type EnsembleConfig, type EnsembleFacts, ensembleGoalPrecondition } from "./ensemble-facts.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 /** Whether these faults can hit half of the servers. A quorum of groups may do without them, so it does not count. */
 const hitsHalf = ({ servers, zookeeper, count }: EnsembleFacts, ...faults: readonly string[]): boolean =>

@@ -1,5 +1,5 @@
 import { type EnsembleConfig, ensemblePrecondition } from "./ensemble-facts.ts"
-import type { Preconditions } from "./need.ts"
+import type { Preconditions } from "./precondition.ts"
 
 const clientBudgets = [
   ...["writes", "creates", "closes", "reads", "plainReads", "watches", "locks", "transactions", "nodeChanges"],

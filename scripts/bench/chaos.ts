@@ -1,13 +1,13 @@
 import { join } from "node:path"
 import { parseArgs } from "node:util"
+import { applicationBugs, testApplicationBug } from "../../conformance/chaos/application-bugs.ts"
 import { type ClientBug, clientBugs, installClientProgram, showsBug } from "../../conformance/chaos/client-bugs.ts"
-import { applicationBugs, testApplicationBug } from "../../conformance/chaos/mistakes.ts"
 import { installProgram } from "../../conformance/clients/install.ts"
 import { libraries } from "../../conformance/clients/libraries.ts"
 import { faultLabel } from "../../src/commands/chaos/catalogue.ts"
 import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
+import { formatChaosReport } from "../../src/commands/chaos/report-text.ts"
 import type { ChaosReport, FaultPlan } from "../../src/commands/chaos/types.ts"
-import { formatChaosReport } from "../../src/commands/chaos/words.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 /* `npm run bench:chaos -- mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util"
 import { installLockProgram, lockBugs } from "../../conformance/locks/bugs.ts"
 import { testLocks } from "../../src/commands/chaos/library.ts"
-import { formatChaosReport } from "../../src/commands/chaos/words.ts"
+import { formatChaosReport } from "../../src/commands/chaos/report-text.ts"
 
 /* `npm run bench:locks -- [--fixed] [--seed N]… [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
 const { values, positionals: names } = parseArgs({

@@ -1,9 +1,9 @@
 import { QuorateError } from "../support/errors.ts"
 import { findIntendedName } from "../support/similar-names.ts"
-import { describeValue } from "./answers.ts"
 import { explainNotPlain, isPlainRecord } from "./intern.ts"
 import { type Action, type ActionKind, type Components, componentsOf, type Model } from "./model.ts"
 import type { Property } from "./property.ts"
+import { describeValue } from "./return-values.ts"
 
 const kindsOfActions: readonly ActionKind[] = ["protocol", "workload", "fault", "healing"]
 const splits: readonly Components<{ key: unknown }>["key"][] = ["one", "each", "eachField"]

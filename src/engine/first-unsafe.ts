@@ -1,5 +1,5 @@
-import type { PropertyChecker } from "./judge.ts"
 import type { Model, Step } from "./model.ts"
+import type { PropertyChecker } from "./property-checker.ts"
 import type { Violation } from "./report.ts"
 import { createViolation } from "./violation.ts"
 import { findStep, initialState, take } from "./walk.ts"

@@ -1,9 +1,9 @@
 import { type Draft, Immer } from "immer"
 import { QuorateError, shouldPropagate } from "../support/errors.ts"
-import { runEffect } from "./answers.ts"
 import { deepFreeze, isObject, sameData, toCanonicalJson } from "./data.ts"
 import { applyEffect } from "./draft/index.ts"
 import type { EnabledStep } from "./model.ts"
+import { runEffect } from "./return-values.ts"
 import { actionError } from "./walk.ts"
 
 /** An instance of our own, because a project may change the settings of the global one. */

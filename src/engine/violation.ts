@@ -1,6 +1,6 @@
 import type { HealingResult } from "./healing.ts"
-import type { ViolatedProperty } from "./judge.ts"
 import type { Step } from "./model.ts"
+import type { ViolatedProperty } from "./property-checker.ts"
 import type { Violation } from "./report.ts"
 
 /** What is known about a violation besides its steps. */

@@ -1,10 +1,10 @@
 import type { Draft } from "immer"
 import { QuorateError, shouldPropagate } from "../support/errors.ts"
-import { describeValue, runEffect, runGuard } from "./answers.ts"
 import { checkModel } from "./check-model.ts"
 import { deepFreeze, sameData, toCanonicalJson } from "./data.ts"
 import { applyEffect } from "./draft/index.ts"
 import { type Action, type EnabledStep, isOutOfBudget, type Model, type Step } from "./model.ts"
+import { describeValue, runEffect, runGuard } from "./return-values.ts"
 
 /** The steps of actions whose choices do not depend on the state. They are made once, so equal steps are the same object. */
 const staticSteps = new WeakMap<object, readonly EnabledStep<never>[]>()

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks"
 import { Heading } from "./heading.tsx"
 import type { FailureTable, SurvivalFinding, SurvivePage } from "./page-data.ts"
-import { TimelineView } from "./story.tsx"
+import { TimelineView } from "./survival-timeline.tsx"
 import { useKeys } from "./use-keys.ts"
 
 /** The page of what a cluster survives: a table of failures, and the timeline that was chosen as a diagram. */

@@ -3,7 +3,7 @@ import { indexOf, partitionName, topicOf } from "../model/broker/names.ts"
 import type { ConsumerCodec } from "../model/groups/coordinator/operation.ts"
 import { groupBy } from "../support/collections.ts"
 import { ByteReader, ByteWriter } from "../wire/bytes.ts"
-import { DecodeBudget, DecodeError } from "../wire/garbled.ts"
+import { DecodeBudget, DecodeError } from "../wire/decode-error.ts"
 import { readStruct, writeStruct } from "../wire/kafka/codec.ts"
 import { array, bytes, int32, type StructOf, string, structs, type WireFields } from "../wire/kafka/fields.ts"
 

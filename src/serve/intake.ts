@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
-import { DecodeError } from "../wire/garbled.ts"
+import { ConnectionError } from "../wire/connection-error.ts"
+import { DecodeError } from "../wire/decode-error.ts"
 import type { FrameDecoder } from "../wire/message-socket.ts"
-import { ConnectionError } from "../wire/trouble.ts"
 import type { ServerHost } from "./host.ts"
 
 /** The bytes of all requests that have arrived in part, or wait for their turn. */

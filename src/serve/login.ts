@@ -1,4 +1,4 @@
-import { DecodeError } from "../wire/garbled.ts"
+import { DecodeError } from "../wire/decode-error.ts"
 import type { Api } from "../wire/kafka/messages.ts"
 import type { SaslStep } from "../wire/sasl-server.ts"
 import { type ApiRequest, type ApiResponse, errorFields, type ServedApi, toErrorCode } from "./api.ts"

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
 import { TLSSocket } from "node:tls"
 import type { BrokerId } from "../model/broker/ids.ts"
-import { DecodeError } from "../wire/garbled.ts"
+import { DecodeError } from "../wire/decode-error.ts"
 import type { Api } from "../wire/kafka/messages.ts"
 import { readRequest, writeResponse } from "../wire/kafka/server-side.ts"
 import { FrameDecoder, frameMessage } from "../wire/message-socket.ts"

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto"
-import { ServedDriver } from "../driver/served/open-driver.ts"
+import { ServedDriver } from "../driver/served/served-driver.ts"
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { ServedRules } from "../model/served/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"

@@ -1,4 +1,4 @@
-import { DecodeError } from "./garbled.ts"
+import { DecodeError } from "./decode-error.ts"
 
 /** The numbers in Kafka's and ZooKeeper's messages. Those above 2^53 lose digits, and no offset or zxid is so large. */
 export type NumberType = "int8" | "int16" | "uint16" | "int32" | "uint32" | "int64" | "float64"

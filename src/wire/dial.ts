@@ -1,6 +1,6 @@
 import { connect, isIP, type Socket } from "node:net"
 import { checkServerIdentity, connect as connectWithTls, type SecureContext } from "node:tls"
-import { ConnectionError, formatAsSeconds } from "./trouble.ts"
+import { ConnectionError, formatAsSeconds } from "./connection-error.ts"
 
 export interface Address {
   readonly host: string

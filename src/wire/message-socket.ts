@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
+import { ConnectionError } from "./connection-error.ts"
 import { type Address, type DialOptions, dial, toTlsError } from "./dial.ts"
-import { ConnectionError } from "./trouble.ts"
 
 /** A longer message is refused when its length arrives. */
 const maxMessageBytes = 32 * 2 ** 20

@@ -1,7 +1,7 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto"
 import { cached } from "../support/collections.ts"
 import type { SaslClient } from "./access.ts"
-import { ConnectionError } from "./trouble.ts"
+import { ConnectionError } from "./connection-error.ts"
 
 export interface Credentials {
   readonly username: string

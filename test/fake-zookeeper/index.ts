@@ -2,9 +2,9 @@ import type { Socket } from "node:net"
 import { listen } from "../../src/wire/listen.ts"
 import { JuteReader, JuteWriter } from "../../src/wire/zookeeper/jute.ts"
 import { opcodes } from "../../src/wire/zookeeper/operations.ts"
+import { FakeClientConnection, type FakeServerState, isWrite } from "./client-connection.ts"
 import type { FakeServerBug } from "./flaws.ts"
 import { Tree } from "./tree.ts"
-import { FakeClientConnection, type FakeServerState, isWrite } from "./visitor.ts"
 import { Watcher } from "./watcher.ts"
 
 export interface FakeZooKeeper {

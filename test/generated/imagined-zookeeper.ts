@@ -3,8 +3,8 @@ import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { generateCalls } from "../../src/oracle/strict/core/cases.ts"
 import type { ExchangeSteps } from "../../src/oracle/strict/core/exchange.ts"
 import type { StrictCommand } from "../../src/oracle/strict/core/feature.ts"
-import { type SimulatedExchange, simulate } from "../../src/oracle/strict/core/imagine.ts"
 import type { ExchangeFields } from "../../src/oracle/strict/core/pattern.ts"
+import { type SimulatedExchange, simulate } from "../../src/oracle/strict/core/simulate.ts"
 import { zooKeeperModel } from "../../src/oracle/strict/zookeeper/index.ts"
 import type {
   StrictTreeOperation,

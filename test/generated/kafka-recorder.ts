@@ -1,6 +1,6 @@
 import type { StrictResponse } from "../../src/oracle/strict/core/exchange.ts"
-import type { SimulatedExchange } from "../../src/oracle/strict/core/imagine.ts"
 import type { ExchangeFields } from "../../src/oracle/strict/core/pattern.ts"
+import type { SimulatedExchange } from "../../src/oracle/strict/core/simulate.ts"
 import type { StrictKafkaOperations } from "../../src/oracle/strict/kafka/operations/index.ts"
 import type {
   OffsetValuePairs,

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
 import { TestedBrokers } from "../../../src/commands/test/kafka/brokers.ts"
 import { createClient } from "../../../src/commands/test/kafka/cluster.ts"
-import { CaseRunner } from "../../../src/commands/test/run/play.ts"
+import { CaseRunner } from "../../../src/commands/test/run/run-case.ts"
 import { collectCommands } from "../../../src/oracle/strict/core/feature.ts"
 import { kafkaModel } from "../../../src/oracle/strict/kafka/index.ts"
 import { readRequest, writeResponse } from "../../../src/wire/kafka/server-side.ts"

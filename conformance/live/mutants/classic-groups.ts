@@ -5,7 +5,7 @@ import {
   editResponse,
   type FilterHooks,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { recode } from "./recode.ts"
 
 /** The hooks of a server that changes each successful response to a join. */

@@ -5,7 +5,7 @@ import {
   editRequest,
   editResponse,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { recode } from "./recode.ts"
 
 const committed = ({ topics }: EditableRequest<"OffsetCommit">) => topics.flatMap((topic) => topic.partitions)

@@ -12,7 +12,7 @@ import {
   fetchedPartitions,
   type ServerMutant,
   writtenPartitions,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { concurrentTransactions } from "./concurrent-transactions.ts"
 
 /** A mutant for the second phase. One that `restarts` is tested with a fault, which sets `hasRestarted`. */

@@ -1,5 +1,5 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { editBatches, editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../wrong-server.ts"
+import { editBatches, editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../server-mutant.ts"
 
 /** Mutants for the properties of the second phase about transactions and committed offsets. */
 export const concurrentTransactions: readonly ServerMutant[] = [

@@ -1,4 +1,4 @@
-import { editRequest, editResponse, type ServerMutant } from "../wrong-server.ts"
+import { editRequest, editResponse, type ServerMutant } from "../server-mutant.ts"
 import { recode } from "./recode.ts"
 
 const fenced = ["ConsumerGroupHeartbeat", "OffsetCommit"] as const

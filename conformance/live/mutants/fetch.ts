@@ -8,7 +8,7 @@ import {
   type FilterHooks,
   fetchedPartitions,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { fetchRequestPartitions, swapError } from "./log-hooks.ts"
 
 type Part = ReturnType<typeof fetchedPartitions>[number]

@@ -1,5 +1,5 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { editResponse, type FilterHooks, type ServerMutant } from "../wrong-server.ts"
+import { editResponse, type FilterHooks, type ServerMutant } from "../server-mutant.ts"
 import {
   afterWrite,
   type InterceptedWrite,

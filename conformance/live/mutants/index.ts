@@ -1,4 +1,4 @@
-import type { ServerMutant } from "../wrong-server.ts"
+import type { ServerMutant } from "../server-mutant.ts"
 import { classicGroupMutants } from "./classic-groups.ts"
 import { committedOffsetMutants } from "./committed-offsets.ts"
 import { consumerGroupMutants } from "./consumer-groups.ts"

@@ -1,5 +1,5 @@
 import { readBatches } from "../../../src/wire/kafka/records.ts"
-import { editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../wrong-server.ts"
+import { editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../server-mutant.ts"
 
 export const isolationMutants: readonly ServerMutant[] = [
   {

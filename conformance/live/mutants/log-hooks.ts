@@ -1,6 +1,6 @@
 import { errorCode, errorName } from "../../../src/wire/kafka/errors.ts"
 import type { Api } from "../../../src/wire/kafka/messages.ts"
-import { type EditableRequest, type EditableResponse, editResponse, type FilterHook } from "../wrong-server.ts"
+import { type EditableRequest, type EditableResponse, editResponse, type FilterHook } from "../server-mutant.ts"
 
 /** The partitions of all topics in a fetch, in ListOffsets, in its response, and in the response to Metadata. */
 export const fetchRequestPartitions = ({ topics }: EditableRequest<"Fetch">) =>

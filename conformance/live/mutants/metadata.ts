@@ -1,6 +1,6 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import { apis } from "../../../src/wire/kafka/messages.ts"
-import { editResponse, type ServerMutant } from "../wrong-server.ts"
+import { editResponse, type ServerMutant } from "../server-mutant.ts"
 import { metadataPartitions, swapError } from "./log-hooks.ts"
 
 /** The client connects, and waits for a topic, in newer versions. So these servers get that far. */

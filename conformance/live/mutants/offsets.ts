@@ -4,7 +4,7 @@ import {
   editResponse,
   type FilterHooks,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { offsetRequestPartitions, offsetResponsePartitions, swapError } from "./log-hooks.ts"
 
 type Part = EditableResponse<"ListOffsets">["topics"][number]["partitions"][number]

@@ -1,4 +1,4 @@
-import { acknowledgedPartitions, editRequest, editResponse, type ServerMutant } from "../wrong-server.ts"
+import { acknowledgedPartitions, editRequest, editResponse, type ServerMutant } from "../server-mutant.ts"
 import { swapError } from "./log-hooks.ts"
 
 export const produceMutants: readonly ServerMutant[] = [

@@ -9,7 +9,7 @@ import {
   type FilterHooks,
   type InterceptedRequest,
   writtenPartitions,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 
 /** A write of an idempotent or a transactional producer, and the broker's response to it. */
 export interface InterceptedWrite {

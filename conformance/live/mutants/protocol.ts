@@ -8,7 +8,7 @@ import {
   type FilterHooks,
   fetchedPartitions,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 
 const rule = "requests-are-answered"
 const features = ["fetch"]

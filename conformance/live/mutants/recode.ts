@@ -1,6 +1,6 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import type { Api } from "../../../src/wire/kafka/messages.ts"
-import { editResponse, type FilterHooks } from "../wrong-server.ts"
+import { editResponse, type FilterHooks } from "../server-mutant.ts"
 
 type ErrorName = Parameters<typeof errorCode>[0]
 

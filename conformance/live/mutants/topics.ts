@@ -5,7 +5,7 @@ import {
   editResponse,
   type FilterHooks,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { swapError } from "./log-hooks.ts"
 
 type NewTopic = EditableRequest<"CreateTopics">["topics"][number]

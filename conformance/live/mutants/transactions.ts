@@ -6,7 +6,7 @@ import {
   editResponse,
   type FilterHooks,
   type ServerMutant,
-} from "../wrong-server.ts"
+} from "../server-mutant.ts"
 import { afterWrite, ignoreErrors, refuse, swapEndTxnError, swapProduceError } from "./producer-hooks.ts"
 
 const invalidState = { errorCode: errorCode("INVALID_TXN_STATE") }

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { collectErrors } from "../../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../../src/commands/test/kafka/constraints/refusals.ts"
 import { ownPrefix } from "../../../src/commands/test/options.ts"
 import { cacheFolder, ensureJars } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util"
-import { plainStyle } from "../../../src/commands/test/messages/look.ts"
 import { formatReport } from "../../../src/commands/test/messages/report-lines.ts"
+import { plainStyle } from "../../../src/commands/test/messages/style.ts"
 import type { TestReport } from "../../../src/commands/test/report.ts"
 import { testServer } from "../../../src/commands/test/test-server.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"

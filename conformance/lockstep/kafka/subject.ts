@@ -1,14 +1,14 @@
 import { compareRecording, type RecordingComparison } from "../../../src/commands/lockstep/instance/compare.ts"
 import { signatureOf } from "../../../src/commands/lockstep/instance/difference.ts"
 import { formatComparisonLines, formatDifferenceLines } from "../../../src/commands/lockstep/instance/report.ts"
-import { statusesAfter, whyUnrunnable } from "../../../src/commands/lockstep/real/playable.ts"
 import { RealCluster } from "../../../src/commands/lockstep/real/real-cluster.ts"
+import { statusesAfter, whyUnrunnable } from "../../../src/commands/lockstep/real/runnable.ts"
 import { readRecording } from "../../../src/commands/lockstep/recording/read.ts"
-import type { ClusterShape, LockstepMove, RecordedRound } from "../../../src/commands/lockstep/recording/tape.ts"
+import type { ClusterShape, LockstepMove, RecordedRound } from "../../../src/commands/lockstep/recording/recording.ts"
 import { formatRecording } from "../../../src/commands/lockstep/recording/write.ts"
 import { findOutages } from "../shrink.ts"
 import type { DifferenceLocation, LockstepSubject } from "../subject.ts"
-import { generateEpisode } from "./draw.ts"
+import { generateEpisode } from "./generate.ts"
 import { withVariants } from "./variants.ts"
 
 export interface KafkaLockstepTypes {

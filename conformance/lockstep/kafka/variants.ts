@@ -1,4 +1,4 @@
-import type { LockstepMove } from "../../../src/commands/lockstep/recording/tape.ts"
+import type { LockstepMove } from "../../../src/commands/lockstep/recording/recording.ts"
 import { chanceFrom } from "../chance.ts"
 
 /** With more topics, a round takes much longer. */

@@ -3,8 +3,8 @@ import { expect, test } from "vitest"
 import { listStoredRecordings } from "../../../src/commands/lockstep/recording/stored.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareEnsemble } from "./compare.ts"
-import { readEnsembleRecording } from "./tape.ts"
-import { symptomOf } from "./words.ts"
+import { readEnsembleRecording } from "./recording.ts"
+import { symptomOf } from "./report.ts"
 
 const stored = listStoredRecordings(packageRoot).filter(({ system }) => system === "zookeeper")
 

@@ -1,7 +1,7 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { initialState } from "../../../src/engine/index.ts"
 import { createModel, EnsembleInstance, type EnsembleRuleOverrides } from "./instance.ts"
-import type { EnsembleRecording, EnsembleRound } from "./tape.ts"
+import type { EnsembleRecording, EnsembleRound } from "./recording.ts"
 
 export interface EnsembleDifference {
   readonly round: number

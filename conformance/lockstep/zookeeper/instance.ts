@@ -27,7 +27,7 @@ import {
   type EnsembleRound,
   type EnsembleServerView,
   recordsAmong,
-} from "./tape.ts"
+} from "./recording.ts"
 
 type Reply = Extract<ZkClientEvent, { kind: "reply" }>
 

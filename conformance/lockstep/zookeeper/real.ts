@@ -9,7 +9,7 @@ import {
   zookeeperName,
 } from "../../../src/real-servers/zookeeper-server.ts"
 import { invariant } from "../../../src/support/errors.ts"
-import { asConnectionError, ConnectionError } from "../../../src/wire/trouble.ts"
+import { asConnectionError, ConnectionError } from "../../../src/wire/connection-error.ts"
 import { newSessionCredentials, ZooKeeperConnection } from "../../../src/wire/zookeeper/connection.ts"
 import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
 import { requests, type ZooKeeperWireReply } from "../../../src/wire/zookeeper/requests.ts"
@@ -19,7 +19,7 @@ import {
   type EnsembleRound,
   type EnsembleServerView,
   recordsAmong,
-} from "./tape.ts"
+} from "./recording.ts"
 
 type Serving = EnsembleRound["serving"]
 

@@ -1,7 +1,7 @@
 import { findOutages } from "../shrink.ts"
 import type { LockstepSubject } from "../subject.ts"
 import { compareEnsemble, type EnsembleComparison } from "./compare.ts"
-import { generateEnsembleEpisode } from "./draw.ts"
+import { generateEnsembleEpisode } from "./generate.ts"
 import { RealEnsemble } from "./real.ts"
 import {
   type EnsembleMove,
@@ -10,8 +10,8 @@ import {
   formatEnsembleRecording,
   readEnsembleRecording,
   runningAfter,
-} from "./tape.ts"
-import { describeDifference, report, symptomOf } from "./words.ts"
+} from "./recording.ts"
+import { describeDifference, report, symptomOf } from "./report.ts"
 
 export interface ZooKeeperLockstepTypes {
   readonly shape: EnsembleRecording["cluster"]

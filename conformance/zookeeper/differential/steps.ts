@@ -1,6 +1,6 @@
-import { readStatus } from "../../../src/wire/zookeeper/answers.ts"
 import { type JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
 import type { MultiOperation, WriteOperation, ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
+import { readStatus } from "../../../src/wire/zookeeper/responses.ts"
 import type { RawRequest } from "./transcript.ts"
 
 export const create = (path: string, mode: { ephemeral?: true; sequential?: true } = {}): WriteOperation => ({

@@ -1,7 +1,7 @@
 import { connect } from "node:net"
 import { text } from "node:stream/consumers"
+import { asConnectionError, ConnectionError } from "../../../src/wire/connection-error.ts"
 import type { Address } from "../../../src/wire/dial.ts"
-import { asConnectionError, ConnectionError } from "../../../src/wire/trouble.ts"
 import {
   newSessionCredentials,
   type SessionCredentials,

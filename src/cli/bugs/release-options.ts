@@ -1,9 +1,9 @@
-import { modesIn, type ProductRelease, type ReleaseMode } from "../../formats/spec/defects.ts"
 import { listProfileNames } from "../../formats/spec/profiles.ts"
+import { modesIn, type ProductRelease, type ReleaseMode } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { modeNames } from "../print/defect-text.ts"
+import { modeNames } from "../print/known-bug-text.ts"
 
 export const releaseOptions = {
   kafka: { type: "string", multiple: true },

@@ -4,12 +4,12 @@ import {
   listBugsInRelease,
   modesIn,
   type ProductRelease,
-} from "../../formats/spec/defects.ts"
+} from "../../formats/spec/release-bugs.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
-import { findEvidence } from "../print/backing.ts"
-import { knownBugToJson } from "../print/defect-text.ts"
-import { findFixRelease, formatBugTable } from "./defect-table.ts"
+import { findEvidence } from "../print/evidence.ts"
+import { knownBugToJson } from "../print/known-bug-text.ts"
+import { findFixRelease, formatBugTable } from "./bug-table.ts"
 import { releaseName } from "./release-options.ts"
 
 /** A result of `bugs`, for people and for programs. */

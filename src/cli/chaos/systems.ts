@@ -1,4 +1,4 @@
-import type { ReportOf } from "../../commands/chaos/core/outcome.ts"
+import type { ReportOf } from "../../commands/chaos/core/finished-run.ts"
 import { testApplication, testLocks } from "../../commands/chaos/library.ts"
 import { createLockSetup, lockOptionsSchema } from "../../commands/chaos/locks/setup.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"

@@ -10,7 +10,7 @@ import { formatWhere } from "../../formats/trace/where.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io, type TextStyles } from "../io.ts"
 import { formatFullCoverageLines, formatSweepLines } from "./coverage-lines.ts"
-import { formatAllowedOutcomes } from "./defect-lines.ts"
+import { formatAllowedOutcomes } from "./known-bug-lines.ts"
 
 /** What `--verbose` prints: every property and goal with its result, and all that was covered. */
 export function formatDetails(checked: CheckResult, io: Io): readonly string[] {

@@ -5,7 +5,7 @@ import type { BoundHit, Violation } from "../../engine/index.ts"
 import { parentNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { describeProfile } from "../print/backing.ts"
+import { describeProfile } from "../print/evidence.ts"
 import { moduleToJson } from "./module-lines.ts"
 import type { SavedTraces } from "./save-traces.ts"
 

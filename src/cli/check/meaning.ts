@@ -2,7 +2,7 @@ import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { formatCount } from "../../support/text.ts"
-import { allowedLossesOf } from "./defect-lines.ts"
+import { allowedLossesOf } from "./known-bug-lines.ts"
 import { describeIdleRules } from "./module-lines.ts"
 
 const meanings = {

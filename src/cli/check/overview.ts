@@ -9,8 +9,8 @@ import type { PropertyReport } from "../../engine/index.ts"
 import { formatCount } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { formatCoverage, formatSweepLines } from "./coverage-lines.ts"
-import { formatAllowedOutcomes } from "./defect-lines.ts"
 import { formatProperties } from "./details.ts"
+import { formatAllowedOutcomes } from "./known-bug-lines.ts"
 import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
 
 /** The middle of an undecided or unreached report. With its head and its end, it fits on one screen. */

@@ -4,7 +4,7 @@ import type { CheckpointStatus } from "../../commands/check/saved-search.ts"
 import type { BoundHit } from "../../engine/index.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
-import { describeProfile } from "../print/backing.ts"
+import { describeProfile } from "../print/evidence.ts"
 import { describeChanges } from "./module-lines.ts"
 
 /** The first line of every report. */

@@ -1,5 +1,5 @@
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
-import { truncate } from "../../oracle/history/shortened.ts"
+import { truncate } from "../../oracle/history/truncate.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"

@@ -1,6 +1,6 @@
 import type { MessagePort, Worker } from "node:worker_threads"
 import type { PlanJob, RunsJob, RunsTask, SearchJob, SearchTask } from "../../commands/check/threads/jobs.ts"
-import { recordFailure } from "../../engine/exhaustive/parts/shared-meeting.ts"
+import { recordFailure } from "../../engine/exhaustive/parts/shared-barrier.ts"
 import { helperHeapMegabytes } from "./machine-memory.ts"
 import { startThread } from "./thread.ts"
 

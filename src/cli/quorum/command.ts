@@ -4,7 +4,7 @@ import { QuorateError } from "../../support/errors.ts"
 import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { quorumHelp } from "./help.ts"
-import { computeSiteQuorum, formatSiteQuorum, parseWeights } from "./places.ts"
+import { computeSiteQuorum, formatSiteQuorum, parseWeights } from "./sites.ts"
 
 /** `quorate quorum N…`: majorities, and why an even number of servers gains nothing. */
 export function quorum(args: readonly string[], { io, help }: CommandContext): number {

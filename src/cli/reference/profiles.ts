@@ -11,7 +11,7 @@ import { wrapText } from "../../support/text.ts"
 import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { createStyles, type Io } from "../io.ts"
-import { findEvidence, type ProfileEvidence } from "../print/backing.ts"
+import { findEvidence, type ProfileEvidence } from "../print/evidence.ts"
 import { describeHidden } from "./rules.ts"
 
 export const profilesHelp = `quorate profiles [NAME…]

@@ -13,7 +13,7 @@ import { moduleOption, parseModuleOption, withModule } from "../input/module.ts"
 import { parseSetOptions } from "../input/set-options.ts"
 import { refuseChaosFile, refuseScenario } from "../input/wrong-file.ts"
 import { createStyles } from "../io.ts"
-import { describeProfile } from "../print/backing.ts"
+import { describeProfile } from "../print/evidence.ts"
 import { checkPageFile, writePages } from "../print/page-file.ts"
 import {
   buildTracePage,

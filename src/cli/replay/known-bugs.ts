@@ -3,8 +3,8 @@ import { join } from "node:path"
 import { explainViolation } from "../../commands/bugs/explain-violation.ts"
 import { readBugEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/defects.ts"
-import { describeRemedies } from "../print/defect-text.ts"
+import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/release-bugs.ts"
+import { describeRemedies } from "../print/known-bug-text.ts"
 import type { ReplayedTrace } from "./outcome.ts"
 
 /** The bug that a trace of the package names. For another trace about a release, the bugs that explain its violation. */

@@ -1,14 +1,14 @@
 import type { Refusal, Verdict } from "../../engine/index.ts"
-import type { CatalogueBug } from "../../formats/spec/defects.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
+import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
 import type { Judgement } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { unreachable } from "../../support/errors.ts"
 import { formatCount, formatData, truncateLine } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
-import { describeProfile } from "../print/backing.ts"
-import { knownBugToJson } from "../print/defect-text.ts"
+import { describeProfile } from "../print/evidence.ts"
+import { knownBugToJson } from "../print/known-bug-text.ts"
 import { explainNoViolation, type NoViolationVerdict } from "./harmless.ts"
 
 /** What a replay comes to: a word, the exit code, and what to say. */

@@ -1,8 +1,12 @@
 import type { TopicObservation } from "../../commands/lockstep/instance/difference.ts"
-import { formatObservation } from "../../commands/lockstep/instance/words.ts"
-import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../commands/lockstep/recording/tape.ts"
+import { formatObservation } from "../../commands/lockstep/instance/format.ts"
+import type {
+  ClusterShape,
+  PartitionView,
+  ServerEvent,
+  TopicRequest,
+} from "../../commands/lockstep/recording/recording.ts"
 import type { TopicDeviation } from "../../commands/lockstep/reproduce/expectation.ts"
-import type { ExecutedMove, ReproductionResult } from "../../commands/lockstep/reproduce/perform.ts"
 import {
   isObstacle,
   type PlannedMove,
@@ -11,6 +15,7 @@ import {
   type ReproductionRound,
   stillOpen,
 } from "../../commands/lockstep/reproduce/plan.ts"
+import type { ExecutedMove, ReproductionResult } from "../../commands/lockstep/reproduce/run-plan.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import { unreachable } from "../../support/errors.ts"

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { traceFile, uncleanElection } from "../../../test/staged-traces.ts"
+import { traceFile, uncleanElection } from "../../../test/reproduction-traces.ts"
 import { type CommandResult, quorateLive } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 

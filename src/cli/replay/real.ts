@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { retryIfDisturbed } from "../../commands/lockstep/real/errors.ts"
-import type { RecordedRound } from "../../commands/lockstep/recording/tape.ts"
-import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/lockstep/reproduce/perform.ts"
+import type { RecordedRound } from "../../commands/lockstep/recording/recording.ts"
 import { isObstacle, type PlannedMove, type ReproductionPlan } from "../../commands/lockstep/reproduce/plan.ts"
-import { planOrSubstitute } from "../../commands/lockstep/reproduce/stand-in.ts"
+import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/lockstep/reproduce/run-plan.ts"
+import { planOrSubstitute } from "../../commands/lockstep/reproduce/substitute.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { wrapText } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"
@@ -55,7 +55,7 @@ export async function replayReal(given: Trace, { release, isJson }: RealReplayOp
 /** No server outlives the run. */
 async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
-  const { PlanRunner } = await import("../../commands/lockstep/pauses/player.ts")
+  const { PlanRunner } = await import("../../commands/lockstep/pauses/plan-runner.ts")
   const runner = await PlanRunner.start(plan, { room: sessionFactor, say: io.err })
   const executed: ExecutedMove[] = []
   const runMove = (plannedMove: PlannedMove): Promise<RecordedRound> => {

@@ -14,7 +14,7 @@ import { parseSurviveArguments, type SurviveFlags, toSurviveInput } from "./argu
 import { surviveHelp } from "./help.ts"
 import { formatSurviveReport } from "./lines.ts"
 import { buildSurvivePage } from "./page.ts"
-import { saveTimelines } from "./save-stories.ts"
+import { saveTimelines } from "./save-timelines.ts"
 
 /** `quorate survive [FILE…] [URL]`: which failures stop a cluster, and which lose a record. */
 export const survive = (args: readonly string[], context: CommandContext): ExitCode =>

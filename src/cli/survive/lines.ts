@@ -11,17 +11,17 @@ import { createStyles, type Io } from "../io.ts"
 import { formatAdviceLines } from "./advice.ts"
 import { formatAtRiskLines } from "./at-risk.ts"
 import { describeDowntime } from "./downtime.ts"
-import { formatAssumedLines, formatInputSummary, formatNoteLines } from "./reading.ts"
+import { formatAssumedLines, formatInputSummary, formatNoteLines } from "./input-summary.ts"
 import { describeRelease } from "./release.ts"
+import { formatFailureTable, isUnavoidable } from "./table.ts"
+import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
 import {
   formatCounterexample,
   formatLossLines,
   formatRequirementLines,
   searchesAllOrders,
   wasSearched,
-} from "./stories.ts"
-import { formatFailureTable, isUnavoidable } from "./table.ts"
-import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
+} from "./verdicts.ts"
 
 /** The first line breaks between its parts only. */
 const formatTitleLines = (title: string, width: number): readonly string[] =>

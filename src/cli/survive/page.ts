@@ -1,6 +1,6 @@
 import { formatLocation } from "../../commands/survive/files/setting.ts"
 import type { FailureRow } from "../../commands/survive/rows.ts"
-import type { SurvivalEvent } from "../../commands/survive/runs/chapter.ts"
+import type { SurvivalEvent } from "../../commands/survive/runs/timeline-event.ts"
 import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import { findLanes } from "../../formats/picture/lanes.ts"
 import type { FailureTable, SurvivalFinding, SurvivalTimeline, SurvivePage } from "../../page/page-data.ts"
@@ -8,8 +8,10 @@ import { joinTruncated } from "../../support/nearest.ts"
 import { describeAdvice } from "./advice.ts"
 import { describeRisk } from "./at-risk.ts"
 import { describeDowntime } from "./downtime.ts"
-import { describeUnused } from "./reading.ts"
+import { describeUnused } from "./input-summary.ts"
 import { describeRelease } from "./release.ts"
+import { columnsBySystem, isAlarming } from "./table.ts"
+import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
 import {
   describeLoss,
   describeRequirement,
@@ -17,9 +19,7 @@ import {
   requirementEnding,
   wasSearched,
   whyInconclusive,
-} from "./stories.ts"
-import { columnsBySystem, isAlarming } from "./table.ts"
-import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
+} from "./verdicts.ts"
 
 /** A page lists so many settings and topics. `--json` has all of them. */
 const listedMost = 500

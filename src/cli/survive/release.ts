@@ -1,7 +1,7 @@
-import type { ReleaseBugs } from "../../commands/survive/defects.ts"
+import type { ReleaseBugs } from "../../commands/survive/known-bugs.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { joinTruncated } from "../../support/nearest.ts"
-import { describeRules } from "../print/backing.ts"
+import { describeRules } from "../print/evidence.ts"
 
 /** What backs the rules of the cluster's release, and which of its bugs can lose records. */
 export function describeRelease(

@@ -1,5 +1,4 @@
 import { formatDivergence } from "../../commands/test/messages/divergence-lines.ts"
-import { plainStyle } from "../../commands/test/messages/look.ts"
 import {
   describeVerdict,
   failsTest,
@@ -7,6 +6,7 @@ import {
   selectShownFeatures,
   type TestReportView,
 } from "../../commands/test/messages/sentences.ts"
+import { plainStyle } from "../../commands/test/messages/style.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../commands/test/report.ts"
 import { formatJunitXml, type JunitCase } from "../print/junit.ts"
 

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { type BugCorpus, findEntry } from "../../formats/spec/bugs.ts"
-import { type CatalogueBug, listMentionedBugs, toCatalogueBug } from "../../formats/spec/defects.ts"
+import { type CatalogueBug, listMentionedBugs, toCatalogueBug } from "../../formats/spec/release-bugs.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 
 /** All entries, and then what only the rules mention. */

@@ -1,6 +1,6 @@
 import { propertiesNamed, retrace, type Step, type Violation } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
-import { findFix } from "../../formats/spec/known-defects.ts"
+import { findFix } from "../../formats/spec/known-bugs.ts"
 import { applyOverrides, type Override } from "../../formats/spec/overrides.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"

@@ -1,7 +1,7 @@
 import MiniSearch from "minisearch"
 import { stemmer } from "stemmer"
-import type { CatalogueBug } from "../../formats/spec/defects.ts"
 import { harms } from "../../formats/spec/impact.ts"
+import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
 
 const stopWords = new Set(
   `a an the is are was were be been has have had it its of to in on at for from by with and or as that this my our we i when

@@ -1,7 +1,7 @@
-import type { ReportOf } from "./core/outcome.ts"
+import type { ReportOf } from "./core/finished-run.ts"
 import type { LockApplication, LockOptions, LockReport } from "./locks/types.ts"
+import { formatChaosReport } from "./report-text.ts"
 import type { Application, ChaosOptions, ChaosReport, FaultName, FaultPlan, FaultRun } from "./types.ts"
-import { formatChaosReport } from "./words.ts"
 
 /**
  * Tests a producer or consumer on in-memory clusters under random faults, and shrinks a failure to the smallest set of

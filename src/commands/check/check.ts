@@ -1,7 +1,7 @@
 import type { Report, Verdict } from "../../engine/index.ts"
 import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
 import { mapLazily } from "../../support/collections.ts"
-import { runBeyondKnownBugs } from "./beyond-defects.ts"
+import { runBeyondKnownBugs } from "./beyond-known-bugs.ts"
 import { decideGoalVerdict } from "./goal.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"

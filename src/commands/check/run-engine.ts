@@ -24,9 +24,9 @@ import {
   resolveSearchIdentity,
   withFileName,
 } from "./saved-search.ts"
-import { newSearchPool } from "./threads/crew.ts"
 import { referToSystem } from "./threads/jobs.ts"
-import { newRunPool } from "./threads/run-crew.ts"
+import { newRunPool } from "./threads/run-pool.ts"
+import { newSearchPool } from "./threads/search-pool.ts"
 import { bytesLeft } from "./watch.ts"
 
 /** One exhaustive search, or random runs of one strategy, in the scenario's own cluster. `more` are options of those runs. */

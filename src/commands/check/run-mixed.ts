@@ -5,7 +5,7 @@ import { selectProperties } from "./chosen-properties.ts"
 import { negateGoal } from "./goal.ts"
 import { createPlan, runSearchPlan } from "./mixed/search.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
-import { newJobPool } from "./threads/run-crew.ts"
+import { newJobPool } from "./threads/run-pool.ts"
 
 /** The strategy `mixed`: random runs in random clusters, and sweeps of a few faults. */
 export function runMixed(scenario: Scenario, { host, settings, request, watch, shards }: CheckContext): EngineResult {

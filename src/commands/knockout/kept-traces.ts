@@ -7,8 +7,8 @@ import { judgeTrace } from "../../formats/trace/judge.ts"
 import { listLaterChoices } from "../../formats/trace/later-choices.ts"
 import { readTrace, type Trace } from "../../formats/trace/read.ts"
 import { partAt } from "../../support/validate.ts"
-import type { ViolationSummary } from "./breaks.ts"
 import { buildChangedModel, withCurrentValues } from "./rule-change.ts"
+import type { ViolationSummary } from "./violations.ts"
 
 /** A trace of `traces/` that violates its property because of rules that are not the current ones. */
 export interface MutantTrace extends ViolationSummary {

@@ -2,11 +2,11 @@ import type { Property } from "../../engine/index.ts"
 import type { SpecRule } from "../../formats/spec/rules.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { type FoundViolations, findViolations } from "./breaks.ts"
 import { type MutantTrace, readMutantTraces } from "./kept-traces.ts"
 import { type KnockoutRow, type KnockoutViolation, type SearchWatch, violatesNothing } from "./row.ts"
 import { buildChangedModel, listRuleChanges, type RuleChange } from "./rule-change.ts"
 import { trySmallScenarios } from "./small-scenarios.ts"
+import { type FoundViolations, findViolations } from "./violations.ts"
 
 /** Which rule protects which property. */
 export interface KnockoutResult {

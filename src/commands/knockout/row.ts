@@ -1,7 +1,7 @@
 import type { ExhaustiveOptions, Watch } from "../../engine/index.ts"
-import type { FoundViolations, ViolationSummary } from "./breaks.ts"
 import type { MutantTrace } from "./kept-traces.ts"
 import type { RuleChange } from "./rule-change.ts"
+import type { FoundViolations, ViolationSummary } from "./violations.ts"
 
 /** A property that a changed rule violates, and where that was found. */
 export interface KnockoutViolation extends ViolationSummary {

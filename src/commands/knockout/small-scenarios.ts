@@ -1,9 +1,9 @@
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { findViolations } from "./breaks.ts"
 import type { MutantTrace } from "./kept-traces.ts"
 import type { KnockoutRow, SearchWatch } from "./row.ts"
 import { buildChangedModel, type RuleChange, withCurrentValues } from "./rule-change.ts"
+import { findViolations } from "./violations.ts"
 
 /** The settings of runs in a small scenario: enough to find most violations. */
 const settings = { engine: "random", runs: 300, depth: 80, seed: 1, healEvery: 1 } as const

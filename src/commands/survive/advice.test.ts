@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { combined, compose, described, interpretOne, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
 import { findAdvice } from "./advice.ts"
-import type { ClusterOverrides } from "./interpret/given.ts"
+import type { ClusterOverrides } from "./interpret/cluster-overrides.ts"
 
 function advice(given: ClusterOverrides, ...files: readonly string[]) {
   const { layout, kind } = interpretOne(files, { ...(files.length === 0 && { controllers: 3 }), ...given })

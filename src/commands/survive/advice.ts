@@ -1,9 +1,9 @@
 import { type LayoutChange, proposeChanges } from "./changes.ts"
 import type { ClusterFailure } from "./failures.ts"
-import { classifyTopics, namesOf, type TopicClass } from "./kinds.ts"
 import type { ClusterLayout } from "./layout.ts"
 import { losesRecords } from "./losses.ts"
 import { computeRow, type FailureOutcome, type FailureRow, listFailures } from "./rows.ts"
+import { classifyTopics, namesOf, type TopicClass } from "./topic-classes.ts"
 
 /** From what matters most to what matters least. */
 const parts = ["keepsRecords", "writes", "reads", "groups", "transactions", "newTopics"] as const

@@ -1,10 +1,10 @@
 import { cached } from "../../support/collections.ts"
+import { runFailureCases } from "./failure-cases.ts"
 import { type ClusterFailure, failRack, failServers, noFailure } from "./failures.ts"
 import { type ClusterLayout, type ClusterTopic, nameOf, racksOf } from "./layout.ts"
 import { findEquivalentFollower, type PartitionPlacement, placementOf } from "./placements.ts"
 import { sharedGroupsOf } from "./rows.ts"
 import type { PartitionOutcome } from "./runs/outcome.ts"
-import { runFailureCases } from "./tried.ts"
 
 /** From the worst to the mildest. If reads stop, writes do too. */
 const harms = ["records", "reads", "writes"] as const

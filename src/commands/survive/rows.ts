@@ -1,5 +1,6 @@
 import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
+import { type FailureCase, findWorstCase, runFailureCases } from "./failure-cases.ts"
 import {
   brokersWithoutClients,
   type ClusterFailure,
@@ -10,13 +11,12 @@ import {
   restartWithoutWaiting,
   rollingRestart,
 } from "./failures.ts"
-import type { TopicClass } from "./kinds.ts"
 import { brokersOf, type ClusterLayout, type ClusterTopic, canExist, racksOf, votersOf } from "./layout.ts"
 import { groupPartitions, type PartitionGroup } from "./placements.ts"
-import type { SurvivalEvent } from "./runs/chapter.ts"
 import { type PartitionOutcome, probeTopicCreation, worstOf } from "./runs/outcome.ts"
 import { locateQuorum } from "./runs/run.ts"
-import { type FailureCase, findWorstCase, runFailureCases } from "./tried.ts"
+import type { SurvivalEvent } from "./runs/timeline-event.ts"
+import type { TopicClass } from "./topic-classes.ts"
 
 /** What still works after a failure, once the cluster has settled. */
 export interface FailureOutcome extends PartitionOutcome {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { combined, compose, interpretOne, kraftNodes } from "../../../test/operator-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
-import type { ClusterOverrides } from "./interpret/given.ts"
+import type { ClusterOverrides } from "./interpret/cluster-overrides.ts"
 import { type LossKind, searchLosses } from "./losses.ts"
 import { computeRows, type FailureRow } from "./rows.ts"
 

@@ -1,5 +1,5 @@
-import { plainStyle } from "./messages/look.ts"
 import { formatReport } from "./messages/report-lines.ts"
+import { plainStyle } from "./messages/style.ts"
 import type { TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
 

@@ -1,5 +1,5 @@
 import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
-import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/imagine.ts"
+import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/simulate.ts"
 import { kafkaModel } from "../../oracle/strict/kafka/index.ts"
 import { readEnd } from "../../oracle/strict/kafka/logs/ends.ts"
 import { read } from "../../oracle/strict/kafka/logs/reading.ts"

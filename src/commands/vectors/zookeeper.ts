@@ -1,7 +1,7 @@
 import { toCanonicalJson } from "../../engine/data.ts"
 import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
-import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/imagine.ts"
 import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
+import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/simulate.ts"
 import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
 import type { StrictTreeOperation } from "../../oracle/strict/zookeeper/operations.ts"
 import { read, sync } from "../../oracle/strict/zookeeper/reads.ts"

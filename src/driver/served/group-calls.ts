@@ -11,7 +11,7 @@ import { findChangedKeys } from "../../model/tables.ts"
 import { offsetsLog } from "../../model/transactions/entries.ts"
 import type { TransactionError } from "../../model/transactions/requests.ts"
 import { cached } from "../../support/collections.ts"
-import { PendingRequests } from "./tickets.ts"
+import { PendingRequests } from "./pending-requests.ts"
 
 interface Host {
   readonly rules: CoordinatorRules

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, newServedRun, randomEvents } from "../../../test/open-run.ts"
+import { type Events, newServedRun, randomEvents } from "../../../test/served-run.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { ServedRules } from "../../model/served/cluster.ts"

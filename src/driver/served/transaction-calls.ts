@@ -15,8 +15,8 @@ import type {
 import { forgetEndedLeaderships } from "../../model/transactions/resignations.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { outsideCall } from "../../model/transactions/transactions.ts"
+import { PendingRequests } from "./pending-requests.ts"
 import { type ServedSteps, tryStep } from "./steps.ts"
-import { PendingRequests } from "./tickets.ts"
 
 export interface TransactionCallResult extends ExternalTxnResponse {
   /** The offset of the last record of the appended batch. */

@@ -5,7 +5,7 @@ import { brokerProcess } from "../../model/broker/names.ts"
 import { appendAsLeader } from "../../model/broker/replica/append.ts"
 import { linkName } from "../../model/network/state.ts"
 import { outsideClient, type ServedModel } from "../../model/served/cluster.ts"
-import { PendingRequests } from "./tickets.ts"
+import { PendingRequests } from "./pending-requests.ts"
 
 export type ProduceMessage = Extract<ClientMessage, { kind: "Produce" }>
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { loaderOf, newMemoryCheckpoint } from "../../../test/memory-place.ts"
+import { loaderOf, newMemoryCheckpoint } from "../../../test/memory-checkpoint.ts"
 import { some } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"

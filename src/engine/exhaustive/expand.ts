@@ -1,4 +1,4 @@
-import { afterAt, beforeAt, stepAt } from "../memo/judges.ts"
+import { afterAt, beforeAt, stepAt } from "../memo/checkers.ts"
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { transitionsMax } from "./kernel/sizes.ts"

@@ -1,6 +1,6 @@
 import type { QueryMemo } from "../memo/query-memo.ts"
 import type { FairEdge, FairGraph } from "./fair-graph.ts"
-import { newSccFinder } from "./strong-parts.ts"
+import { newSccFinder } from "./strongly-connected.ts"
 
 /** A set of properties, one bit for each. */
 type Mask = number

@@ -1,5 +1,5 @@
 import { type HealingMode, isFairIn } from "../healing.ts"
-import { newRowStateChecker } from "../memo/judges.ts"
+import { newRowStateChecker } from "../memo/checkers.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { EnabledStep } from "../model.ts"
 import { type AfterHealing, always, type Property } from "../property.ts"

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from "vitest"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
-import { type MemoryCheckpoint, newMemoryCheckpoint } from "../../../test/memory-place.ts"
+import { type MemoryCheckpoint, newMemoryCheckpoint } from "../../../test/memory-checkpoint.ts"
 import { some } from "../../../test/thorough.ts"
 import { everyoneServed, ring } from "../../../test/toys/ring.ts"
 import { action } from "../model.ts"

@@ -1,5 +1,6 @@
 import { QuorateError } from "../../support/errors.ts"
 import { newSharedKernel, type SharedKernel } from "./kernel/shared-kernel.ts"
+import { newBarrierMemory, type ThreadBarrier } from "./parts/shared-barrier.ts"
 import {
   allocateBoard,
   type BoardSizes,
@@ -7,7 +8,6 @@ import {
   type SharedBoard,
   type WordAllocator,
 } from "./parts/shared-board.ts"
-import { newBarrierMemory, type ThreadBarrier } from "./parts/shared-meeting.ts"
 import { newSharedWords, viewWords } from "./parts/shared-words.ts"
 
 /** The shared memory of a search, as the caller passes it to each thread. */

@@ -8,8 +8,8 @@ import { isThorough, runs, some } from "../../../test/thorough.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
 import type { Crew, ExhaustiveOptions } from "./options.ts"
+import { newBarrier } from "./parts/shared-barrier.ts"
 import { noState, reportFields, type SharedBoard } from "./parts/shared-board.ts"
-import { newBarrier } from "./parts/shared-meeting.ts"
 import { attachBoard, type SharedMemory } from "./shared-memory.ts"
 
 const helpers = startHelpers(2)

@@ -1,5 +1,5 @@
-import { runEffect } from "../answers.ts"
 import type { EnabledStep } from "../model.ts"
+import { runEffect } from "../return-values.ts"
 import { type EffectStages, programOf, type StagedProgram } from "../stages.ts"
 import { actionError } from "../walk.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"

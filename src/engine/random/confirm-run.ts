@@ -1,7 +1,7 @@
 import { QuorateError } from "../../support/errors.ts"
-import { newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../judge.ts"
 import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
+import { newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../property-checker.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { createViolation, type ViolationDetails } from "../violation.ts"

@@ -1,6 +1,6 @@
 import { withoutUnbudgetedActions } from "../budgets.ts"
-import type { ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Step } from "../model.ts"
+import type { ViolatedProperty } from "../property-checker.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { hasEvents, type Strategy } from "../strategies.ts"

@@ -1,6 +1,6 @@
 import { sameData } from "../data.ts"
-import type { HealingCheck } from "../judge.ts"
 import type { Action, Step } from "../model.ts"
+import type { HealingCheck } from "../property-checker.ts"
 import { isEnabled, take } from "../walk.ts"
 import { type Chance, newChance } from "./chance.ts"
 import { type ActionRoles, classifyActions, type RunFocus } from "./event-kinds.ts"

@@ -1,5 +1,5 @@
+import { afterAt, beforeAt, stepAt } from "../memo/checkers.ts"
 import type { RowEnabledSteps } from "../memo/enabled-steps.ts"
-import { afterAt, beforeAt, stepAt } from "../memo/judges.ts"
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Action, EnabledStep } from "../model.ts"

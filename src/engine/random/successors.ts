@@ -1,7 +1,7 @@
 import { cached } from "../../support/collections.ts"
 import { newInterner, rowKey } from "../components.ts"
-import type { PropertyChecker, ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
+import type { PropertyChecker, ViolatedProperty } from "../property-checker.ts"
 import { enabledSteps, take } from "../walk.ts"
 
 /** Remembers the successors of states, because shrinking computes the same ones again and again, whatever the trace. */

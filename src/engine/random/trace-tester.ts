@@ -1,9 +1,9 @@
 import { cached } from "../../support/collections.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
 import { type HealingResult, heal } from "../healing.ts"
-import { checkAfterHealing, newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import { checkAfterHealing, newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../property-checker.ts"
 import { findStep, initialState, isEnabled, take, takeEnabledSteps } from "../walk.ts"
 import type { SuccessorCache } from "./successors.ts"
 

@@ -1,5 +1,5 @@
 import type { Arrow } from "../../engine/index.ts"
-import type { MessageDelivery } from "../trace/journeys.ts"
+import type { MessageDelivery } from "../trace/deliveries.ts"
 import type { TraceMoment } from "../trace/moments.ts"
 
 /** Where a late message waits: on a line beside the lane of its receiver. Messages that wait together have different slots. */

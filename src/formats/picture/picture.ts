@@ -6,7 +6,7 @@ import { findLateDeliveries } from "../trace/lateness.ts"
 import { isMajor, splitStep, splitTrace, type TraceMoment } from "../trace/moments.ts"
 import { formatSentence } from "../trace/sentence.ts"
 import { formatTraceStep } from "../trace/steps.ts"
-import type { TraceParts } from "../trace/story.ts"
+import type { TraceParts } from "../trace/timeline.ts"
 import { assignTracks, type DrawnArrow, drawArrowsAt, type MessageTrack, mergeArrows } from "./arrows.ts"
 import { findLanes } from "./lanes.ts"
 

@@ -1,8 +1,8 @@
-import { describeValue } from "../../engine/answers.ts"
 import { checkProperties } from "../../engine/check-model.ts"
 import { sameData } from "../../engine/data.ts"
 import type { Model, Property } from "../../engine/index.ts"
 import { explainNotPlain, isPlainRecord } from "../../engine/intern.ts"
+import { describeValue } from "../../engine/return-values.ts"
 import { QuorateError, shouldPropagate } from "../../support/errors.ts"
 import {
   type AppliedExtension,

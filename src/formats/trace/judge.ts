@@ -11,7 +11,7 @@ import {
   type Step,
   type Where,
 } from "../../engine/index.ts"
-import { locateViolation } from "../../engine/judge.ts"
+import { locateViolation } from "../../engine/property-checker.ts"
 import { initialState } from "../../engine/walk.ts"
 import { unreachable } from "../../support/errors.ts"
 import { replacedRules } from "../spec/extension.ts"

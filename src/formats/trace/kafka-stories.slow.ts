@@ -5,7 +5,7 @@ import { systems } from "../../../properties/systems.ts"
 import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "./read.ts"
-import { buildTimeline } from "./story.ts"
+import { buildTimeline } from "./timeline.ts"
 import { formatWhere } from "./where.ts"
 
 function told(file: string) {

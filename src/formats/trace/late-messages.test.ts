@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { type ActionKind, action, type Happening, type Model } from "../../engine/index.ts"
-import { buildTimeline } from "./story.ts"
+import { buildTimeline } from "./timeline.ts"
 
 interface Post {
   readonly letters: number

@@ -1,6 +1,6 @@
 import type { Happening, InFlightMessage, Model, Where } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
-import { type MessageDelivery, trackDeliveries } from "./journeys.ts"
+import { type MessageDelivery, trackDeliveries } from "./deliveries.ts"
 import { selectLateDeliveries } from "./lateness.ts"
 import type { TraceMoment } from "./moments.ts"
 import { joinSubjects } from "./sentence.ts"

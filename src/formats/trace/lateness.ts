@@ -1,5 +1,5 @@
 import type { InFlightMessage, Model, Where } from "../../engine/index.ts"
-import { type MessageDelivery, trackDeliveries } from "./journeys.ts"
+import { type MessageDelivery, trackDeliveries } from "./deliveries.ts"
 import { isMajor, type TraceMoment } from "./moments.ts"
 
 /** The messages that a reader must know to be late. */

@@ -2,7 +2,6 @@ import { formatPath, inputError } from "../../support/problem.ts"
 import { collectDefaults, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
-import { normaliseDocument } from "../spec/as-meant.ts"
 import {
   listProfileOverrides,
   profileIn,
@@ -10,6 +9,7 @@ import {
   type ResolvedConfiguration,
   readConfiguration,
 } from "../spec/configuration.ts"
+import { normaliseDocument } from "../spec/normalise.ts"
 import { isSwitchedOff } from "../spec/optional-part.ts"
 import { type Override, parseOverrides } from "../spec/overrides.ts"
 import { resolveProfile } from "../spec/profiles.ts"

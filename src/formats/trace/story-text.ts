@@ -1,7 +1,7 @@
 import type { Model, Violation } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { buildTimeline } from "./story.ts"
-import { formatTimeline, formatWhereAndWhy } from "./story-lines.ts"
+import { buildTimeline } from "./timeline.ts"
+import { formatTimeline, formatWhereAndWhy } from "./timeline-table.ts"
 
 const plain = (text: string): string => text
 

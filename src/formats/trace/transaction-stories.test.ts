@@ -7,8 +7,8 @@ import { packageRoot } from "../../support/package-root.ts"
 import { drawDiagram } from "../picture/picture.ts"
 import { readTerms } from "../spec/terms.ts"
 import { readTrace } from "./read.ts"
-import { buildTimeline } from "./story.ts"
 import { runTermExample } from "./term-run.ts"
+import { buildTimeline } from "./timeline.ts"
 import { formatWhere } from "./where.ts"
 
 const folder = join(packageRoot, "traces")

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story } from "../../engine/index.ts"
-import { type ActionDescriptions, describeAction, fillTemplate, joinWithAnd, selectWhere } from "../story-parts.ts"
+import { type ActionDescriptions, describeAction, fillTemplate, joinWithAnd, selectWhere } from "../timeline-parts.ts"
 import type { KeyedBatch, KeyedRecord } from "./batch.ts"
 import { batchesFrom, type CompactedLog } from "./log.ts"
 import { brokersOf, type CompactedPartition, logOf } from "./state.ts"

@@ -2,7 +2,7 @@ import * as z from "zod"
 import { countSchema } from "../broker/topics-config.ts"
 import { choice } from "../choice.ts"
 import { coordinatorChoices } from "./behaviour/coordinator.ts"
-import { fixChoices } from "./behaviour/corrections.ts"
+import { fixChoices } from "./behaviour/fixes.ts"
 import { groupChoices } from "./behaviour/group.ts"
 import { partitionChoices } from "./behaviour/partitions.ts"
 

@@ -9,7 +9,7 @@ import type { HistoryEvent } from "./read/line.ts"
 import { operationsAt } from "./read/lines-in.ts"
 import { readSettings } from "./read/settings.ts"
 import { type HistoryReport, type HistoryViolation, withOrigins } from "./report.ts"
-import { truncateViolation } from "./shortened.ts"
+import { truncateViolation } from "./truncate.ts"
 
 export interface JudgeHistoryOptions {
   /** Settings that replace those in the `config` of the header. */

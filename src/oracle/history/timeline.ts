@@ -4,7 +4,7 @@ import { newEventReader } from "./read/event-reader.ts"
 import type { History } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
 import type { HistoryLine, HistoryOperation } from "./read/line.ts"
-import { truncate } from "./shortened.ts"
+import { truncate } from "./truncate.ts"
 
 /** An operation of a client, from its request to its response. */
 export interface OperationBar {

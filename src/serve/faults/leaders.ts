@@ -5,7 +5,7 @@ import { withElection } from "../../model/kraft/controller/requested-election.ts
 import { coordinatorLogs, ensureInternalTopic } from "../automatic-topics.ts"
 import { requirePartition } from "../contents.ts"
 import { refuse } from "../usage.ts"
-import type { ClusterFaultContext } from "./scene.ts"
+import type { ClusterFaultContext } from "./context.ts"
 
 /* Elections that an administrator asks for. `Faults` describes each. */
 

@@ -4,7 +4,7 @@ import { controllerName } from "../../model/kraft/quorum/voters.ts"
 import { outsideClient } from "../../model/served/cluster.ts"
 import { refuse } from "../usage.ts"
 import { type ActiveFault, cutLink } from "./active.ts"
-import { type ClusterFaultContext, requireNodeId, resolveController } from "./scene.ts"
+import { type ClusterFaultContext, requireNodeId, resolveController } from "./context.ts"
 import type { LinkEnd } from "./types.ts"
 
 /* Network partitions and paused replication. `Faults` describes each. */

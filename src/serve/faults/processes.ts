@@ -1,7 +1,7 @@
 import { fireTimers } from "../timers.ts"
 import { refuse } from "../usage.ts"
 import type { ActiveFault } from "./active.ts"
-import { type ClusterFaultContext, resolveController } from "./scene.ts"
+import { type ClusterFaultContext, resolveController } from "./context.ts"
 
 /* Faults of the processes of brokers and controllers. `Faults` describes each. */
 

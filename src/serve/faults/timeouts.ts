@@ -2,7 +2,7 @@ import { clusterStatus } from "../contents.ts"
 import { modelId } from "../server.ts"
 import { fireTimers, runningTimers, type ServerTimer } from "../timers.ts"
 import { refuse } from "../usage.ts"
-import type { ClusterFaultContext } from "./scene.ts"
+import type { ClusterFaultContext } from "./context.ts"
 import type { RunningTimeout } from "./types.ts"
 
 /* Timeouts that expire early. `Faults` and `ServedCluster` describe each. */

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
 import { isIP } from "node:net"
 import type { Acl } from "../../model/zookeeper/served/nodes.ts"
-import { DecodeError } from "../../wire/garbled.ts"
+import { DecodeError } from "../../wire/decode-error.ts"
 
 const entriesMax = 1000
 

@@ -2,8 +2,8 @@ import { connect } from "node:net"
 import { text } from "node:stream/consumers"
 import { expect, test } from "vitest"
 import { servedEnsemble } from "../../../test/served-ensemble.ts"
-import { readStatus } from "../../wire/zookeeper/answers.ts"
 import { requests } from "../../wire/zookeeper/requests.ts"
+import { readStatus } from "../../wire/zookeeper/responses.ts"
 import { startEnsemble } from "../index.ts"
 
 test("a recursive watch gets the events of a multi in order, and none of a failed one", async () => {

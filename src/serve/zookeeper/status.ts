@@ -1,7 +1,7 @@
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { ZkServer } from "../../model/zookeeper/state.ts"
 import { groupBy } from "../../support/collections.ts"
-import type { EnsembleHost } from "./keeper.ts"
+import type { EnsembleHost } from "./ensemble.ts"
 import type { EnsembleStatus, SessionStatus, StoredNode } from "./types.ts"
 import { formatZxid } from "./zxids.ts"
 

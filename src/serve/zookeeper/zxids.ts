@@ -1,5 +1,5 @@
 import { counterOf, epochOf, type Zxid, zxid } from "../../model/zookeeper/data/zxid.ts"
-import { hex } from "../../wire/zookeeper/answers.ts"
+import { hex } from "../../wire/zookeeper/responses.ts"
 
 /* On the wire, the epoch is the upper half of a zxid. A session's id is the zxid that opened it. */
 

@@ -1,5 +1,5 @@
+import { ConnectionError } from "../connection-error.ts"
 import type { Address } from "../dial.ts"
-import { ConnectionError } from "../trouble.ts"
 import { KafkaConnection, type KafkaConnectOptions } from "./connection.ts"
 import { formatMechanisms } from "./log-in.ts"
 import type { KafkaResponses } from "./messages.ts"

@@ -1,6 +1,6 @@
+import { ConnectionError, formatAsSeconds } from "../connection-error.ts"
 import type { Address, DialOptions } from "../dial.ts"
 import { MessageSocket } from "../message-socket.ts"
-import { ConnectionError, formatAsSeconds } from "../trouble.ts"
 import { type Api, type KafkaRequests, type KafkaResponses, readResponse, writeRequest } from "./messages.ts"
 
 /** A request that has left. */

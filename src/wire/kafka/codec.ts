@@ -1,5 +1,5 @@
 import { type ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { type DecodeBudget, DecodeError, decodePart, prefixError } from "../garbled.ts"
+import { type DecodeBudget, DecodeError, decodePart, prefixError } from "../decode-error.ts"
 import type { WireField, WireFields } from "./fields.ts"
 
 /** How a message lies on the wire. */

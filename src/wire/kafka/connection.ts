@@ -1,6 +1,6 @@
 import type { ClientSecurity } from "../access.ts"
+import { asConnectionError, type ConnectionError } from "../connection-error.ts"
 import type { Address } from "../dial.ts"
-import { asConnectionError, type ConnectionError } from "../trouble.ts"
 import type { KafkaChannel } from "./channel.ts"
 import { logIn } from "./log-in.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "./messages.ts"

@@ -1,6 +1,6 @@
 import type { SaslClient } from "../access.ts"
+import { asConnectionError, ConnectionError } from "../connection-error.ts"
 import { wrongPassword } from "../sasl.ts"
-import { asConnectionError, ConnectionError } from "../trouble.ts"
 import { errorName } from "./errors.ts"
 import type { KafkaResponses } from "./messages.ts"
 import { commonVersions, type NegotiatedChannel } from "./negotiation.ts"

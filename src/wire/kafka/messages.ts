@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { DecodeBudget, DecodeError, decodePart } from "../garbled.ts"
+import { DecodeBudget, DecodeError, decodePart } from "../decode-error.ts"
 import { adminApis } from "./apis/admin.ts"
 import { clusterApis } from "./apis/cluster.ts"
 import { groupAdminApis } from "./apis/group-admin.ts"

@@ -1,5 +1,5 @@
+import { asConnectionError, ConnectionError } from "../connection-error.ts"
 import type { Address, DialOptions } from "../dial.ts"
-import { asConnectionError, ConnectionError } from "../trouble.ts"
 import { KafkaChannel } from "./channel.ts"
 import { errorName } from "./errors.ts"
 import { type Api, apis, clientId, type KafkaResponses } from "./messages.ts"

@@ -1,5 +1,5 @@
 import { ByteReader } from "../bytes.ts"
-import { DecodeBudget, DecodeError, decodePart } from "../garbled.ts"
+import { DecodeBudget, DecodeError, decodePart } from "../decode-error.ts"
 import { isData, newBatch, type ProducerSequence, type WireBatch } from "./records/batch.ts"
 import { readMessageSet, writeMessageSet } from "./records/message-set.ts"
 import { readRecordBatch, writeRecordBatch } from "./records/record-batch.ts"

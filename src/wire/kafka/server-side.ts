@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
-import { DecodeError } from "../garbled.ts"
+import { DecodeError } from "../decode-error.ts"
 import { headerTags, type MessageStruct, readStruct, writeStruct } from "./codec.ts"
 import { errorCode } from "./errors.ts"
 import { type Api, apis, encodingOf, newDecodeContext } from "./messages.ts"

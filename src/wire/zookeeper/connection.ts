@@ -1,6 +1,6 @@
+import { ConnectionError, formatAsSeconds } from "../connection-error.ts"
 import type { Address, DialOptions } from "../dial.ts"
 import { MessageSocket } from "../message-socket.ts"
-import { ConnectionError, formatAsSeconds } from "../trouble.ts"
 import { JuteReader, JuteWriter } from "./jute.ts"
 import { ids, requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "./requests.ts"
 

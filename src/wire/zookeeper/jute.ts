@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
-import { DecodeBudget } from "../garbled.ts"
+import { DecodeBudget } from "../decode-error.ts"
 
 /** ZooKeeper's serialization: numbers of fixed size, and texts and lists with their length before them. */
 export class JuteWriter extends ByteWriter {

@@ -1,5 +1,5 @@
+import { asConnectionError, ConnectionError } from "../connection-error.ts"
 import { type Address, type DialOptions, dial } from "../dial.ts"
-import { asConnectionError, ConnectionError } from "../trouble.ts"
 
 export type ZooKeeperServerMode = "standalone" | "leader" | "follower"
 

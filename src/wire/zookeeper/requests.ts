@@ -1,4 +1,3 @@
-import { readResponse, readStatus, type ZooKeeperWireResult } from "./answers.ts"
 import { type JuteReader, JuteWriter } from "./jute.ts"
 import {
   type CheckOperation,
@@ -7,6 +6,7 @@ import {
   opcodes,
   type ZooKeeperWireOperation,
 } from "./operations.ts"
+import { readResponse, readStatus, type ZooKeeperWireResult } from "./responses.ts"
 
 /** A request as bytes, and how to read its response. */
 export interface ZooKeeperWireRequest {

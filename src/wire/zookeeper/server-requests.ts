@@ -1,4 +1,4 @@
-import { DecodeError } from "../garbled.ts"
+import { DecodeError } from "../decode-error.ts"
 import type { SessionCredentials } from "./connection.ts"
 import { JuteReader } from "./jute.ts"
 import { type Opcode, opcodes } from "./operations.ts"

@@ -1,8 +1,8 @@
-import { errorCode, failedPart, type HexStat } from "./answers.ts"
 import { eventNames, type SessionCredentials } from "./connection.ts"
 import { JuteWriter } from "./jute.ts"
 import { type Opcode, opcodes } from "./operations.ts"
 import { ids } from "./requests.ts"
+import { errorCode, failedPart, type HexStat } from "./responses.ts"
 import type { AclEntry, DecodedZooKeeperCall, WireConnectRequest } from "./server-requests.ts"
 
 /* Responses, as a server writes them. */

@@ -1,6 +1,5 @@
+import { asConnectionError, ConnectionError } from "../connection-error.ts"
 import type { DialOptions } from "../dial.ts"
-import { asConnectionError, ConnectionError } from "../trouble.ts"
-import { hex, type ZooKeeperWireResult } from "./answers.ts"
 import {
   newSessionCredentials,
   type SessionCredentials,
@@ -9,6 +8,7 @@ import {
 } from "./connection.ts"
 import type { OpcodeVariants, ZooKeeperWireOperation } from "./operations.ts"
 import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "./requests.ts"
+import { hex, type ZooKeeperWireResult } from "./responses.ts"
 
 interface Listener {
   readonly onWatch: (event: WireWatchEvent) => void

@@ -9,8 +9,8 @@ import type {
   FinishedRun,
   PropertyOf,
   SearchSetup,
-} from "./outcome.ts"
-import type { PlanRunner } from "./player.ts"
+} from "./finished-run.ts"
+import type { PlanRunner } from "./runner.ts"
 
 /** How to shrink and confirm one failure. */
 export interface ConfirmationPlan<Setup, Run extends FinishedRun> {

@@ -4,7 +4,7 @@ import { escapeControlCharacters } from "../../../support/printable.ts"
 import { truncateLine } from "../../../support/text.ts"
 import type { ApplicationFailure, RunEvidence, RunTimeline } from "../types.ts"
 import type { NumberedTimelineEntry } from "./entries.ts"
-import type { FinishedRun } from "./outcome.ts"
+import type { FinishedRun } from "./finished-run.ts"
 
 /** A run in words, from which its timeline and its log excerpt are made. Times are in seconds. */
 export interface RunDescription

@@ -13,8 +13,8 @@ import {
   type PropertyOf,
   type ReportOf,
   type SearchSetup,
-} from "./outcome.ts"
-import type { PlanRunner } from "./player.ts"
+} from "./finished-run.ts"
+import type { PlanRunner } from "./runner.ts"
 
 /** What the runs without faults have shown. */
 export interface ChaosCalibration<Setup, Run> {

@@ -1,6 +1,6 @@
 import type { LifecycleEventData } from "./events.ts"
 import type { RunningInstance } from "./launch.ts"
-import { type ChaosRunContext, waitUntil } from "./scene.ts"
+import { type ChaosRunContext, waitUntil } from "./run-context.ts"
 
 export interface SupervisedInstance {
   readonly name: string

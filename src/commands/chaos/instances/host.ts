@@ -3,9 +3,9 @@ import { faultKinds } from "../catalogue.ts"
 import type { InstanceHost } from "../core/launch.ts"
 import { type KafkaEventData, listUsed, sinks } from "../judge/events.ts"
 import { buildEnvironment, type PlaceholderValues } from "../options/placeholders.ts"
-import type { KafkaRunContext } from "../run/stage.ts"
+import type { KafkaRunContext } from "../run/context.ts"
 import type { ApplicationContext } from "../types.ts"
-import type { ApplicationInstance } from "./fleet.ts"
+import type { ApplicationInstance } from "./supervisor.ts"
 
 export interface KafkaInstanceHost extends InstanceHost, Omit<ApplicationContext, "crash" | "env"> {
   /** Waits until a consumer in this thread can be stopped safely. */

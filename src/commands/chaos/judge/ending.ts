@@ -1,7 +1,7 @@
 import { cached } from "../../../support/collections.ts"
 import { findCrashes, findRunningInstances, type RunEndReason } from "./events.ts"
+import { completeSinks, computeRunState, type KafkaRunState } from "./run-state.ts"
 import { hasInputSource, mainSinks, type RunSpecification, regularSinks } from "./specification.ts"
-import { completeSinks, computeRunState, type KafkaRunState } from "./standing.ts"
 
 /** This many exits in a row, without a fault and without progress, count as a crash loop. */
 export const crashesMax = 8

@@ -4,8 +4,8 @@ import { describeExit } from "../core/events.ts"
 import { formatContent } from "./differences.ts"
 import { findCrashes, listUsed } from "./events.ts"
 import { parseFields } from "./fields.ts"
+import type { KafkaRunState } from "./run-state.ts"
 import { hasInputSource, namedSinks } from "./specification.ts"
-import type { KafkaRunState } from "./standing.ts"
 import { recordsHint } from "./verdict.ts"
 
 const addressHint =

@@ -5,6 +5,7 @@ import { formatContent } from "./differences.ts"
 import { computeWaits, crashesMax } from "./ending.ts"
 import { findCrashes, isTopic, type RunEndReason, sinks } from "./events.ts"
 import { isForFailures, type MissingInput } from "./ledger.ts"
+import type { KafkaRunState } from "./run-state.ts"
 import {
   checkCleanRebalance,
   checkExactlyOnce,
@@ -13,7 +14,6 @@ import {
   type RecordFinding,
 } from "./sequences.ts"
 import { hasInputSource, namedSinks } from "./specification.ts"
-import type { KafkaRunState } from "./standing.ts"
 
 const describeRecords = ([id, ...more]: readonly string[], message: string): RecordFinding | undefined =>
   id === undefined

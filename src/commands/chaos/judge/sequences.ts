@@ -4,8 +4,8 @@ import { inputField, signatureOf } from "./baseline.ts"
 import { formatContent } from "./differences.ts"
 import { findCrashes, type KafkaRunEvent, type KafkaRunEvents, sinks } from "./events.ts"
 import type { MatchedOutput } from "./ledger.ts"
+import type { KafkaRunState } from "./run-state.ts"
 import { isEvidence } from "./specification.ts"
-import type { KafkaRunState } from "./standing.ts"
 
 /* The properties about the order and the number of outputs. */
 

@@ -4,9 +4,9 @@ import type { ApplicationProperty, FaultRun } from "../types.ts"
 import { findCrashes, listUsed, sinks } from "./events.ts"
 import { isForFailures } from "./ledger.ts"
 import { findLostInputs, propertyChecks } from "./properties.ts"
+import type { KafkaRunState } from "./run-state.ts"
 import type { RecordFinding } from "./sequences.ts"
 import { hasInputSource, isCheckedSink, mainSinks } from "./specification.ts"
-import type { KafkaRunState } from "./standing.ts"
 
 export interface ApplicationViolation extends RecordFinding {
   readonly property: ApplicationProperty

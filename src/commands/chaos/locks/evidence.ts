@@ -1,12 +1,12 @@
 import { groupBy } from "../../../support/collections.ts"
 import { describeInstances, type NumberedTimelineEntry, newEntry } from "../core/entries.ts"
 import { buildEvidence, buildFailure, type RunDescription } from "../core/evidence.ts"
-import type { FailedChaosRun } from "../core/outcome.ts"
+import type { FailedChaosRun } from "../core/finished-run.ts"
 import type { ApplicationFailure, RunEvidence } from "../types.ts"
 import type { LockEvent, LockEvents } from "./judge/events.ts"
 import { assignTerms, isReleased } from "./judge/terms.ts"
 import { unexplained } from "./judge/verdict.ts"
-import type { LockRun } from "./run/play.ts"
+import type { LockRun } from "./run/run-plan.ts"
 import type { LockProperty } from "./types.ts"
 
 /** Recipes put a random id into the names of their nodes. */

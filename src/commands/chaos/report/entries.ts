@@ -1,6 +1,6 @@
 import { describeInstances, type NumberedTimelineEntry, newEntry } from "../core/entries.ts"
 import { type KafkaRunEvent, type KafkaRunEvents, sinks } from "../judge/events.ts"
-import type { KafkaRunState } from "../judge/standing.ts"
+import type { KafkaRunState } from "../judge/run-state.ts"
 
 const laneOf = (broker: number | undefined): string | undefined =>
   broker === undefined ? undefined : `broker ${broker}`

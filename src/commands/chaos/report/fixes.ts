@@ -1,6 +1,6 @@
 import { findCrashes, listUsed, sinks } from "../judge/events.ts"
 import { isOvertaken } from "../judge/properties.ts"
-import type { KafkaRunState } from "../judge/standing.ts"
+import type { KafkaRunState } from "../judge/run-state.ts"
 import type { ApplicationViolation } from "../judge/verdict.ts"
 import type { ApplicationProperty, FaultKind } from "../types.ts"
 

@@ -1,6 +1,7 @@
 import { formatList } from "../../../support/text.ts"
 import { inputField, type SinkBaseline } from "../judge/baseline.ts"
 import { isTopic, listUsed } from "../judge/events.ts"
+import type { KafkaRunState } from "../judge/run-state.ts"
 import {
   isCheckedSink,
   isDeadLetter,
@@ -8,7 +9,6 @@ import {
   regularSinks,
   requiredSinks,
 } from "../judge/specification.ts"
-import type { KafkaRunState } from "../judge/standing.ts"
 import type { ChaosSetup } from "../options/setup.ts"
 
 const formatSome = (names: readonly string[]): string =>

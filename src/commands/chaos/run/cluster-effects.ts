@@ -1,9 +1,9 @@
 import type { Undo } from "../../../serve/index.ts"
 import { formatList } from "../../../support/text.ts"
 import { compact, compactedTopics } from "./compaction.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { delayMs, downMs, type FaultEffect, type FaultEffects, type KafkaFaultContext } from "./effects.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 
 /** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
 const unreplicatedMs = 250

@@ -1,7 +1,7 @@
 import { listUsed } from "../judge/events.ts"
+import type { KafkaRunContext } from "./context.ts"
 import type { KafkaFaultContext } from "./effects.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 
 /** Only the fault `compact` cleans a log, so that every output is seen first, and runs without faults keep all their inputs. */
 export const withoutCleaning = { "log.cleaner.enable": false, "log.retention.check.interval.ms": 2 ** 31 - 1 }

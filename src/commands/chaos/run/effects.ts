@@ -1,9 +1,9 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
-import { waitUntil } from "../core/scene.ts"
-import type { ApplicationInstance, KafkaSupervisor } from "../instances/fleet.ts"
+import { waitUntil } from "../core/run-context.ts"
+import type { ApplicationInstance, KafkaSupervisor } from "../instances/supervisor.ts"
 import type { FaultKind } from "../types.ts"
+import type { KafkaRunContext } from "./context.ts"
 import type { ProxyExchange } from "./proxy.ts"
-import type { KafkaRunContext } from "./stage.ts"
 import type { TopicReader } from "./topics.ts"
 
 /** Where a fault strikes. */

@@ -1,9 +1,9 @@
 import { formatContent } from "../judge/differences.ts"
 import { findIdCandidates } from "../judge/fields.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { fixedInputs, type GivenRecord, generateInput, type PlacedRecord } from "./inputs.ts"
 import type { InputPacer } from "./pace.ts"
 import { partitionsOf, unlessLeaderless } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 import { decodeContent } from "./topics.ts"
 
 async function write({ cluster, journal }: KafkaRunContext, { id, topic, ...record }: PlacedRecord): Promise<void> {

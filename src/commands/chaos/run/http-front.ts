@@ -8,8 +8,8 @@ import { listen } from "../../../wire/listen.ts"
 import { isListening } from "../core/ports.ts"
 import type { IdCandidate, KafkaEventData } from "../judge/events.ts"
 import { findIdCandidates } from "../judge/fields.ts"
+import type { KafkaRunContext } from "./context.ts"
 import type { InputPacer } from "./pace.ts"
-import type { KafkaRunContext } from "./stage.ts"
 import { decodeContent } from "./topics.ts"
 
 export const inputsMax = 10_000

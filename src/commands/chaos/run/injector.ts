@@ -1,13 +1,13 @@
 import type { CaughtRequest, MessageFields, Moment } from "../../../serve/index.ts"
-import { waitUntil } from "../core/scene.ts"
-import type { ApplicationInstance, KafkaSupervisor } from "../instances/fleet.ts"
+import { waitUntil } from "../core/run-context.ts"
+import type { ApplicationInstance, KafkaSupervisor } from "../instances/supervisor.ts"
 import { hasInputSource, isCheckedSink } from "../judge/specification.ts"
 import { isRecordFault } from "../plans.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 import { clusterEffects } from "./cluster-effects.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { applicationEffects, type KafkaFaultContext, type PreparedFault } from "./effects.ts"
 import type { ProxyExchange } from "./proxy.ts"
-import type { KafkaRunContext } from "./stage.ts"
 import type { TopicReader } from "./topics.ts"
 
 /** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */

@@ -1,8 +1,8 @@
 import { EventRecorder } from "../core/recorder.ts"
 import { type KafkaEventData, type KafkaEventKind, noEvents } from "../judge/events.ts"
 import { buildLedger, type RecordLedger } from "../judge/ledger.ts"
+import { computeRunState, type KafkaRunState } from "../judge/run-state.ts"
 import type { RunSpecification } from "../judge/specification.ts"
-import { computeRunState, type KafkaRunState } from "../judge/standing.ts"
 
 const ledgerEventKinds: readonly KafkaEventKind[] = ["input", "output", "removal", "cleaned", "report", "work"]
 

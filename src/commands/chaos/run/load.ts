@@ -2,12 +2,12 @@ import { type ServedCluster, startCluster } from "../../../serve/index.ts"
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { runShell } from "../core/shell.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { produceInputs } from "./feed.ts"
 import { inputsMax, openHttpFront } from "./http-front.ts"
 import type { GivenRecord } from "./inputs.ts"
 import type { InputPacer } from "./pace.ts"
 import { partitionsOf } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 import { decodeBase64 } from "./topics.ts"
 
 /** Faults hold the command's requests back, so it then gets this multiple of its time limit. */

@@ -1,5 +1,5 @@
 import type { CaughtRequest, RunningTimeout, ServedCluster } from "../../../serve/index.ts"
-import type { ApplicationInstance } from "../instances/fleet.ts"
+import type { ApplicationInstance } from "../instances/supervisor.ts"
 
 /** The member ids, or the transactional id, that a timeout is waiting for. */
 const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds

@@ -1,8 +1,8 @@
-import { waitUntil } from "../core/scene.ts"
+import { waitUntil } from "../core/run-context.ts"
 import { recordsMin } from "../judge/ending.ts"
+import type { KafkaRunContext } from "./context.ts"
 import type { FaultInjector } from "./injector.ts"
 import { burstSize } from "./inputs.ts"
-import type { KafkaRunContext } from "./stage.ts"
 
 /** The pause between bursts of inputs, so that they reach the application in separate polls. */
 const burstMs = 200

@@ -1,7 +1,7 @@
 import type { PartitionStatus, ServedCluster } from "../../../serve/index.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { listUsed } from "../judge/events.ts"
-import type { KafkaRunContext } from "./stage.ts"
+import type { KafkaRunContext } from "./context.ts"
 
 type Partition = PartitionStatus & { readonly topic: string; readonly index: number }
 

@@ -1,8 +1,8 @@
-import { waitUntil } from "../core/scene.ts"
+import { waitUntil } from "../core/run-context.ts"
 import { runShell } from "../core/shell.ts"
 import { sinks } from "../judge/events.ts"
 import { mentions } from "../options/placeholders.ts"
-import type { KafkaRunContext } from "./stage.ts"
+import type { KafkaRunContext } from "./context.ts"
 
 const rowsMax = 100_000
 /** The pause between queries in seconds. It grows with the duration of a query, so that polling does not starve the application. */

@@ -2,8 +2,8 @@ import { isUtf8 } from "node:buffer"
 import type { StoredRecord } from "../../../serve/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { listUsed, type RecordContent } from "../judge/events.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { unlessLeaderless } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 
 /** Text as it is, and other data with one character for each byte. */
 export function decodeContent(data: string | Uint8Array | null): string | null {

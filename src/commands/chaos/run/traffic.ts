@@ -6,9 +6,9 @@ import { errorName } from "../../../wire/kafka/errors.ts"
 import type { StructOf } from "../../../wire/kafka/fields.ts"
 import type { Api, apis, KafkaResponses, Sparse } from "../../../wire/kafka/messages.ts"
 import { readBatches } from "../../../wire/kafka/records.ts"
-import type { ApplicationInstance } from "../instances/fleet.ts"
+import type { ApplicationInstance } from "../instances/supervisor.ts"
+import type { KafkaRunContext } from "./context.ts"
 import { unlessLeaderless } from "./partitions.ts"
-import type { KafkaRunContext } from "./stage.ts"
 
 type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
 type ResponseOf<A extends Api> = Sparse<KafkaResponses[A]>

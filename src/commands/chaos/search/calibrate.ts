@@ -1,17 +1,17 @@
 import { randomInt } from "node:crypto"
 import { availableParallelism, cpus } from "node:os"
 import { newUntestableError } from "../core/evidence.ts"
-import { hasPassed } from "../core/outcome.ts"
-import type { PlanRunner } from "../core/player.ts"
+import { hasPassed } from "../core/finished-run.ts"
+import type { PlanRunner } from "../core/runner.ts"
 import type { ChaosCalibration as CalibrationOf } from "../core/search.ts"
 import { cannotDetectLoss, learnBaseline } from "../judge/baseline.ts"
 import { explainUntestable, findUnusedOption } from "../judge/obstacles.ts"
+import { learnProfile } from "../judge/run-state.ts"
 import { hasInputSource, namedSinks } from "../judge/specification.ts"
-import { learnProfile } from "../judge/standing.ts"
 import { mentions } from "../options/placeholders.ts"
 import { buildKafkaEvidence } from "../report/evidence.ts"
-import type { FinishedKafkaRun } from "../run/play.ts"
-import type { KafkaRunSetup } from "../run/stage.ts"
+import type { KafkaRunSetup } from "../run/context.ts"
+import type { FinishedKafkaRun } from "../run/run-plan.ts"
 
 /** Runs mostly wait, so two always fit. The brokers of all runs share one thread, so there is a cap. */
 const parallelRuns = { min: 2, max: 8 }

@@ -1,8 +1,8 @@
 import * as fc from "fast-check"
-import type { FaultPlanJob } from "../core/outcome.ts"
+import type { FaultPlanJob } from "../core/finished-run.ts"
 import { faultPlans } from "../plans.ts"
-import type { FinishedKafkaRun } from "../run/play.ts"
-import type { KafkaRunSetup } from "../run/stage.ts"
+import type { KafkaRunSetup } from "../run/context.ts"
+import type { FinishedKafkaRun } from "../run/run-plan.ts"
 import type { FaultKind, FaultPlan } from "../types.ts"
 import {
   type ApplicationUsage,

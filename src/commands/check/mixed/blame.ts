@@ -1,5 +1,5 @@
 import { retrace, shorten } from "../../../engine/index.ts"
-import type { KnownBug } from "../../../formats/spec/known-defects.ts"
+import type { KnownBug } from "../../../formats/spec/known-bugs.ts"
 import { failsWithOriginalRules } from "./control.ts"
 import type { ScenarioVariation, SearchFinding, SubjectBuilder } from "./subjects.ts"
 

@@ -1,7 +1,7 @@
 import { isNotice, type Property, propertiesNamed } from "../../../engine/index.ts"
 import type { ChangedRule } from "../../../formats/spec/chosen.ts"
 import { goalToProperty } from "../../../formats/spec/goal.ts"
-import { listGuaranteedProperties } from "../../../formats/spec/known-defects.ts"
+import { listGuaranteedProperties } from "../../../formats/spec/known-bugs.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../../../formats/spec/system.ts"
 

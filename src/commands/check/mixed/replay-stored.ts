@@ -1,6 +1,6 @@
 import { propertiesNamed, retrace, type Violation, withParentProperties } from "../../../engine/index.ts"
 import { ruleChoicesIn } from "../../../formats/spec/choices.ts"
-import type { KnownBug } from "../../../formats/spec/known-defects.ts"
+import type { KnownBug } from "../../../formats/spec/known-bugs.ts"
 import { propertiesByName, type System } from "../../../formats/spec/system.ts"
 import { toOverrides, tryOverrides } from "../../../formats/spec/variations.ts"
 import type { StoredTrace } from "../../../formats/trace/stored.ts"

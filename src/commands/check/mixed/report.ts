@@ -7,7 +7,7 @@ import {
   type Violation,
 } from "../../../engine/index.ts"
 import { buildRandomReport } from "../../../engine/random/random-report.ts"
-import type { KnownBug } from "../../../formats/spec/known-defects.ts"
+import type { KnownBug } from "../../../formats/spec/known-bugs.ts"
 import { invariant } from "../../../support/errors.ts"
 import { partAt } from "../../../support/validate.ts"
 import type { ChangedRuleReport } from "./changed-rules.ts"

@@ -1,6 +1,6 @@
 import { findSafetyViolation } from "../../../engine/first-unsafe.ts"
 import { sampleRuns, shorten } from "../../../engine/index.ts"
-import { newPropertyChecker } from "../../../engine/judge.ts"
+import { newPropertyChecker } from "../../../engine/property-checker.ts"
 import { replacedRules } from "../../../formats/spec/extension.ts"
 import { type BlameContext, blame, reproduceIn, withoutNeedlessSteps } from "./blame.ts"
 import { expandSubsteps, withPromptMessages } from "./coarser.ts"

@@ -1,7 +1,7 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../../engine/index.ts"
 import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
 import { replacedRules, withoutRules } from "../../../formats/spec/extension.ts"
-import { collectFixes } from "../../../formats/spec/known-defects.ts"
+import { collectFixes } from "../../../formats/spec/known-bugs.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
 import { toOverrides, tryOverrides, type VaryAlternative } from "../../../formats/spec/variations.ts"
 import { QuorateError } from "../../../support/errors.ts"

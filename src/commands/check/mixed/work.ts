@@ -1,6 +1,6 @@
 import { mixHash, sampleRuns, type Violation } from "../../../engine/index.ts"
 import type { RunPath } from "../../../engine/random/path.ts"
-import type { KnownBug } from "../../../formats/spec/known-defects.ts"
+import type { KnownBug } from "../../../formats/spec/known-bugs.ts"
 import { invariant } from "../../../support/errors.ts"
 import { type BlameContext, blame } from "./blame.ts"
 import { listChangedRules } from "./changed-rules.ts"

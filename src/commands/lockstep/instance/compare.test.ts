@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import type { ClusterShape, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../recording/tape.ts"
+import type { ClusterShape, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../recording/recording.ts"
 import { compareRecording } from "./compare.ts"
 import { signatureOf } from "./difference.ts"
 import { formatComparisonLines } from "./report.ts"

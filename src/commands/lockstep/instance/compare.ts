@@ -1,4 +1,4 @@
-import type { KafkaRecording } from "../recording/tape.ts"
+import type { KafkaRecording } from "../recording/recording.ts"
 import { type ComparisonCounts, countResults } from "./counts.ts"
 import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import type { RuleSelection } from "./instance.ts"

@@ -1,6 +1,6 @@
 import { prepareAttempts, type ScheduleAttempt, type TopicTracker } from "./attempt.ts"
 import type { ObservationMismatch } from "./difference.ts"
-import type { RecordedRoundContext } from "./scenes.ts"
+import type { RecordedRoundContext } from "./round-contexts.ts"
 import { listDelays, lockOuts, type SettleSchedule } from "./schedules.ts"
 
 /** What the model of a topic makes of a round. */

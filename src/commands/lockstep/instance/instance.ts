@@ -5,9 +5,9 @@ import * as kraft from "../../../model/kraft/index.ts"
 import * as zk from "../../../model/zk-mode/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
+import type { ClusterShape } from "../recording/recording.ts"
 import { systemOf } from "../recording/stored.ts"
-import type { ClusterShape } from "../recording/tape.ts"
-import { createKafkaModel, type KafkaConfig, type KafkaModel } from "./modelled.ts"
+import { createKafkaModel, type KafkaConfig, type KafkaModel } from "./kafka-model.ts"
 
 /** Every topic of a recording has a model of its own, and has this name there. */
 export const modelTopic = "orders"

@@ -2,7 +2,7 @@ import { groupBy } from "../../../support/collections.ts"
 import type { RecordingComparison } from "./compare.ts"
 import { sumCounts } from "./counts.ts"
 import { type LockstepDifference, observeTopic, signatureOf } from "./difference.ts"
-import { formatObservation, formatTimeline } from "./words.ts"
+import { formatObservation, formatTimeline } from "./format.ts"
 
 /** The differences of some recordings, the most frequent first and each with its shortest timeline. Then the totals. */
 export function formatComparisonLines(comparisons: readonly RecordingComparison[]): readonly string[] {

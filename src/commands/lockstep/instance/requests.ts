@@ -12,9 +12,9 @@ import { isUp } from "../../../model/broker/liveness.ts"
 import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
 import { send } from "../../../model/network/channels.ts"
 import { linkName } from "../../../model/network/state.ts"
-import type { PartitionView, RecordWrite, TopicRequest } from "../recording/tape.ts"
+import type { PartitionView, RecordWrite, TopicRequest } from "../recording/recording.ts"
 import { modelTopic, type TopicModel } from "./instance.ts"
-import { finalResponse } from "./modelled.ts"
+import { finalResponse } from "./kafka-model.ts"
 import { errorName, viewPartitions } from "./view.ts"
 
 /** A request on its way. Its response is known once the cluster is at rest. */

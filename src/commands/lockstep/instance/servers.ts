@@ -6,9 +6,9 @@ import { type BrokerId, brokerProcess, replicaName } from "../../../model/broker
 import { controllerProcess } from "../../../model/kraft/names.ts"
 import { serverProcess } from "../../../model/zookeeper/state.ts"
 import { invariant } from "../../../support/errors.ts"
-import type { ServerEvent } from "../recording/tape.ts"
+import type { ServerEvent } from "../recording/recording.ts"
 import type { TopicModel } from "./instance.ts"
-import type { RecordedRoundContext } from "./scenes.ts"
+import type { RecordedRoundContext } from "./round-contexts.ts"
 
 /** The model right after the event of a server. Undefined if that cannot happen to the server. */
 export function applyServerEvent(

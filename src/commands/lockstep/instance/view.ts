@@ -15,7 +15,7 @@ import { committedVersion, type KraftCluster, metadataInLog } from "../../../mod
 import { assignmentIn } from "../../../model/zk-mode/controller/assignments.ts"
 import { type ClusterState, metadataInZooKeeper, paths, type StoredTopic } from "../../../model/zk-mode/index.ts"
 import { authoritativeTree } from "../../../model/zookeeper/index.ts"
-import type { ClusterShape, PartitionView } from "../recording/tape.ts"
+import type { ClusterShape, PartitionView } from "../recording/recording.ts"
 
 /** What it takes to read the state of a model. */
 export interface ViewOptions {

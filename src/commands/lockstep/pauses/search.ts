@@ -2,11 +2,11 @@ import { sameData, toCanonicalJson } from "../../../engine/data.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { listDelays } from "../instance/schedules.ts"
+import { type DryRun, finishDryRun, runEvent, startDryRun } from "../reproduce/dry-run.ts"
 import type { ExternalEvent } from "../reproduce/events.ts"
-import { type DryRun, finishDryRun, runEvent, startDryRun } from "../reproduce/rehearse.ts"
-import type { ReleaseModel } from "../reproduce/setting.ts"
-import { pausesIn, simulateWithPauses } from "./enact.ts"
+import type { ReleaseModel } from "../reproduce/release-model.ts"
 import { brokerOf, isKill, pause, resume } from "./events.ts"
+import { pausesIn, simulateWithPauses } from "./simulate.ts"
 
 /** The search gives up after so many pauses in one plan, or so many events in all. That takes a few seconds. */
 const pausesMax = 3

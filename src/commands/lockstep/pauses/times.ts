@@ -1,5 +1,5 @@
 import type { PlannedMove } from "../reproduce/plan.ts"
-import { DowntimeTracker } from "./silences.ts"
+import { DowntimeTracker } from "./downtime-tracker.ts"
 
 /** The timers of a real cluster, in milliseconds. */
 export interface ClusterTimeouts {

@@ -4,8 +4,8 @@ import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { errorCode, errorName } from "../../../wire/kafka/errors.ts"
 import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
 import { InconclusiveRoundError } from "./errors.ts"
-import type { TopicViews } from "./look.ts"
 import { forwardMs } from "./settings.ts"
+import type { TopicViews } from "./snapshot.ts"
 
 export type TopicResponse = readonly [topic: string, error: string]
 

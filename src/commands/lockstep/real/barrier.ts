@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
-import type { ClusterSnapshot } from "./look.ts"
 import { fetchWaitMs } from "./settings.ts"
+import type { ClusterSnapshot } from "./snapshot.ts"
 
 /** Short, because every round waits for the barrier. */
 const pollMs = 60

@@ -1,7 +1,7 @@
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
-import type { PartitionView } from "../recording/tape.ts"
-import type { ClusterSnapshot } from "./look.ts"
+import type { PartitionView } from "../recording/recording.ts"
 import { type MetadataByBroker, sortIds } from "./quorum.ts"
+import type { ClusterSnapshot } from "./snapshot.ts"
 
 /** Why the brokers do not know yet who is up. Undefined if they do. No cluster rests like that. */
 export function findDisagreement(brokerMetadata: MetadataByBroker, controller?: number): string | undefined {

@@ -1,10 +1,10 @@
 import { parseReleaseLine } from "../../../real-servers/releases.ts"
-import type { PartitionView } from "../recording/tape.ts"
+import type { PartitionView } from "../recording/recording.ts"
 import { ask, resourceTypes } from "./ask.ts"
 import { readCheckpoint, readTopicId } from "./disks.ts"
-import type { TopicViews } from "./look.ts"
-import { hasQuorum } from "./playable.ts"
+import { hasQuorum } from "./runnable.ts"
 import type { RealServers } from "./servers.ts"
+import type { TopicViews } from "./snapshot.ts"
 
 /** What decides whether a partition has work left, beside its view. */
 export interface ReplicationContext {

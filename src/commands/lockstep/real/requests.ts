@@ -1,12 +1,12 @@
 import { errorName } from "../../../wire/kafka/errors.ts"
 import { writeBatch } from "../../../wire/kafka/records.ts"
-import type { RecordWrite, TopicRequest } from "../recording/tape.ts"
+import type { RecordWrite, TopicRequest } from "../recording/recording.ts"
 import { administer, type TopicResponse } from "./admin-requests.ts"
 import { ask, produceTimeoutMs } from "./ask.ts"
 import { InconclusiveRoundError } from "./errors.ts"
-import type { ClusterSnapshot } from "./look.ts"
-import { hasQuorum } from "./playable.ts"
+import { hasQuorum } from "./runnable.ts"
 import type { RealServers } from "./servers.ts"
+import type { ClusterSnapshot } from "./snapshot.ts"
 
 /** Without a quorum, a dead follower stays in the ISR and only the timeout ends a write, so the timeout is short. */
 const timeoutWithoutQuorumMs = 10_000

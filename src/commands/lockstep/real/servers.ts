@@ -8,9 +8,10 @@ import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import { startupPolling } from "../../../real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../real-servers/zookeeper-ensemble.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import type { ClusterShape, ServerEvent } from "../recording/tape.ts"
+import type { ClusterShape, ServerEvent } from "../recording/recording.ts"
 import { InconclusiveRoundError } from "./errors.ts"
 import { KraftQuorum } from "./kraft-quorum.ts"
+import type { RealQuorum } from "./quorum.ts"
 import {
   canDescribe,
   hasQuorum,
@@ -19,8 +20,7 @@ import {
   statusAfter,
   upOf,
   whyImpossible,
-} from "./playable.ts"
-import type { RealQuorum } from "./quorum.ts"
+} from "./runnable.ts"
 import { buildBrokerSettings, type RealClusterOptions, sessionMsOf } from "./settings.ts"
 import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
 

@@ -1,5 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
-import type { PartitionView, RecordedRound } from "./tape.ts"
+import type { PartitionView, RecordedRound } from "./recording.ts"
 
 export type RecordedTopics = NonNullable<RecordedRound["topics"]>
 

@@ -7,7 +7,7 @@ import { formatPath, inputError } from "../../../support/problem.ts"
 import { validateData } from "../../../support/validate.ts"
 import { applyChanges, ofTopic, type RecordedTopics } from "./changes.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
-import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "./tape.ts"
+import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "./recording.ts"
 
 /** A day of recording is smaller. */
 const bytesMax = 256 * 1024 * 1024

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"
 import { readHead } from "./read.ts"
-import type { ClusterShape } from "./tape.ts"
+import type { ClusterShape } from "./recording.ts"
 
 /** A recording that the package keeps. The tests compare the model with it. */
 export interface StoredRecording {

@@ -2,9 +2,9 @@ import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
 import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "../instance/difference.ts"
 import { findLockedOut, viewPartitions } from "../instance/view.ts"
 import { ofTopic } from "../recording/changes.ts"
-import type { RecordedRound } from "../recording/tape.ts"
+import type { RecordedRound } from "../recording/recording.ts"
 import type { ReproductionRound } from "./plan.ts"
-import type { ReleaseModel } from "./setting.ts"
+import type { ReleaseModel } from "./release-model.ts"
 
 /** What a client would see of the model's cluster. It cannot read the logs of `silent` brokers. */
 export function observeCluster(

@@ -1,4 +1,4 @@
-import type { ClusterShape, LockstepMove, RecordedRound } from "../recording/tape.ts"
+import type { ClusterShape, LockstepMove, RecordedRound } from "../recording/recording.ts"
 
 /** One move on real servers, and the cluster that the model expects after it. */
 export interface PlannedMove {

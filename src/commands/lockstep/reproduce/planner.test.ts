@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
-import { fails, requirePlan, traceOf, uncleanElection, type WrittenStep } from "../../../../test/staged-traces.ts"
+import { fails, requirePlan, traceOf, uncleanElection, type WrittenStep } from "../../../../test/reproduction-traces.ts"
 import { findTrace } from "../../../formats/trace/find-trace.ts"
 import { readTrace, type Trace } from "../../../formats/trace/read.ts"
 import type { KraftCluster } from "../../../model/kraft/index.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { describeMove } from "../instance/words.ts"
+import { describeMove } from "../instance/format.ts"
 import type { ReproductionPlan } from "./plan.ts"
 import { createPlan } from "./planner.ts"
 

@@ -5,21 +5,21 @@ import type { Trace } from "../../../formats/trace/read.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { formatData, formatList } from "../../../support/text.ts"
-import type { KafkaConfig } from "../instance/modelled.ts"
+import type { KafkaConfig } from "../instance/kafka-model.ts"
 import { searchPauses } from "../pauses/search.ts"
-import { findNeededDifferences, findTimingObstacle } from "./blame.ts"
+import { findNeededDifferences, findTimingObstacle } from "./diagnose.ts"
+import { type DryRun, runInModel } from "./dry-run.ts"
 import { type ExternalEvent, findExternalEvents, withOneController } from "./events.ts"
 import { whyNoMove } from "./moves.ts"
 import { newObstacle, type ReproductionObstacle, type ReproductionPlan, type SymptomDetector } from "./plan.ts"
-import { type DryRun, runInModel } from "./rehearse.ts"
-import { chooseRelease, profileOfRelease } from "./releases.ts"
 import {
   type ConfigDifference,
   createReleaseModel,
   findConfigDifferences,
   hasOneController,
   type ReleaseModel,
-} from "./setting.ts"
+} from "./release-model.ts"
+import { chooseRelease, profileOfRelease } from "./releases.ts"
 import { findUnrunnableMove } from "./statuses.ts"
 import { symptoms } from "./symptoms.ts"
 

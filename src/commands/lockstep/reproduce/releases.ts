@@ -9,7 +9,7 @@ import { newestBaseline } from "../../../formats/trace/trace.ts"
 import { checkRelease, findRunnableRelease } from "../../../real-servers/releases.ts"
 import { invariant } from "../../../support/errors.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { type ConfigDifference, findConfigDifferences, modeOf } from "./setting.ts"
+import { type ConfigDifference, findConfigDifferences, modeOf } from "./release-model.ts"
 
 /** The profile that has the rules of a release. */
 export function profileOfRelease({ system }: Trace, release: string): Profile {

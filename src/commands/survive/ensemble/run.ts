@@ -16,9 +16,9 @@ import {
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
 import { type ClusterLayout, type LayoutServer, votersOf } from "../layout.ts"
-import { drawEvent, renumber, type SurvivalEvent } from "../runs/chapter.ts"
 import type { PartitionOutcome } from "../runs/outcome.ts"
 import type { Incident } from "../runs/run.ts"
+import { drawEvent, renumber, type SurvivalEvent } from "../runs/timeline-event.ts"
 
 /** The model of an ensemble after some steps. Its servers 1, 2, … are the voters, by their seats. */
 interface Run {

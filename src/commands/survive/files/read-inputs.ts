@@ -1,12 +1,12 @@
 import { relative } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
-import { embedsSettings, newUnsupportedFileError } from "./foreign.ts"
-import { newInputError } from "./mistake.ts"
+import { newInputError } from "./input-error.ts"
 import { describeServers, readServerFile, type ServerFile } from "./server-files.ts"
 import type { ClusterInput, InputNote, UnusedInput } from "./setting.ts"
 import { type InputSource, readSources, textSource } from "./sources.ts"
 import { isToolOutput, ToolOutputs } from "./tools/outputs.ts"
+import { embedsSettings, newUnsupportedFileError } from "./unsupported.ts"
 import { type InputReadState, readYaml } from "./yaml-inputs.ts"
 
 /** More input, and choices that the files leave open. */

@@ -2,7 +2,7 @@ import { basename } from "node:path"
 import { type PropertiesEntry, parseJavaProperties, splitPropertyEntries } from "../../../support/java-properties.ts"
 import { parseEnvFile } from "./compose/env-file.ts"
 import { type DraftSetting, propertyOf } from "./containers/environment.ts"
-import { newInputError } from "./mistake.ts"
+import { newInputError } from "./input-error.ts"
 import { type ClusterInput, type ConfiguredProcess, type InputNote, type InputSetting, isRelevant } from "./setting.ts"
 
 /** The file of one server: `server.properties`, `controller.properties`, `zoo.cfg`, or a list of `KAFKA_*` variables. */

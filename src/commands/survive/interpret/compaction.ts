@@ -1,9 +1,9 @@
 import { groupBy } from "../../../support/collections.ts"
 import { truncateLine } from "../../../support/text.ts"
 import { type ConfiguredTopic, cleanerDefaults, type InputSetting } from "../files/setting.ts"
-import { labelsOf } from "../kinds.ts"
 import { type ClusterLayout, type ClusterTopic, canExist, type DowntimeLimit, internalTopicsOf } from "../layout.ts"
-import type { Interpretation } from "./findings.ts"
+import { labelsOf } from "../topic-classes.ts"
+import type { Interpretation } from "./interpretation.ts"
 import { type HasSettings, settingOf } from "./values.ts"
 
 const fields = {

@@ -1,6 +1,6 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { type BrokerDefault, defaultMinIsr, defaultReplication } from "./defaults.ts"
-import type { Interpretation } from "./findings.ts"
+import type { Interpretation } from "./interpretation.ts"
 import type { KafkaNode } from "./nodes.ts"
 import type { ClusterParts } from "./parts.ts"
 import { rolesOf, settingOf } from "./values.ts"

@@ -1,5 +1,5 @@
 import type { InputGap, InputSetting } from "../files/setting.ts"
-import type { Interpretation } from "./findings.ts"
+import type { Interpretation } from "./interpretation.ts"
 import type { ClusterParts } from "./parts.ts"
 import { type HasSettings, parseBoolean, parseCount, settingOf } from "./values.ts"
 

@@ -2,7 +2,7 @@ import { joinTruncated } from "../../../support/nearest.ts"
 import type { ConfiguredProcess } from "../files/setting.ts"
 import { createResolver, type PeerAddress, parseAddress, serverLines, zooKeeperOf } from "./addresses.ts"
 import type { EnsembleLayout } from "./ensemble.ts"
-import type { Interpretation } from "./findings.ts"
+import type { Interpretation } from "./interpretation.ts"
 import { type HasSettings, numberIn, serverIds, settingOf } from "./values.ts"
 
 const labelOf = ({ host }: PeerAddress): string => (/^[\d.]+$/.test(host) ? host : (host.split(".")[0] ?? host))

@@ -1,10 +1,10 @@
 import { upTo } from "../../../model/up-to.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import { formatCount } from "../../../support/text.ts"
-import { newInputError } from "../files/mistake.ts"
+import { newInputError } from "../files/input-error.ts"
 import type { ConfiguredProcess, InputLocation, InputSetting } from "../files/setting.ts"
 import { votersIn } from "./addresses.ts"
-import type { Interpretation } from "./findings.ts"
+import type { Interpretation } from "./interpretation.ts"
 import { type ClusterParts, idsOf, replicaIds } from "./parts.ts"
 import { rolesOf, settingOf } from "./values.ts"
 

@@ -11,7 +11,7 @@ import {
 } from "../../../../test/operator-files.ts"
 import { toyRoot } from "../../../../test/toy-io.ts"
 import { readInputs } from "../files/read-inputs.ts"
-import { interpretInputs } from "./understand.ts"
+import { interpretInputs } from "./interpret.ts"
 
 const root = toyRoot()
 let folders = 0

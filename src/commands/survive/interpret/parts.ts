@@ -1,7 +1,7 @@
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { formatSuggestion, joinTruncated } from "../../../support/nearest.ts"
-import { newInputError } from "../files/mistake.ts"
+import { newInputError } from "../files/input-error.ts"
 import type {
   ClusterInput,
   ConfiguredProcess,

@@ -3,8 +3,8 @@ import { joinTruncated } from "../../../support/nearest.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { InputSetting } from "../files/setting.ts"
 import { kindNames, type LayoutServer, mainKindOf, nameOf } from "../layout.ts"
-import type { Interpretation } from "./findings.ts"
-import type { ClusterOverrides } from "./given.ts"
+import type { ClusterOverrides } from "./cluster-overrides.ts"
+import type { Interpretation } from "./interpretation.ts"
 
 /**
  * Gives each server its rack, or none of them. Servers without a rack of their own go to the brokers' racks in turn. A broker that

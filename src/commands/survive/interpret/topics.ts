@@ -7,8 +7,9 @@ import { escapeControlCharacters } from "../../../support/printable.ts"
 import { formatCount } from "../../../support/text.ts"
 import { modelSizeMax } from "../cluster.ts"
 import type { ConfiguredTopic, InputSetting } from "../files/setting.ts"
-import { labelsOf } from "../kinds.ts"
 import type { ClusterLayout, ClusterTopic } from "../layout.ts"
+import { labelsOf } from "../topic-classes.ts"
+import type { ClusterOverrides } from "./cluster-overrides.ts"
 import { findMinIsrSources, noteControllerReplication } from "./controller-defaults.ts"
 import {
   allReplicas,
@@ -22,8 +23,7 @@ import {
   transactionMinIsr,
   transactionReplication,
 } from "./defaults.ts"
-import type { Interpretation } from "./findings.ts"
-import type { ClusterOverrides } from "./given.ts"
+import type { Interpretation } from "./interpretation.ts"
 import type { KafkaNode } from "./nodes.ts"
 import { type ClusterParts, replicaIds } from "./parts.ts"
 import type { ClusterServers } from "./servers.ts"

@@ -1,5 +1,5 @@
 import { truncateLine } from "../../../support/text.ts"
-import { newInputError } from "../files/mistake.ts"
+import { newInputError } from "../files/input-error.ts"
 import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"
 
 /** Something that has settings. If a name occurs twice, the first one wins. */

@@ -5,8 +5,8 @@ import { compareVersions } from "../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { MetadataQuorum } from "../cluster.ts"
 import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"
-import type { Interpretation } from "./findings.ts"
-import type { ClusterOverrides } from "./given.ts"
+import type { ClusterOverrides } from "./cluster-overrides.ts"
+import type { Interpretation } from "./interpretation.ts"
 import type { ClusterParts } from "./parts.ts"
 
 type Versioned = Pick<ConfiguredProcess, "version">

@@ -1,7 +1,7 @@
 import { joinTruncated } from "../../../support/nearest.ts"
 import { formatCount } from "../../../support/text.ts"
 import { controllersOf, votersIn } from "./addresses.ts"
-import type { Interpretation } from "./findings.ts"
+import type { Interpretation } from "./interpretation.ts"
 import { findFreeIds, type KafkaNode, nodeLike } from "./nodes.ts"
 import type { ClusterParts } from "./parts.ts"
 import { type HasSettings, settingOf } from "./values.ts"

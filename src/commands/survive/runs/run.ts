@@ -2,9 +2,9 @@ import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../layout.ts"
 import type { PartitionPlacement } from "../placements.ts"
-import { createTimelineEvent, type SurvivalEvent } from "./chapter.ts"
 import { type IncidentKind, type PartitionEvent, runEvent } from "./events.ts"
 import { getDriver } from "./one-partition.ts"
+import { createTimelineEvent, type SurvivalEvent } from "./timeline-event.ts"
 
 /** Something that happens to some processes of the real cluster. */
 export interface Incident {

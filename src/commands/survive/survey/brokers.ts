@@ -1,16 +1,16 @@
 import { groupBy } from "../../../support/collections.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { resolveAddresses } from "../../../wire/kafka/addresses.ts"
 import type { BootstrapResult } from "../../../wire/kafka/bootstrap.ts"
 import { KafkaConnection, type KafkaConnectOptions } from "../../../wire/kafka/connection.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
-import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import { formatAddress } from "../../../wire/url.ts"
 import { type ConfiguredTopic, cleanerDefaults, type ObservedProcess } from "../files/setting.ts"
 import { replicaIds } from "../interpret/parts.ts"
 import { type DescribedConfig, fetchConfigs } from "./configs.ts"
-import { notAuthorized, read, type SurveySession } from "./visit.ts"
+import { notAuthorized, read, type SurveySession } from "./session.ts"
 
 type Running = KafkaResponses["Metadata"]["brokers"]
 

@@ -1,7 +1,7 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import type { InputSetting } from "../files/setting.ts"
 import { type DescribedConfig, sources } from "./configs.ts"
-import type { SurveySession } from "./visit.ts"
+import type { SurveySession } from "./session.ts"
 
 /** The first level of `metadata.version` in each release. Source: `MetadataVersion` of Kafka 3.9 and 4.4. */
 const firstLevels = {

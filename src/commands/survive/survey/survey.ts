@@ -1,11 +1,11 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { readAccess } from "../../../wire/client-properties/read-access.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { requireOneCluster } from "../../../wire/kafka/addresses.ts"
 import { type BootstrapResult, bootstrap } from "../../../wire/kafka/bootstrap.ts"
 import type { KafkaConnectOptions } from "../../../wire/kafka/connection.ts"
 import { checkTopicVisibility } from "../../../wire/kafka/hidden-topics.ts"
-import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import { defaultTimeoutSeconds, formatAddress, parseUrl } from "../../../wire/url.ts"
 import type { ClusterInput, ObservedProcess } from "../files/setting.ts"
 import { type LiveOptions, optionLimits } from "../options.ts"
@@ -13,8 +13,8 @@ import { fetchBrokerSettings, fetchBrokers } from "./brokers.ts"
 import { type DescribedConfig, toSetting } from "./configs.ts"
 import { fetchVoters } from "./quorum.ts"
 import { detectRelease } from "./release.ts"
+import { SurveySession } from "./session.ts"
 import { fetchTopics } from "./topics.ts"
-import { SurveySession } from "./visit.ts"
 
 /** Reads a running cluster for `survive`, with requests that change nothing. One address that responds is enough. */
 export async function survey(url: string, options: LiveOptions): Promise<ClusterInput> {

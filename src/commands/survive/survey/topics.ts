@@ -9,9 +9,9 @@ import {
   topicFieldsFrom,
   topicSettings,
 } from "../files/setting.ts"
-import { isConsistent } from "../files/tools/seen-topics.ts"
+import { isConsistent } from "../files/tools/topic-collector.ts"
 import { type DescribedConfig, fetchConfigs, isInherited, toSetting } from "./configs.ts"
-import { read, type SurveySession } from "./visit.ts"
+import { read, type SurveySession } from "./session.ts"
 
 type Listed = KafkaResponses["Metadata"]["topics"][number]
 

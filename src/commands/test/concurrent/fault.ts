@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { formatAsSeconds } from "../../../wire/trouble.ts"
+import { formatAsSeconds } from "../../../wire/connection-error.ts"
 import type { FaultRound, ServerFaultInjector } from "../options.ts"
 
 /** Runs the user's fault once, for at most `limit` milliseconds. Returns the error that the test must end with, if it fails. */

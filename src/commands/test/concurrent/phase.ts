@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { QuorateError } from "../../../support/errors.ts"
+import { formatAsSeconds } from "../../../wire/connection-error.ts"
 import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
-import { formatAsSeconds } from "../../../wire/trouble.ts"
 import type { ServerFaultInjector } from "../options.ts"
 import { PhaseDeadline, startTimer } from "./deadline.ts"
 import { inject } from "./fault.ts"

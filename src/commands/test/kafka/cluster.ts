@@ -1,18 +1,18 @@
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
+import { DecodeError } from "../../../wire/decode-error.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { DecodeError } from "../../../wire/garbled.ts"
 import { KafkaWorkload } from "../concurrent/kafka/index.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { MissingResponseError, type TestedServer, type TestRunClient } from "../server.ts"
 import { TestedBrokers } from "./brokers.ts"
 import { createCalls, type KafkaCalls } from "./calls.ts"
-import { discoverCluster } from "./contact.ts"
+import { findConcurrentBlocker, findTestBlocker } from "./constraints/constraints.ts"
+import { findExemption, lacksConsumer } from "./constraints/exemptions.ts"
+import { probeConstraints } from "./constraints/probe.ts"
+import { discoverCluster } from "./discovery.ts"
 import type { KafkaRunLink } from "./link.ts"
 import { removeAll } from "./removal.ts"
-import { findExemption, lacksConsumer } from "./terms/excuses.ts"
-import { probeConstraints } from "./terms/learn.ts"
-import { findConcurrentBlocker, findTestBlocker } from "./terms/terms.ts"
 
 export async function connectToKafka(
   addresses: readonly Address[],

@@ -5,11 +5,11 @@ import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
 import { type Api, type KafkaRequests, type KafkaResponses, only } from "../../../wire/kafka/messages.ts"
 import { BlockedError, NotOfferedError, retryBackoff, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"
-import { ConnectionPool } from "./lines.ts"
+import { ConnectionPool } from "./connection-pool.ts"
+import { collectErrors, findConfiguredCause } from "./constraints/refusals.ts"
+import { below } from "./constraints/settings.ts"
 import { isRetriable, toRejection } from "./refusal.ts"
 import { undo } from "./removal.ts"
-import { collectErrors, findConfiguredCause } from "./terms/refusals.ts"
-import { below } from "./terms/settings.ts"
 
 export interface KafkaSendOptions {
   /** The request cannot be put into a version outside these. */

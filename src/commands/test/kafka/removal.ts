@@ -1,4 +1,4 @@
-import { DecodeError } from "../../../wire/garbled.ts"
+import { DecodeError } from "../../../wire/decode-error.ts"
 import { only } from "../../../wire/kafka/messages.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"

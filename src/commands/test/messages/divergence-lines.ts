@@ -1,7 +1,7 @@
 import { formatCount } from "../../../support/text.ts"
 import type { Divergence, DivergenceLine, TestReport } from "../report.ts"
-import { type ReportStyle, wrapParagraph } from "./look.ts"
 import { describeRepeatRate, failsTest, formatRuleKind, titles } from "./sentences.ts"
+import { type ReportStyle, wrapParagraph } from "./style.ts"
 
 /** A case that could not be shrunk has more requests than anybody reads. The last ones say most. */
 const maxShown = 12

@@ -3,9 +3,9 @@ import { expect, test } from "vitest"
 import { brokenGuarantee, difference, nastyReport, someReport } from "../../../../test/test-reports.ts"
 import { colours } from "../../../../test/toy-io.ts"
 import type { TestReport } from "../report.ts"
-import { plainStyle, type ReportStyle } from "./look.ts"
 import { formatReport } from "./report-lines.ts"
 import type { TestReportView } from "./sentences.ts"
+import { plainStyle, type ReportStyle } from "./style.ts"
 
 const printed = (
   changes: Partial<TestReport>,

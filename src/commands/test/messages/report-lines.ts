@@ -1,6 +1,5 @@
 import type { TestReport } from "../report.ts"
 import { formatDivergence } from "./divergence-lines.ts"
-import { type ReportStyle, wrapParagraph } from "./look.ts"
 import {
   describeCoverage,
   describeVerdict,
@@ -9,6 +8,7 @@ import {
   type TestReportView,
   verdictMarks,
 } from "./sentences.ts"
+import { type ReportStyle, wrapParagraph } from "./style.ts"
 import { formatRules, formatTable } from "./table.ts"
 
 /** The report for people: the verdict, the table of features, and each divergence. */

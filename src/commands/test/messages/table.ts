@@ -1,7 +1,6 @@
 import { alignColumns, widest } from "../../../support/columns.ts"
 import { formatNumber } from "../../../support/text.ts"
 import type { FeatureResult, RuleResult } from "../report.ts"
-import { type ReportStyle, wrapParagraph } from "./look.ts"
 import {
   countCheckedRules,
   describeFeature,
@@ -10,6 +9,7 @@ import {
   sum,
   type TestReportView,
 } from "./sentences.ts"
+import { type ReportStyle, wrapParagraph } from "./style.ts"
 
 export const featureHeads = ["Feature", "Result", "Rules", "Checks"] as const
 

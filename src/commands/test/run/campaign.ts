@@ -4,7 +4,7 @@ import { protocolRules } from "../../../oracle/strict/core/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import { type ExaminedDivergence, examine, shortLagTimeout } from "./examine.ts"
-import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./play.ts"
+import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./run-case.ts"
 import { TestStatistics } from "./tally.ts"
 
 export interface CampaignOptions {

@@ -1,6 +1,6 @@
 import { type CommandCall, collectCommands } from "../../../oracle/strict/core/feature.ts"
 import type { Divergence } from "../report.ts"
-import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./play.ts"
+import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./run-case.ts"
 import { shrink } from "./shrink.ts"
 
 /** Milliseconds that a read may lag in a try of shrinking, or if its rule is known to be violated. */

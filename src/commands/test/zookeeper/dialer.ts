@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import {
   newSessionCredentials,
   type SessionCredentials,
@@ -8,10 +8,10 @@ import {
   type ZooKeeperConnectionListener,
 } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
+import { RunLimiter } from "../run-limiter.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { retryBackoff } from "../server.ts"
-import { RunLimiter } from "../turns.ts"
-import type { SessionKind } from "./terms.ts"
+import type { SessionKind } from "./constraints.ts"
 
 /** Milliseconds. A server may shorten it. */
 const sessionTimeout = 30_000

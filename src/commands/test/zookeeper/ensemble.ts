@@ -1,15 +1,15 @@
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "../concurrent/workload.ts"
 import { ZooKeeperWorkload } from "../concurrent/zookeeper/index.ts"
 import type { VersionUse } from "../report.ts"
 import type { TestConnectOptions, TestedServer, TestRunClient } from "../server.ts"
-import { discoverEnsemble } from "./contact.ts"
+import { connectionLimitReason, staysLocal } from "./constraints.ts"
 import { EnsembleDialer } from "./dialer.ts"
+import { discoverEnsemble } from "./discovery.ts"
 import { TestRootNodes } from "./roots.ts"
 import { ZooKeeperRunClient } from "./run-client.ts"
-import { connectionLimitReason, staysLocal } from "./terms.ts"
 
 export async function connectToZooKeeper(
   addresses: readonly Address[],

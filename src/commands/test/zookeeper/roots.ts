@@ -1,4 +1,4 @@
-import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { ZooKeeperConnection } from "../../../wire/zookeeper/connection.ts"
 import type { ZooKeeperWireOperation } from "../../../wire/zookeeper/operations.ts"
 import { requests, type ZooKeeperWireReply } from "../../../wire/zookeeper/requests.ts"

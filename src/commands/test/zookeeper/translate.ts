@@ -1,8 +1,8 @@
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { StrictTreeOperation } from "../../../oracle/strict/zookeeper/operations.ts"
-import type { HexStat, ZooKeeperWireResult } from "../../../wire/zookeeper/answers.ts"
 import type { ZooKeeperWireOperation as WireOperation } from "../../../wire/zookeeper/operations.ts"
 import type { ZooKeeperWireReply } from "../../../wire/zookeeper/requests.ts"
+import type { HexStat, ZooKeeperWireResult } from "../../../wire/zookeeper/responses.ts"
 
 /** The path on the server for a path of the model. */
 export const toServerPath = (root: string, path: string): string => (path === "/" ? root : `${root}${path}`)

@@ -1,6 +1,6 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { isTerminal } from "../../judge.ts"
 import type { RowModel } from "../../memo/row-model.ts"
+import { isTerminal } from "../../property-checker.ts"
 import type { Canonicaliser } from "./canon.ts"
 import { ordinalBits, type SharedBoard } from "./shared-board.ts"
 import type { SharedFacts } from "./shared-facts.ts"

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import type { ThreadBarrier } from "./shared-meeting.ts"
+import type { ThreadBarrier } from "./shared-barrier.ts"
 import { growWords, newSharedWords, refreshWords } from "./shared-words.ts"
 
 /**

@@ -1,6 +1,6 @@
 import type { Happening } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
-import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import type { DataPlane, KafkaClientState, PartitionName } from "../state.ts"
 import { formatRecord } from "./records.ts"
 

@@ -1,7 +1,7 @@
 import type { Happening, Step } from "../../../engine/index.ts"
 import { describeReceipt, formatProcess } from "../../network/descriptions.ts"
 import { type Channels, splitLink } from "../../network/state.ts"
-import { fillTemplate } from "../../story-parts.ts"
+import { fillTemplate } from "../../timeline-parts.ts"
 import type { ClientMessage, ControllerMessage, FetchMessage } from "../messages.ts"
 import { asController, messageName, type PartitionFilter } from "./messages.ts"
 

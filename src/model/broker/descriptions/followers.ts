@@ -1,5 +1,5 @@
 import { linkName } from "../../network/state.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"
 import type { ReplicaContext } from "./leaders.ts"

@@ -1,4 +1,4 @@
-import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
 import type { CommittedPartition } from "../stored-metadata.ts"

@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { isUp } from "../liveness.ts"
 import { replicaName } from "../names.ts"
 import type { DataPlane, Replica } from "../state.ts"

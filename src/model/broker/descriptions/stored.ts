@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { indexOf, topicOf } from "../names.ts"
 import type { BrokerId, PartitionName } from "../state.ts"
 import type { CommittedPartition, StoredMetadata } from "../stored-metadata.ts"

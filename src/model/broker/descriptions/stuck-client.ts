@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
-import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import { canReach } from "../client/connection.ts"
 import type { DataPlane } from "../state.ts"
 import type { StoredMetadata } from "../stored-metadata.ts"

@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import { connected } from "../../network/channels.ts"
-import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import { isUp } from "../liveness.ts"
 import { brokerProcess, replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"

@@ -1,6 +1,6 @@
 import type { Summary, Where } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, KafkaClientState, PartitionName } from "../state.ts"
 import type { CommittedPartition, StoredMetadata } from "../stored-metadata.ts"

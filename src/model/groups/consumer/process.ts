@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { noteFatal } from "../causes.ts"
 import type { GroupConsumerSettings, GroupsConfig } from "../config.ts"
 import type { MemberIdentity } from "../coordinator/group.ts"

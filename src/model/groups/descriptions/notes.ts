@@ -1,4 +1,4 @@
-import { joinWithAnd, selectWhere } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../timeline-parts.ts"
 import { type GroupsConfig, shareAssignor } from "../config.ts"
 
 const clientNames = { java: "Kafka's Java client", librdkafka: "librdkafka", kafkajs: "kafkajs" }

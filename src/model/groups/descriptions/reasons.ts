@@ -1,5 +1,5 @@
 import type { Where } from "../../../engine/property.ts"
-import { fillTemplate } from "../../story-parts.ts"
+import { fillTemplate } from "../../timeline-parts.ts"
 import { type GroupModelState, type GroupSetup, latestGroup } from "../state.ts"
 
 const violationTemplates: Readonly<Record<string, string>> = {

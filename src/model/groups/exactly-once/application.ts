@@ -21,7 +21,7 @@ import {
   newApplication,
   outputLog,
   producerOf,
-} from "./world.ts"
+} from "./setup.ts"
 
 // The consume-transform-produce loop. For each record, one transaction writes an output and commits the next offset.
 

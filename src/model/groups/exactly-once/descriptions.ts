@@ -6,10 +6,10 @@ import {
   fillTemplate,
   selectWhere,
   type TimelinePart,
-} from "../../story-parts.ts"
+} from "../../timeline-parts.ts"
 import { createOneLogTimeline } from "../../transactions/one-log/descriptions.ts"
 import { createGroupTimeline, describePolledRecord } from "../descriptions/index.ts"
-import { type ExactlyOnceSetup, type ExactlyOnceState, producerOf } from "./world.ts"
+import { type ExactlyOnceSetup, type ExactlyOnceState, producerOf } from "./setup.ts"
 
 const actionDescriptions: ActionDescriptions = {
   InitTransactions: ["consumer {consumer}", "starts producer {producer}"],

@@ -16,7 +16,7 @@ import { noGroupHistory } from "../state.ts"
 import { applicationActions, followConsumer, rejoinInBackground, waitConditions } from "./application.ts"
 import { type ExactlyOnceConfig, promptInExactlyOnce } from "./config.ts"
 import { createExactlyOnceTimeline } from "./descriptions.ts"
-import { createExactlyOnceSetup, type ExactlyOnceSetup, type ExactlyOnceState, newApplication } from "./world.ts"
+import { createExactlyOnceSetup, type ExactlyOnceSetup, type ExactlyOnceState, newApplication } from "./setup.ts"
 
 /** The application takes the place of these actions. */
 const replaced = [

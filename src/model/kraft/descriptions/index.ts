@@ -1,19 +1,19 @@
 import type { Story } from "../../../engine/index.ts"
 import { describeRejections } from "../../broker/descriptions/deliveries.ts"
 import { describeControllerMessages, newPartitionFilter } from "../../broker/descriptions/messages.ts"
-import { fillViolationTemplate } from "../../broker/descriptions/places.ts"
 import { withReplacedProcesses } from "../../broker/descriptions/replaced.ts"
+import { fillViolationTemplate } from "../../broker/descriptions/violations.ts"
 import { createKafkaTimeline, kafkaStepDescriptions } from "../../broker/index.ts"
 import { networkDescriptions } from "../../network/descriptions.ts"
 import type { Rules } from "../../rules.ts"
-import { combineTimelines, describeAction } from "../../story-parts.ts"
+import { combineTimelines, describeAction } from "../../timeline-parts.ts"
 import { toStoredMetadata } from "../metadata-in-log.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { electionTimeline, quorumTimeline } from "../quorum/descriptions.ts"
 import type { KraftCluster } from "../state.ts"
 import { describeMetadataLog, explainStuckBrokers, hasLostMetadata } from "./metadata.ts"
 import { describeMetadataReads, describeUnreadMetadata } from "./reading.ts"
-import { actionDescriptions, violationTemplates } from "./words.ts"
+import { actionDescriptions, violationTemplates } from "./templates.ts"
 
 /** The timeline shows a decision when the controller makes it. The decision is committed later, or lost. */
 const brokers = createKafkaTimeline<KraftCluster>((state) => toStoredMetadata(newestVersion(state).metadata))

@@ -3,7 +3,7 @@ import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { connected } from "../../network/channels.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { listsDeletedTopic } from "../controller/elr-index.ts"
 import { hasRemovedLastLeader } from "../controller/lock-outs.ts"
 import { newestVersion } from "../metadata-log.ts"

@@ -3,7 +3,7 @@ import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.
 import { formatLeader } from "../../broker/descriptions/messages.ts"
 import { type Replica, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import type { PartitionRegistration } from "../controller/partition.ts"
 import { versionAt } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"

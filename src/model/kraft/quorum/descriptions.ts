@@ -1,6 +1,6 @@
 import type { Happening, Step, Summary, Where } from "../../../engine/index.ts"
 import { describeRestartWithMembers } from "../../member-lists.ts"
-import { type ActionDescriptions, describeAction, selectWhere, type TimelinePart } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction, selectWhere, type TimelinePart } from "../../timeline-parts.ts"
 import type { KraftCluster } from "../state.ts"
 import { explainStuckElection } from "./stuck-election.ts"
 import { lastVersionOf, type Voter, type VoterId, votersOf } from "./voters.ts"

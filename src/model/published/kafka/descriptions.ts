@@ -1,7 +1,7 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
 import { diffLogs } from "../../broker/descriptions/log.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../timeline-parts.ts"
 import { type PublishedReplica, type PublishedState, replicaIn } from "./state.ts"
 
 /** What a trace of a published specification shows: the log of each replica, and the stored leader and ISR. */

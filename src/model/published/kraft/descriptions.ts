@@ -1,5 +1,5 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../timeline-parts.ts"
 import type { MessageReceipt } from "./define-actions.ts"
 import { type KraftServer, type KraftServerId, type KraftState, serverIn } from "./state.ts"
 

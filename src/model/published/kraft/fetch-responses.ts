@@ -1,9 +1,9 @@
 import type { Action } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
 import { defineReceiveAction } from "./define-actions.ts"
+import { handleCommonResponse, type KraftElectionState, setElectionState } from "./election-state.ts"
 import { truncateLog } from "./logs.ts"
 import { type FetchResponse, isSameFetch } from "./messages.ts"
-import { handleCommonResponse, type KraftElectionState, setElectionState } from "./standing.ts"
 import { type KraftServer, type KraftSpecEntry, type KraftState, serverIn } from "./state.ts"
 
 /** A follower processes the response to its last fetch. All other responses stay where they are. */

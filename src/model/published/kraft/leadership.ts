@@ -1,9 +1,9 @@
 import type { Action } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
 import { defineReceiveAction, defineServerAction } from "./define-actions.ts"
+import { maybeTransition, setElectionState } from "./election-state.ts"
 import { type BeginQuorumRequest, send, wasSent } from "./messages.ts"
 import { isQuorum } from "./quorum.ts"
-import { maybeTransition, setElectionState } from "./standing.ts"
 import { type KraftServer, type KraftServerId, type KraftState, noOffsets, othersThan, serverIn } from "./state.ts"
 
 /** A candidate with enough votes leads, and the others learn of it. */

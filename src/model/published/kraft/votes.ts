@@ -2,9 +2,9 @@ import type { Action } from "../../../engine/model.ts"
 import { including } from "../kafka/replica-sets.ts"
 import type { KraftConfig } from "./config.ts"
 import { defineReceiveAction, defineServerAction } from "./define-actions.ts"
+import { handleCommonResponse, type KraftElectionState, setElectionState, unattached } from "./election-state.ts"
 import { endOf, isUpTo } from "./logs.ts"
 import { type RequestVoteRequest, send, wasSent } from "./messages.ts"
-import { handleCommonResponse, type KraftElectionState, setElectionState, unattached } from "./standing.ts"
 import {
   type KraftServer,
   type KraftServerId,

@@ -1,7 +1,7 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
 import { describeReceipt } from "../../network/descriptions.ts"
-import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
-import { formatZxid } from "../../zookeeper/descriptions/words.ts"
+import { type ActionDescriptions, describeAction } from "../../timeline-parts.ts"
+import { formatZxid } from "../../zookeeper/descriptions/format.ts"
 import type { ActorAndOther } from "./define-actions.ts"
 import { serverIn, type ZabServer, type ZabServerId, type ZabState } from "./state.ts"
 

@@ -1,11 +1,11 @@
 import type { Happening } from "../../../engine/index.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import { readStoredStates } from "../coordinator/load.ts"
 import { type TransactionMetadata, transactionLog } from "../entries.ts"
 import type { TxnRequest } from "../requests.ts"
 import { isLateCall } from "../transactions.ts"
 import { coordinatorName, describeEntry, describeRequestContent, formatIdentity, isSame, requestName } from "./names.ts"
-import { findAppended, getsError, type TxnStepContext } from "./scene.ts"
+import { findAppended, getsError, type TxnStepContext } from "./step-context.ts"
 
 /** What a transaction coordinator has loaded, decided and sent in a step. */
 export const describeCoordinatorChanges = (context: TxnStepContext): readonly Happening[] =>

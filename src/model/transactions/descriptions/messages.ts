@@ -5,7 +5,7 @@ import type { TxnRequest } from "../requests.ts"
 import type { TransactionalView } from "../state.ts"
 import { isLateCall, type TransactionSetup } from "../transactions.ts"
 import { describeRequestContent, partitionLane, requestName } from "./names.ts"
-import type { TxnStepContext } from "./scene.ts"
+import type { TxnStepContext } from "./step-context.ts"
 
 const lane = (broker: BrokerId, role: string): string => (broker === 0 ? role : `broker ${broker}`)
 

@@ -1,12 +1,12 @@
 import type { Happening } from "../../../engine/index.ts"
 import { producerState } from "../../broker/decisions/producer-state.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { TxnMarker } from "../entries.ts"
 import { listWrites } from "../partition/stable-offset.ts"
 import type { TxnProduce, WriteTxnMarkers } from "../requests.ts"
 import { isLateCall } from "../transactions.ts"
 import { describeEntry, formatIdentity, leaderName } from "./names.ts"
-import { findAppended, type TxnStepContext } from "./scene.ts"
+import { findAppended, type TxnStepContext } from "./step-context.ts"
 
 /** What the leader of a partition has done with a record or a marker. */
 export function describeLeaderChanges(context: TxnStepContext): readonly Happening[] {

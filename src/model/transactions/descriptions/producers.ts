@@ -1,8 +1,8 @@
 import type { Happening } from "../../../engine/index.ts"
-import { joinWithAnd, selectWhere } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../timeline-parts.ts"
 import type { ProducerNumber } from "../requests.ts"
 import { formatIdentity, isSame } from "./names.ts"
-import { getsError, type TxnStepContext } from "./scene.ts"
+import { getsError, type TxnStepContext } from "./step-context.ts"
 
 /** What producers and their applications have learned and called in a step. */
 export const describeProducerChanges = (context: TxnStepContext): readonly Happening[] =>

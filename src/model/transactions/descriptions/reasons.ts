@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import type { PartitionName } from "../../broker/state.ts"
-import { joinWithAnd, selectWhere } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../timeline-parts.ts"
 import { preparedResult } from "../coordinator/decision.ts"
 import { readStoredStates } from "../coordinator/load.ts"
 import { type TransactionMetadata, type TxnMarker, transactionLog } from "../entries.ts"

@@ -1,5 +1,5 @@
 import type { Where } from "../../../engine/index.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import type { TransactionalState } from "../state.ts"
 import type { TransactionSetup } from "../transactions.ts"
 

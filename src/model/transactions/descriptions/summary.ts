@@ -1,5 +1,5 @@
 import type { Summary } from "../../../engine/index.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { producerEpochMax } from "../config.ts"
 import { transactionLog } from "../entries.ts"
 import { summariseGroup } from "../group/descriptions.ts"

@@ -6,8 +6,8 @@ import { type InputAssignment, offsetsLog } from "../entries.ts"
 import type { ProducerNumber } from "../requests.ts"
 import type { TransactionalState, TransactionalView } from "../state.ts"
 import { producerCall, type TransactionSetup } from "../transactions.ts"
-import { noteCoordinator } from "./answers.ts"
 import { findAssignment } from "./offsets-log.ts"
+import { noteCoordinator } from "./responses.ts"
 import { unassigned } from "./state.ts"
 
 /** A member, and the broker that it treats as the group coordinator. */

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story } from "../../../engine/index.ts"
-import { combineTimelines, joinWithAnd, selectWhere } from "../../story-parts.ts"
+import { combineTimelines, joinWithAnd, selectWhere } from "../../timeline-parts.ts"
 import { createTransactionTimeline } from "../descriptions/index.ts"
 import { contentsOf, describeEntry, leaderName } from "../descriptions/names.ts"
 import { transactionLog } from "../entries.ts"

@@ -8,9 +8,9 @@ import { hasRoomForLate, keepAsLateRequest } from "../late-requests.ts"
 import type { ProducerNumber } from "../requests.ts"
 import type { TransactionalState, TransactionalView, TxnProducer } from "../state.ts"
 import { predecessorOf, producerCall, type TransactionSetup } from "../transactions.ts"
-import { includePartition } from "./answers.ts"
 import { giveUpRecord, inactiveProducer, refuseRecord } from "./errors.ts"
 import { begin, initialise } from "./next-request.ts"
+import { includePartition } from "./responses.ts"
 
 interface Choice {
   readonly producer: ProducerNumber

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { TransactionRules } from "../config.ts"
-import { isMemberError } from "../group/answers.ts"
+import { isMemberError } from "../group/responses.ts"
 import { noteError } from "../history.ts"
 import type { CoordinatorRequest, ProducerNumber, TransactionError, TxnProduce } from "../requests.ts"
 import type { TransactionalState, TxnCall, TxnProducer } from "../state.ts"

@@ -2,7 +2,7 @@ import * as z from "zod"
 import { countSchema } from "../../broker/topics-config.ts"
 import { optionalBudget } from "../../budgets.ts"
 import { choice } from "../../choice.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import { transactionBudgets, transactionsSection } from "../config.ts"
 
 const internalTopic = (about: string) =>

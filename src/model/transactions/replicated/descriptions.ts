@@ -1,6 +1,6 @@
 import type { Happening, Story, Summary, Where } from "../../../engine/index.ts"
 import type { Replica } from "../../broker/index.ts"
-import { type ActionDescriptions, combineTimelines, describeAction } from "../../story-parts.ts"
+import { type ActionDescriptions, combineTimelines, describeAction } from "../../timeline-parts.ts"
 import { createTransactionTimeline } from "../descriptions/index.ts"
 import { coordinatorName, formatEntry } from "../descriptions/names.ts"
 import { type TxnLogContent, transactionLog } from "../entries.ts"

@@ -13,7 +13,7 @@ import { type BrokerId, brokerProcess, replicaName } from "../../broker/index.ts
 import { isUp } from "../../broker/liveness.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import { linkName } from "../../network/state.ts"
-import { selectWhere } from "../../story-parts.ts"
+import { selectWhere } from "../../timeline-parts.ts"
 import type { ControlMessage } from "../messages.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"

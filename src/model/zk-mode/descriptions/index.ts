@@ -1,8 +1,8 @@
 import type { Story, Summary, Where } from "../../../engine/index.ts"
-import { fillViolationTemplate } from "../../broker/descriptions/places.ts"
 import { withReplacedProcesses } from "../../broker/descriptions/replaced.ts"
+import { fillViolationTemplate } from "../../broker/descriptions/violations.ts"
 import { createKafkaTimeline, kafkaStepDescriptions } from "../../broker/index.ts"
-import { combineTimelines, describeAction } from "../../story-parts.ts"
+import { combineTimelines, describeAction } from "../../timeline-parts.ts"
 import { createEnsembleTimeline } from "../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
@@ -10,7 +10,7 @@ import { describeControlMessages, describeControlRequests } from "./control-mess
 import { controllerColumn, describeControllers } from "./controller.ts"
 import { describeSessionMessages, describeSessions } from "./sessions.ts"
 import { explainStuckController } from "./stuck-controller.ts"
-import { actionDescriptions, violationTemplates } from "./words.ts"
+import { actionDescriptions, violationTemplates } from "./templates.ts"
 
 const called = "ZooKeeper"
 const whole = createEnsembleTimeline({ serverLabel: called, detail: "transactions" })

@@ -1,7 +1,7 @@
 import type { Happening } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import type { ZkClient } from "../state.ts"
-import { phraseIf, type ZkStepContext } from "./words.ts"
+import { phraseIf, type ZkStepContext } from "./format.ts"
 
 /** To which server each client connects, and what it believes. */
 export const describeClientChanges = ({ before, after, serverLabel }: ZkStepContext): readonly Happening[] =>

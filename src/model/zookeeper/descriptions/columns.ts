@@ -3,7 +3,7 @@ import { formatProcess } from "../../network/descriptions.ts"
 import { counterOf, epochOf } from "../data/zxid.ts"
 import { lastLogged } from "../servers.ts"
 import type { ZkClient, ZkServer, ZooKeeperState } from "../state.ts"
-import { formatZxid, phraseIf, serverIds } from "./words.ts"
+import { formatZxid, phraseIf, serverIds } from "./format.ts"
 
 export const legend =
   "1:3 is the third transaction of epoch 1. Each server shows the last one on its disk. e2: its current epoch is 2. " +

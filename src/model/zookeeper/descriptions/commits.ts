@@ -3,7 +3,7 @@ import type { Zxid } from "../data/zxid.ts"
 import { includesQuorum } from "../quorums.ts"
 import { holds } from "../servers.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { formatServers, formatZxid, serverIds, type ZkStepContext } from "./words.ts"
+import { formatServers, formatZxid, serverIds, type ZkStepContext } from "./format.ts"
 
 /** The transactions that were committed. The disks are named only if they are too few. */
 export function describeCommits(context: ZkStepContext): readonly Happening[] {

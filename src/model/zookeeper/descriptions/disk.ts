@@ -1,8 +1,8 @@
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import { holds, lastLogged } from "../servers.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./format.ts"
 
 /** What a server wrote to its log, and what it lost from it. */
 export function describeLogChanges({ before, after }: ZkStepContext, id: number): readonly string[] {

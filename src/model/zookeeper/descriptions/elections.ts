@@ -1,14 +1,14 @@
 import { sameData } from "../../../engine/data.ts"
 import { connected } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { Notification } from "../peer/messages.ts"
 import type { Election, Vote } from "../peer/state.ts"
 import { includesQuorum } from "../quorums.ts"
 import { lastLogged } from "../servers.ts"
 import { ensembleSize, serverProcess, type ZooKeeperState } from "../state.ts"
 import { formatRole } from "./columns.ts"
-import { formatRank, formatServers, formatVote, formatZxid, phraseIf, serverIds, type ZkStepContext } from "./words.ts"
+import { formatRank, formatServers, formatVote, formatZxid, phraseIf, serverIds, type ZkStepContext } from "./format.ts"
 
 /** What a server became in its ensemble, and why. */
 export function describeRoleChanges(context: ZkStepContext, id: number): readonly string[] {

@@ -3,8 +3,8 @@ import { counterOf, type Zxid } from "../data/zxid.ts"
 import type { Peer } from "../peer/state.ts"
 import { holds, lastLogged, treeOnDisk } from "../servers.ts"
 import type { ZkServer } from "../state.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./format.ts"
 import { formatDifference } from "./trees.ts"
-import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
 
 /** What became of the transactions that a server has received and not logged. */
 export function describeQueueChanges({ before, after }: ZkStepContext, id: number): readonly string[] {

@@ -1,11 +1,11 @@
 import type { InFlightMessage } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { ZkResult } from "../data/operations.ts"
 import { counterOf, epochOf } from "../data/zxid.ts"
 import type { ZkMessage } from "../messages.ts"
 import type { Notification, QuorumPacket } from "../peer/messages.ts"
-import { formatZxid } from "./words.ts"
+import { formatZxid } from "./format.ts"
 
 /** A message in words. Its name has what tells it from its neighbours: `ACK 1:3`. */
 export type MessageLabel = Pick<InFlightMessage, "name" | "content">

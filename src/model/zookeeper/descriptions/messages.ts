@@ -6,8 +6,8 @@ import { packetActions } from "../peer/actions/names.ts"
 import type { QuorumPacket } from "../peer/messages.ts"
 import { serverProcess, type ZooKeeperState } from "../state.ts"
 import { leaderOf } from "./elections.ts"
+import { nameOf, renameServers, type ZkStepContext } from "./format.ts"
 import { formatLabel, labelNotification, labelPacket, labelSessionMessage, type MessageLabel } from "./message-text.ts"
-import { nameOf, renameServers, type ZkStepContext } from "./words.ts"
 
 /** The messages on their way. Only the requests of clients and their watch events are not routine. */
 export function listMessages(state: ZooKeeperState, serverLabel: string): readonly InFlightMessage[] {

@@ -1,11 +1,11 @@
 import { sameData } from "../../../engine/data.ts"
 import { formatProcess } from "../../network/descriptions.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { ClientWriteData } from "../client/plain-clients.ts"
 import type { Zxid } from "../data/zxid.ts"
 import { lastLogged } from "../servers.ts"
 import type { ZkServer, ZkTxn, Znode } from "../state.ts"
-import { formatZxid, phraseIf, type ZkStepContext } from "./words.ts"
+import { formatZxid, phraseIf, type ZkStepContext } from "./format.ts"
 
 /** The transactions that a leader proposed, and the proposed changes that it forgot. */
 export function describeProposal({ before, after }: ZkStepContext, id: number): readonly string[] {

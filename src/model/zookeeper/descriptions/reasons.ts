@@ -1,13 +1,13 @@
 import type { Where } from "../../../engine/index.ts"
 import { linkName } from "../../network/state.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { Peer } from "../peer/state.ts"
 import { includesQuorum } from "../quorums.ts"
 import { serverProcess, type ZooKeeperState } from "../state.ts"
 import { formatRole } from "./columns.ts"
 import { formatCandidate, leaderOf, listSupporters } from "./elections.ts"
+import { asSentence, formatServers, formatZxid, phraseIf, serverIds } from "./format.ts"
 import { formatLabel, labelNotification } from "./message-text.ts"
-import { asSentence, formatServers, formatZxid, phraseIf, serverIds } from "./words.ts"
 
 /** The properties that a server violates by waiting. */
 const aboutWaiting = [

@@ -2,7 +2,7 @@ import { linkName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
 import { holds } from "../servers.ts"
 import { serverProcess } from "../state.ts"
-import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./format.ts"
 
 /** The last transaction of a learner, from which its leader works out what to send, and what is missing in that. */
 export function describePlan({ before, after, step, serverLabel }: ZkStepContext, id: number): readonly string[] {

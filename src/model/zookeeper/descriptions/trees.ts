@@ -1,7 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
-import { joinWithAnd } from "../../story-parts.ts"
+import { joinWithAnd } from "../../timeline-parts.ts"
 import type { DataTree, Znode } from "../state.ts"
-import { formatZxid } from "./words.ts"
+import { formatZxid } from "./format.ts"
 
 /** The first way in which a tree differs from another: `/nodes with pzxid 1:3 instead of 1:4`. */
 export function formatDifference(tree: DataTree, other: DataTree): string | undefined {

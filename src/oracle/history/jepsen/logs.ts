@@ -1,6 +1,6 @@
 import { formatCount } from "../../../support/text.ts"
+import { cacheIterable } from "../read/cache-iterable.ts"
 import { badHistory, type History, type LeftOut, type NumberedEvent } from "../read/history.ts"
-import { cacheIterable } from "../read/remembered.ts"
 import { newListWorkload } from "./lists.ts"
 import { isOnRegister, type JepsenOperation, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
 import { isOnQueue, newQueueWorkload } from "./queue.ts"

@@ -1,4 +1,4 @@
-import { isKnownError } from "../kafka/answers.ts"
+import { isKnownError } from "../kafka/responses.ts"
 import type { JepsenOperation } from "./operation.ts"
 
 /** An event of ours, without its process. */

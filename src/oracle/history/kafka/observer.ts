@@ -1,12 +1,12 @@
 import type { Step } from "../../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
 import type { HistoryLine } from "../read/line.ts"
-import { classifyWrite } from "./answers.ts"
 import { type KafkaEvent, valuesOf } from "./events.ts"
 import { begins } from "./model/producing.ts"
 import { lengthFor, mergeRead, type VisibleFetch } from "./model/reading.ts"
 import type { VisibleLog, VisiblePartition, VisiblePartitionRules, VisibleProduce } from "./model/state.ts"
 import { isWritten } from "./model/writing.ts"
+import { classifyWrite } from "./responses.ts"
 
 type KafkaLine = HistoryLine<KafkaEvent>
 

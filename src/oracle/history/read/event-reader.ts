@@ -4,8 +4,8 @@ import { common, label, type OperationSchemas } from "./event-fields.ts"
 import { newFieldReader } from "./field-reader.ts"
 import { badHistory, type History, type LeftOut } from "./history.ts"
 import type { HistoryEvent, HistoryLine } from "./line.ts"
-import { newTypoDetector } from "./near-misses.ts"
 import { newOpenRequests } from "./open-requests.ts"
+import { newTypoDetector } from "./typos.ts"
 import { newUnusedCounter } from "./unused.ts"
 
 /** What tells how to read the rest of an event. */

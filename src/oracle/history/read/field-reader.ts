@@ -1,7 +1,7 @@
 import type * as z from "zod"
 import { parseFields } from "./fields.ts"
 import { badHistory, type History } from "./history.ts"
-import { type SchemaMismatch, without } from "./misfit.ts"
+import { type SchemaMismatch, without } from "./mismatch.ts"
 import type { UnusedInputCounter } from "./unused.ts"
 
 /** Reads the fields of events, and decides what becomes of those that do not fit. */

@@ -1,7 +1,7 @@
 import * as z from "zod"
 import { isMap } from "../../../support/text.ts"
 import { createCoercion } from "./lenient.ts"
-import { newMismatch, type SchemaMismatch } from "./misfit.ts"
+import { newMismatch, type SchemaMismatch } from "./mismatch.ts"
 
 type Parsed<T> = { readonly success: true; readonly data: T } | SchemaMismatch
 type Parser = (data: unknown) => Parsed<unknown>

@@ -1,9 +1,9 @@
 import * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { truncateLine } from "../../../support/text.ts"
+import { cacheIterable } from "./cache-iterable.ts"
 import { parseFields } from "./fields.ts"
 import { readEventLines } from "./json-lines.ts"
-import { cacheIterable } from "./remembered.ts"
 
 /** A history as a list of events that can be read several times. The first event is the header. */
 export interface History {

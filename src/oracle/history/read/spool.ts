@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError } from "../../../support/file.ts"
-import { cacheIterable } from "./remembered.ts"
+import { cacheIterable } from "./cache-iterable.ts"
 
 /** More than this goes to a temporary file. */
 const memoryBytes = 2 ** 24

@@ -1,6 +1,6 @@
 import { listCertain, type RegisterAccess, type RegisterHistory } from "./access.ts"
-import { relaxHistory } from "./relying-on.ts"
-import { type PreparedHistory, prepareHistory } from "./search/course.ts"
+import { relaxHistory } from "./relax.ts"
+import { type PreparedHistory, prepareHistory } from "./search/prepare.ts"
 import { type LinearizationOptions, newSearch } from "./search/search.ts"
 import type { LinearizationState } from "./search/state.ts"
 import { listUses } from "./search/used.ts"

@@ -1,6 +1,6 @@
 import type { RegisterAccess, RegisterHistory } from "./access.ts"
 import { findConflict, type LinearizationProgress } from "./conflict.ts"
-import { type PreparedHistory, prepareHistory, type WritePool } from "./search/course.ts"
+import { type PreparedHistory, prepareHistory, type WritePool } from "./search/prepare.ts"
 import { type LinearizationOptions, newSearch } from "./search/search.ts"
 import { hasEnough, listUses } from "./search/used.ts"
 

@@ -9,7 +9,7 @@ import { decide } from "./proof/decide.ts"
 import { explainViolation } from "./proof/explain.ts"
 import { inferRules } from "./rules.ts"
 import type { SearchTree } from "./search/tree.ts"
-import { buildSteps } from "./steps/steps-in.ts"
+import { buildSteps } from "./steps/build.ts"
 import { formatNode } from "./text.ts"
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { withAlteredResponse } from "../../../../test/generated/altered-zookeeper-answer.ts"
+import { withAlteredResponse } from "../../../../test/generated/altered-zookeeper-response.ts"
 import { byChecker, byModel } from "../../../../test/generated/judge-quickly.ts"
 import { type SessionsSize, zooKeeperSessions } from "../../../../test/generated/zookeeper-sessions.ts"
 import { runs } from "../../../../test/thorough.ts"
@@ -13,8 +13,8 @@ import { zooKeeperHistories } from "./index.ts"
 import { sliceFrom, sliceUpTo as upToLine } from "./proof/excerpt.ts"
 import { focusOnPaths } from "./proof/focus.ts"
 import { search } from "./search/search.ts"
-import { pathsOf } from "./steps/needs.ts"
-import { buildSteps } from "./steps/steps-in.ts"
+import { buildSteps } from "./steps/build.ts"
+import { pathsOf } from "./steps/preconditions.ts"
 
 const tells = ["stat", "zxid", "version", "value"] as const
 

@@ -1,15 +1,15 @@
 import type { Care, Observer, ShownStep } from "../follow/index.ts"
 import type { HistoryLine } from "../read/line.ts"
-import { readNotification, readResponse } from "./answers.ts"
 import type { ZooKeeperEvent } from "./events.ts"
 import type { ZooKeeperIdReader } from "./ids.ts"
+import { listHiddenBeforeExpiry, listHiddenBeforeNotification, listHiddenBeforeResponse } from "./model/hidden-steps.ts"
 import { successorsOfNotification, successorsOfResponse } from "./model/model.ts"
 import { isRead } from "./model/operations.ts"
 import { type ReceivedTreeResponse, type SentTreeRequest, sendRequest } from "./model/requests.ts"
 import type { VisibleZooKeeper } from "./model/state.ts"
-import { listHiddenBeforeExpiry, listHiddenBeforeNotification, listHiddenBeforeResponse } from "./model/unseen.ts"
-import type { SuccessorLookup } from "./model/ways.ts"
+import type { SuccessorLookup } from "./model/successors.ts"
 import { toOperation } from "./requests.ts"
+import { readNotification, readResponse } from "./responses.ts"
 
 /** How the lines of a history are steps of the visible model. */
 export function zooKeeperObserver(ids: ZooKeeperIdReader): Observer<VisibleZooKeeper, HistoryLine<ZooKeeperEvent>> {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { checkResponse, type StrictExchange } from "./exchange.ts"
-import { listAllowedResponses } from "./imagine.ts"
 import { anyError, atLeast } from "./pattern.ts"
 import { convention, defineRules, guarantee } from "./rule.ts"
+import { listAllowedResponses } from "./simulate.ts"
 import { printable } from "./text.ts"
 
 const { wide, exact, other } = defineRules({

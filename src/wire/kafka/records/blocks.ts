@@ -1,4 +1,4 @@
-import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 
 /** Snappy, LZ4 and zstd put the lowest byte of a number first. */
 export function littleEndian(value: number, size: number): Buffer {

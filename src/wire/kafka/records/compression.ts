@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from "node:zlib"
-import { type DecodeBudget, DecodeError, decodePart } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError, decodePart } from "../../decode-error.ts"
 import { type Compression, compressions } from "./batch.ts"
 import { readLz4, writeLz4 } from "./lz4.ts"
 import { hasXerialFraming, readRawSnappy, readSnappy, writeRawSnappy, writeSnappy } from "./snappy.ts"

@@ -1,5 +1,5 @@
 import { type ByteReader, ByteWriter } from "../../bytes.ts"
-import { DecodeError } from "../../garbled.ts"
+import { DecodeError } from "../../decode-error.ts"
 import type { WireBatch } from "./batch.ts"
 import { codeOf } from "./compression.ts"
 

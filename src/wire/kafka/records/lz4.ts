@@ -1,5 +1,5 @@
 import { ByteReader } from "../../bytes.ts"
-import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 const magic = Buffer.from("04224d18", "hex")

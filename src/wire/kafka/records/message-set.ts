@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib"
 import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
-import { type DecodeBudget, DecodeError, decodePart } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError, decodePart } from "../../decode-error.ts"
 import { newBatch, type WireBatch, type WireRecord } from "./batch.ts"
 import { compress, decompress } from "./compression.ts"
 import { attributesOf, bytesOrNull, frameEntry, readChecksummed, timestampTypeIn } from "./frame.ts"

@@ -1,5 +1,5 @@
 import { ByteReader } from "../../bytes.ts"
-import { DecodeBudget, DecodeError } from "../../garbled.ts"
+import { DecodeBudget, DecodeError } from "../../decode-error.ts"
 import type { WireBatch } from "./batch.ts"
 import { codeOf, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
-import { type DecodeBudget, decodePart } from "../../garbled.ts"
+import { type DecodeBudget, decodePart } from "../../decode-error.ts"
 import type { WireBatch, WireRecord } from "./batch.ts"
 import { compress, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"

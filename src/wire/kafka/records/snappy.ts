@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from "../../bytes.ts"
-import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 const xerialMagic = Buffer.from("\x82SNAPPY\0", "latin1")

@@ -1,5 +1,5 @@
 import { ZSTDDecoder } from "zstddec"
-import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 import { littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 /** The reference decoder, as WebAssembly. Node's zlib has zstd only from 22.15 on. */

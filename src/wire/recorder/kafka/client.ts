@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { DecodeError } from "../../garbled.ts"
+import { DecodeError } from "../../decode-error.ts"
 import type { KafkaConnection } from "../../kafka/connection.ts"
 import { throttleTimeIn } from "../../kafka/connection.ts"
 import { errorName } from "../../kafka/errors.ts"

@@ -1,5 +1,5 @@
 import { formatList } from "../../../../support/text.ts"
-import type { FinishedRun } from "../../core/outcome.ts"
+import type { FinishedRun } from "../../core/finished-run.ts"
 import type { LockProperty } from "../types.ts"
 import type { LockEvents, LockTimeLimits } from "./events.ts"
 import {

@@ -6,11 +6,11 @@ import { startFunction } from "../../core/in-function.ts"
 import { startProcess } from "../../core/in-process.ts"
 import type { InstanceHost, RunningInstance } from "../../core/launch.ts"
 import { freePort, unusedListener } from "../../core/ports.ts"
-import { waitUntil } from "../../core/scene.ts"
+import { waitUntil } from "../../core/run-context.ts"
 import { type SupervisedInstance, Supervisor } from "../../core/supervisor.ts"
 import { buildEnvironment, fillPlaceholders } from "../../options/placeholders.ts"
 import type { LockEventData } from "../judge/events.ts"
-import type { LockRunContext } from "./stage.ts"
+import type { LockRunContext } from "./context.ts"
 
 /** Closer reports of one instance add nothing, and a tight loop prints millions. */
 const resolutionSeconds = 0.02

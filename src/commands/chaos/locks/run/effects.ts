@@ -1,12 +1,12 @@
 import type { ZooKeeperRequest } from "../../../../serve/index.ts"
-import { waitUntil } from "../../core/scene.ts"
+import { waitUntil } from "../../core/run-context.ts"
 import type { SupervisedInstance } from "../../core/supervisor.ts"
 import type { PreparedFault } from "../../run/effects.ts"
 import { formatSeconds } from "../judge/verdict.ts"
 import type { LockFaultKind } from "../types.ts"
 import type { LockContenders } from "./contenders.ts"
+import type { LockRunContext } from "./context.ts"
 import type { SessionObserver } from "./sessions.ts"
-import type { LockRunContext } from "./stage.ts"
 
 /** Where a fault strikes. */
 interface LockFaultContext extends LockRunContext {

@@ -1,7 +1,7 @@
 import type { SessionStatus } from "../../../../serve/index.ts"
-import { waitUntil } from "../../core/scene.ts"
+import { waitUntil } from "../../core/run-context.ts"
 import type { LockContenders } from "./contenders.ts"
-import type { LockRunContext } from "./stage.ts"
+import type { LockRunContext } from "./context.ts"
 
 /** Turns the ensemble's sessions and ephemeral nodes into events. */
 export class SessionObserver {

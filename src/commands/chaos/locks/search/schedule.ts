@@ -1,10 +1,10 @@
 import * as fc from "fast-check"
 import { formatCount } from "../../../../support/text.ts"
-import type { FaultPlanJob } from "../../core/outcome.ts"
+import type { FaultPlanJob } from "../../core/finished-run.ts"
 import type { PlanSchedule } from "../../core/search.ts"
 import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"
-import type { LockRun } from "../run/play.ts"
+import type { LockRun } from "../run/run-plan.ts"
 import { explainInapplicable, type LockSetup } from "../setup.ts"
 import type { LockFaultKind, LockTrigger } from "../types.ts"
 import {

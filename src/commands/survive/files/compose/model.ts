@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path"
 import { cached } from "../../../../support/collections.ts"
 import type { VariableScope } from "../../../../support/interpolation.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { parseYamlDocuments, type YamlPart } from "../yaml-part.ts"
 import { type ProjectFiles, resolvePath } from "./disk.ts"
 import { parseEnvFile } from "./env-file.ts"

@@ -1,6 +1,6 @@
 import { posix } from "node:path"
 import type { Container } from "../containers/container.ts"
-import { pathLengthMax } from "../containers/reading.ts"
+import { pathLengthMax } from "../containers/container-reader.ts"
 import type { InputLocation } from "../setting.ts"
 import { type ProjectFiles, resolvePath } from "./disk.ts"
 import { type ComposeLayer, entriesOf, itemsOf, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"

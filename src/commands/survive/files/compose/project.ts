@@ -2,7 +2,7 @@ import { basename, join } from "node:path"
 import { detectCompatibleProduct } from "../../../../formats/spec/images.ts"
 import { cached } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import {
   type ClusterInput,
   type ConfiguredProcess,

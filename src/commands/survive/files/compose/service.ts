@@ -1,7 +1,7 @@
 import { parseImage } from "../../../../formats/spec/images.ts"
 import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
 import { splitWords } from "../containers/shell.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { type InputLocation, type InputNote, locationOf } from "../setting.ts"
 import type { ProjectFiles } from "./disk.ts"
 import { type BuiltImage, readDockerfile } from "./dockerfile.ts"

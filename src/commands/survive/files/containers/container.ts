@@ -1,4 +1,4 @@
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import {
   type ConfiguredTopic,
   gapOf,
@@ -8,13 +8,13 @@ import {
   isTopicDefault,
   isUsed,
 } from "../setting.ts"
+import { type Container, ContainerReader } from "./container-reader.ts"
 import { readDirectSettings, type StartSettings } from "./direct-start.ts"
 import { type DraftSetting, describeUnknownValue, isCountable } from "./environment.ts"
 import { readKafkaSettings } from "./kafka-images.ts"
 import { detectServerKind } from "./kind.ts"
 import { parseDrafts } from "./lines.ts"
 import { findEditedNames, noteIgnored, noteSources } from "./notes.ts"
-import { type Container, ContainerReader } from "./reading.ts"
 import { findStart, type ServerStart } from "./start.ts"
 import { readDynamicSettings, readMountedId, readZooKeeperSettings } from "./zookeeper-images.ts"
 

@@ -1,9 +1,9 @@
 import { posix } from "node:path"
+import type { ContainerReader } from "./container-reader.ts"
 import { FileEdits } from "./edits.ts"
 import type { DraftSetting } from "./environment.ts"
 import { readKafkaSettings, readSampleSettings, readUsualVariables } from "./kafka-images.ts"
 import { type ContainerFileLine, parseDrafts } from "./lines.ts"
-import type { ContainerReader } from "./reading.ts"
 import { expandVariables, type ServerStart, type ShellCommand } from "./start.ts"
 import { readZooKeeperSettings } from "./zookeeper-images.ts"
 

@@ -1,9 +1,9 @@
 import { posix } from "node:path"
 import { type InputLocation, locationOf } from "../setting.ts"
+import type { ContainerReader } from "./container-reader.ts"
+import { pathLengthMax } from "./container-reader.ts"
 import type { EditCertainty } from "./environment.ts"
 import type { ContainerFileLine } from "./lines.ts"
-import type { ContainerReader } from "./reading.ts"
-import { pathLengthMax } from "./reading.ts"
 import { parseSedScript, type SedReplacement } from "./sed.ts"
 import { expandVariables, findConditionalCommands, type ShellCommand } from "./start.ts"
 

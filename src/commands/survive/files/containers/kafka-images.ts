@@ -1,7 +1,7 @@
 import type { ImageFamily } from "../../../../formats/spec/images.ts"
+import { type ContainerReader, isServerFile } from "./container-reader.ts"
 import type { DraftSetting } from "./environment.ts"
 import { parseDrafts } from "./lines.ts"
-import { type ContainerReader, isServerFile } from "./reading.ts"
 
 const combined = "broker,controller"
 const alone = { "process.roles": combined, "node.id": "1", "controller.quorum.voters": "1@localhost:9093" }

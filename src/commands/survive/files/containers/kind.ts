@@ -1,6 +1,6 @@
 import { detectCompatibleProduct } from "../../../../formats/spec/images.ts"
+import type { ContainerReader } from "./container-reader.ts"
 import { type ContainerVariable, propertyOf } from "./environment.ts"
-import type { ContainerReader } from "./reading.ts"
 import type { ServerStart } from "./start.ts"
 
 /** Settings that clients and tools do not get. They may get `zookeeper.connect`. */

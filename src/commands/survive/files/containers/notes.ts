@@ -1,6 +1,6 @@
 import { type ConfiguredProcess, isRelevant } from "../setting.ts"
+import type { ContainerReader } from "./container-reader.ts"
 import { type DraftSetting, propertyOf } from "./environment.ts"
-import type { ContainerReader } from "./reading.ts"
 import type { ServerStart, ShellCommand } from "./start.ts"
 
 /** Says where the image, the command or a mount hides settings. */

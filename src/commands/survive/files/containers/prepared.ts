@@ -1,7 +1,7 @@
+import { type Container, ContainerReader } from "./container-reader.ts"
 import { FileEdits } from "./edits.ts"
 import { type ContainerFileLine, parseDrafts } from "./lines.ts"
 import { findEditedNames } from "./notes.ts"
-import { type Container, ContainerReader } from "./reading.ts"
 import { readCommands } from "./start.ts"
 
 /** A file that one container writes for another one. */

@@ -1,6 +1,6 @@
 import { posix } from "node:path"
+import type { ContainerReader } from "./container-reader.ts"
 import type { ContainerVariable } from "./environment.ts"
-import type { ContainerReader } from "./reading.ts"
 import { parseCommands } from "./shell.ts"
 
 /** A simple command. */

@@ -1,7 +1,7 @@
 import { posix } from "node:path"
 import type { ImageFamily } from "../../../../formats/spec/images.ts"
+import type { ContainerReader } from "./container-reader.ts"
 import { type DraftSetting, isCountable } from "./environment.ts"
-import type { ContainerReader } from "./reading.ts"
 
 /** The lines of `zoo.cfg` that a list in a variable stands for. */
 function expandList(

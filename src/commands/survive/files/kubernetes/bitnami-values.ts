@@ -1,5 +1,5 @@
 import { propertyAfter } from "../containers/environment.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import {
   type ClusterInput,
   type ConfiguredProcess,

@@ -1,5 +1,5 @@
 import { findImageRelease } from "../../../../formats/spec/images.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { type ConfiguredProcess, type InputSetting, locationOf } from "../setting.ts"
 import {
   annotationOf,

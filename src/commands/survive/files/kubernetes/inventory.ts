@@ -1,5 +1,5 @@
 import { cached } from "../../../../support/collections.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import type { InputGap } from "../setting.ts"
 import { type ConfiguredProcess, type InputLocation, type InputNote, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

@@ -1,6 +1,6 @@
 import { parseJavaProperties } from "../../../../support/java-properties.ts"
 import { describeUnknownValue } from "../containers/environment.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { gapOf, type InputLocation, type InputNote, type InputSetting, isUsedAnywhere, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 

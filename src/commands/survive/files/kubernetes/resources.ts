@@ -1,4 +1,4 @@
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { type ClusterInput, type InputNote, locationOf, type UnusedInput } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"
 import { readConfluent } from "./confluent.ts"

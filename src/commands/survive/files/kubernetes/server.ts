@@ -1,5 +1,5 @@
 import { type ContainerServer, readContainer } from "../containers/container.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { gapOf, type InputNote, isRelevant, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, type ResourceInventory, titleOf } from "./inventory.ts"

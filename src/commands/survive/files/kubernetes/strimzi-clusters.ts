@@ -1,4 +1,4 @@
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import { type ConfiguredProcess, type InputSetting, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import {

@@ -1,5 +1,5 @@
 // Sources: apache/kafka, BrokerApiVersionsCommand.java with `Node.toString`, and `listEndpoints` in ClusterTool.java.
-import type { ClusterCollector } from "./seen.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 const versionsLine = /^\S+:\d+ \(id: (\d{1,10}) rack: (.{1,255}?)(?: isFenced: (true|false))?\)(?: ->(.*))?$/

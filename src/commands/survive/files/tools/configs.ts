@@ -1,6 +1,6 @@
 // `kafka-configs --describe`. Source: apache/kafka, ConfigCommand.scala of 0.10.2, 2.2, 2.5 and 3.9.
 import { cached } from "../../../../support/collections.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import {
   type InputLocation,
   type InputSetting,
@@ -9,8 +9,8 @@ import {
   isUsedAnywhere,
   topicSettings,
 } from "../setting.ts"
-import type { ClusterCollector } from "./seen.ts"
-import { splitPairs } from "./seen-topics.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
+import { splitPairs } from "./topic-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 /** The owner of some settings. `kind` is `topic`, `broker` or one that does not matter, such as `user`. */

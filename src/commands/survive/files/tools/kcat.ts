@@ -1,11 +1,11 @@
 // `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and `metadata_print_json` in json.c.
 
 import * as z from "zod"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import type { InputLocation, ObservedPartition } from "../setting.ts"
-import type { ClusterCollector } from "./seen.ts"
-import { partialListingNote } from "./seen.ts"
-import { isConsistent } from "./seen-topics.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
+import { partialListingNote } from "./cluster-collector.ts"
+import { isConsistent } from "./topic-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 const partitionLine =

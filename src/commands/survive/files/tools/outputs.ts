@@ -1,10 +1,10 @@
 import { type ClusterInput, isRelevant } from "../setting.ts"
 import { readBrokerList } from "./broker-list.ts"
+import { ClusterCollector, partialListingNote } from "./cluster-collector.ts"
 import { ConfigsReader } from "./configs.ts"
 import { KcatReader } from "./kcat.ts"
 import { QuorumReader } from "./quorum.ts"
 import { ReplicaListReader } from "./replica-list.ts"
-import { ClusterCollector, partialListingNote } from "./seen.ts"
 import { readTopicList } from "./topic-list.ts"
 import { TerminalTranscript, toPlainText } from "./transcript.ts"
 

@@ -1,7 +1,7 @@
 // `kafka-metadata-quorum describe`. Source: apache/kafka, MetadataQuorumCommand.java.
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import type { InputLocation, ObservedProcess } from "../setting.ts"
-import type { ClusterCollector } from "./seen.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 /** The default of `controller.quorum.fetch.timeout.ms`. A running replica fetches several times within it. */

@@ -1,8 +1,8 @@
 import * as z from "zod"
 import { groupBy } from "../../../../support/collections.ts"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import type { InputLocation } from "../setting.ts"
-import type { ClusterCollector } from "./seen.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 // `confluent kafka replica list` and `replica status list`, as a table or as JSON. Source: confluentinc/cli, the expected

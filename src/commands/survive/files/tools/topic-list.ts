@@ -2,8 +2,8 @@
 // 0.8.2 to 2.3, and ListTopicCommand.scala of 0.8.0. `Offline` and `Observers` are as in confluentinc/examples,
 // `multiregion/docs/multiregion.rst`.
 import { type InputLocation, isRelevant, type ObservedPartition, topicSettings } from "../setting.ts"
-import type { ClusterCollector } from "./seen.ts"
-import { isConsistent, splitPairs, type TopicHeading } from "./seen-topics.ts"
+import type { ClusterCollector } from "./cluster-collector.ts"
+import { isConsistent, splitPairs, type TopicHeading } from "./topic-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
 // A line is split at the names of its fields, since a copy may have any space between them, or none.

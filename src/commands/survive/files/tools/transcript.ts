@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util"
-import { newInputError } from "../mistake.ts"
+import { newInputError } from "../input-error.ts"
 import type { InputLocation } from "../setting.ts"
 
 /** The marks of a quotation, the service that `docker compose` puts first, and the time of `kubectl logs --timestamps`. */

@@ -1,5 +1,5 @@
 import { joinTruncated } from "../../../../support/nearest.ts"
-import type { Interpretation } from "../findings.ts"
+import type { Interpretation } from "../interpretation.ts"
 import {
   isApart,
   newCertainError,

@@ -8,7 +8,7 @@ import {
 } from "../../../../wire/recorder/kafka/calls/topics.ts"
 import type { KafkaRouter } from "../../../../wire/recorder/kafka/router.ts"
 import type { TestedBrokers } from "../../kafka/brokers.ts"
-import type { TopicTemplate } from "../../kafka/terms/terms.ts"
+import type { TopicTemplate } from "../../kafka/constraints/constraints.ts"
 import type { PhaseDeadline } from "../deadline.ts"
 import type { WorkloadPartitions } from "./workload/clients.ts"
 

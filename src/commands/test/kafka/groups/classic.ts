@@ -8,7 +8,7 @@ import type { GroupRegistry, TestedGroup } from "./group.ts"
 import { joinRound } from "./join.ts"
 import { decodeLabel } from "./labels.ts"
 import { heartbeat, leave, sync } from "./member.ts"
-import { ageOf, closePrejoinedGroup } from "./openings.ts"
+import { ageOf, closePrejoinedGroup } from "./prejoined-groups.ts"
 
 function describe(
   link: KafkaRunLink,

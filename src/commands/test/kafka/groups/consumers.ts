@@ -3,9 +3,9 @@ import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { ConsumerAssignment, ConsumerOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
+import { usualTimeout } from "../constraints/constraints.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { toRejection } from "../refusal.ts"
-import { usualTimeout } from "../terms/terms.ts"
 import type { GroupRegistry, TestedGroup } from "./group.ts"
 
 interface Assignment {

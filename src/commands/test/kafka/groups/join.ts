@@ -6,9 +6,9 @@ import {
   metadataOf,
 } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
+import type { ClusterConstraints } from "../constraints/constraints.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { toRejection } from "../refusal.ts"
-import type { ClusterConstraints } from "../terms/terms.ts"
 import type { TestedGroup } from "./group.ts"
 import { decodeLabel, encodeLabel } from "./labels.ts"
 import { allUnlessRefused, heartbeat, leave, protocolType } from "./member.ts"

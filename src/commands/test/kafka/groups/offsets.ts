@@ -1,7 +1,7 @@
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import type { OffsetOperations } from "../../../../oracle/strict/kafka/operations/offsets.ts"
-import { DecodeError } from "../../../../wire/garbled.ts"
+import { DecodeError } from "../../../../wire/decode-error.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"

@@ -1,4 +1,4 @@
-import { DecodeError } from "../../../../wire/garbled.ts"
+import { DecodeError } from "../../../../wire/decode-error.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { type Api, namedVersions } from "../../../../wire/kafka/messages.ts"
 import type { KafkaRunLink } from "../link.ts"

@@ -3,9 +3,9 @@ import type { TopicOperations } from "../../../../oracle/strict/kafka/operations
 import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
+import type { TopicTemplate } from "../constraints/constraints.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { toRejection } from "../refusal.ts"
-import type { TopicTemplate } from "../terms/terms.ts"
 import { describe, topicName, withoutCreating } from "./metadata.ts"
 import { awaitServed } from "./new-topic.ts"
 

@@ -3,7 +3,7 @@ import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/ackn
 import { epochsNeverFall } from "../../../../../properties/kafka/epochs-never-fall.ts"
 import { clusterOf, recordsAt, runUntil } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
-import { buildTimeline } from "../../../../formats/trace/story.ts"
+import { buildTimeline } from "../../../../formats/trace/timeline.ts"
 import { newBroker } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 

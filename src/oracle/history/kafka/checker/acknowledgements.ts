@@ -1,5 +1,4 @@
 import type { OperationLines } from "../../checker.ts"
-import type { KafkaViolation } from "./blames.ts"
 import { type DurableOffset, lengthOf, type ObservedBatch, type ObservedRecord } from "./facts.ts"
 import {
   checkLength,
@@ -9,6 +8,7 @@ import {
   newOverwriteViolation,
   type PartitionHistory,
 } from "./partition.ts"
+import type { KafkaViolation } from "./violations.ts"
 
 /** Puts a batch into its log, since it was acknowledged with acks=all. */
 export function acknowledge(

@@ -1,10 +1,9 @@
 import type { CheckerContext, HistoryChecker, OperationLines } from "../../checker.ts"
 import { ReadingStoppedError, unlessStopped } from "../../read/limits.ts"
 import type { HistoryLine } from "../../read/line.ts"
-import { classifyWrite, isKnownError } from "../answers.ts"
 import type { KafkaEvent } from "../events.ts"
+import { classifyWrite, isKnownError } from "../responses.ts"
 import type { KafkaSettings } from "../settings.ts"
-import { createFindings, newViolations } from "./blames.ts"
 import { newConsumerTracker } from "./consumers.ts"
 import { lengthOf } from "./facts.ts"
 import { newGroupTracker } from "./groups.ts"
@@ -21,6 +20,7 @@ import { newProducerTracker } from "./producers.ts"
 import { recordFetch } from "./reads.ts"
 import { checkAll } from "./rules/index.ts"
 import { newTransactionTracker } from "./transactions.ts"
+import { createFindings, newViolations } from "./violations.ts"
 
 /** The rules need a fraction of a second for so many lines, so they run also when time is up. */
 const quickLines = 200_000

@@ -1,9 +1,9 @@
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
-import type { KafkaViolation, KafkaViolations } from "./blames.ts"
 import type { DurableOffset, ObservedBatch, ObservedLog, ObservedRecord } from "./facts.ts"
 import type { CoverageNotes } from "./notes.ts"
+import type { KafkaViolation, KafkaViolations } from "./violations.ts"
 
 /** What all parts of the checker share. */
 export interface KafkaCheckerState {

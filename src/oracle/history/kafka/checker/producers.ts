@@ -1,7 +1,7 @@
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"
-import { classifyWrite } from "../answers.ts"
 import { type KafkaEvent, valuesOf } from "../events.ts"
+import { classifyWrite } from "../responses.ts"
 import { acknowledge } from "./acknowledgements.ts"
 import { isIdempotent, isRefused, type ObservedBatch, type ObservedTransaction } from "./facts.ts"
 import { checkLength, type KafkaCheckerState, type PartitionHistory, partitionOf } from "./partition.ts"

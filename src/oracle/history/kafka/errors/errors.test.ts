@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { classifyWrite, isKnownError, type RecordedWriteOutcome } from "../answers.ts"
 import type { KafkaEvent } from "../events.ts"
+import { classifyWrite, isKnownError, type RecordedWriteOutcome } from "../responses.ts"
 
 function outcome(asked: Partial<KafkaEvent>, error?: string, type: KafkaEvent["type"] = "fail"): RecordedWriteOutcome {
   const event = { process: "1", f: "produce", ...asked }

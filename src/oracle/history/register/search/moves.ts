@@ -1,5 +1,5 @@
 import type { RegisterAccess } from "../access.ts"
-import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
 import type { LinearizationState } from "./state.ts"
 
 /** Whether a response needs a value that nobody can write any more. */

@@ -1,6 +1,6 @@
 import type { RegisterAccess } from "../access.ts"
-import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
 import { isHopeless, listOpenMoves, listPoolMoves } from "./moves.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
 import { applyAccess, dropAccess, firstState, type LinearizationState, pathSince } from "./state.ts"
 import { countUses, hasEnough, usesNoMore } from "./used.ts"
 

@@ -1,5 +1,5 @@
 import type { RegisterAccess } from "../access.ts"
-import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
 import { addUse, type UsedWrites } from "./used.ts"
 
 /** The end of an order of accesses. An access joins the order as late as it can: when a response needs it. */

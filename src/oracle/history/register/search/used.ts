@@ -1,4 +1,4 @@
-import type { WritePool } from "./course.ts"
+import type { WritePool } from "./prepare.ts"
 
 /** The unanswered writes in an order, newest first. Orders share their common start. */
 export interface UsedWrites {

@@ -1,17 +1,17 @@
 import type { Components, Model } from "../../../../engine/index.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { functionAction } from "../../follow/function-action.ts"
-import { applyResponse } from "./answers.ts"
 import { applyWrite, applyWriteBefore } from "./changes.ts"
 import { applyNotification, type RecordedNotification } from "./notices.ts"
 import { assignName } from "./numbered-names.ts"
 import { isRead, writesOf } from "./operations.ts"
 import type { ChangeId } from "./order.ts"
 import { type ReceivedTreeResponse, requestOf, type SentTreeRequest, sendRequest } from "./requests.ts"
+import { applyResponse } from "./responses.ts"
 import { changeServer, endSession, expireSession } from "./sessions.ts"
 import { initialState, type VisibleRequest, type VisibleZooKeeper, type VisibleZooKeeperRules } from "./state.ts"
+import { memoizeLast } from "./successors.ts"
 import { withPossibleWatch } from "./watches.ts"
-import { memoizeLast } from "./ways.ts"
 
 export type VisibleZooKeeperConfig = VisibleZooKeeperRules & {
   /** The nodes that existed at the start. Without it, any may have existed. */

@@ -3,11 +3,11 @@ import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { OrderingProblem } from "../search/search.ts"
 import { isHidden, type OrderingStep } from "../steps/step.ts"
 import { textOf } from "../text.ts"
+import { findAllowedResponses } from "./allowed-responses.ts"
 import { type ImpossibilityProof, isImpossible } from "./decide.ts"
 import { sliceUpTo } from "./excerpt.ts"
 import { focusOnPaths, listFocuses } from "./focus.ts"
 import { findViolatedProperty, overlaps } from "./properties.ts"
-import { findAllowedResponses } from "./right-answers.ts"
 import { shrinkProof } from "./shrink.ts"
 
 /** Why the last response of a proof is impossible. */

@@ -1,7 +1,7 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
 import type { OrderingProblem, SuspectStep } from "../search/search.ts"
-import { listPreconditions, pathsOf } from "../steps/needs.ts"
+import { listPreconditions, pathsOf } from "../steps/preconditions.ts"
 import {
   childPath,
   isHidden,

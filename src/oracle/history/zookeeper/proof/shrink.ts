@@ -1,5 +1,5 @@
 import type { OrderingProblem } from "../search/search.ts"
-import { pathsOf } from "../steps/needs.ts"
+import { pathsOf } from "../steps/preconditions.ts"
 import { isHidden, type OrderingStep, withoutResponse } from "../steps/step.ts"
 import { findFirstIndex, type ImpossibilityProof, isImpossible } from "./decide.ts"
 import { sliceFrom } from "./excerpt.ts"

@@ -2,7 +2,7 @@ import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { firstNotBelow } from "../model/nodes.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"
-import { pathsOf } from "../steps/needs.ts"
+import { pathsOf } from "../steps/preconditions.ts"
 import { childPath, type OrderingStep } from "../steps/step.ts"
 import type { SearchTree } from "./tree.ts"
 

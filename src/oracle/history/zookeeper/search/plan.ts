@@ -1,7 +1,7 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { iterateUntilStopped } from "../../read/limits.ts"
 import type { NodePrecondition } from "../model/facts.ts"
-import { listPreconditions } from "../steps/needs.ts"
+import { listPreconditions } from "../steps/preconditions.ts"
 import {
   blankStep,
   isEphemeralRemoval,

@@ -1,6 +1,6 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { TreeError } from "../model/operations.ts"
-import { errorPrecondition, writePrecondition } from "../steps/needs.ts"
+import { errorPrecondition, writePrecondition } from "../steps/preconditions.ts"
 import type { OrderingWrite } from "../steps/step.ts"
 import type { UndoTrail } from "./trail.ts"
 import type { SearchTree, SearchTreeNode } from "./tree.ts"

@@ -1,6 +1,6 @@
 import type { OrderingStep } from "../steps/step.ts"
+import { type CandidateLimits, newCandidates } from "./candidates.ts"
 import { newNameFinder } from "./names.ts"
-import { type CandidateLimits, newCandidates } from "./options.ts"
 import { newPlacer, type PlacementChoices } from "./placing.ts"
 import { createPlan, type OrderingTask } from "./plan.ts"
 import { fingerprintKeys, newTrail } from "./trail.ts"

@@ -1,7 +1,7 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"
 import type { WatchEventType } from "../model/watches.ts"
-import { writePrecondition } from "../steps/needs.ts"
+import { writePrecondition } from "../steps/preconditions.ts"
 import type { OrderingStep, OrderingWrite } from "../steps/step.ts"
 import { absent, type SearchTree, type SearchTreeNode, unknown } from "./tree.ts"
 

@@ -1,6 +1,6 @@
 import type { OperationLines } from "../../../checker.ts"
-import type { KafkaViolations } from "../blames.ts"
 import { endOf, type ObservedBatch, type ObservedTransaction } from "../facts.ts"
+import type { KafkaViolations } from "../violations.ts"
 
 const property = "only-committed-is-visible"
 

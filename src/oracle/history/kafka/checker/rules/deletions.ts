@@ -1,8 +1,8 @@
 import { groupBy } from "../../../../../support/collections.ts"
-import type { KafkaViolations } from "../blames.ts"
 import { endOf, type ObservedBatch, type ObservedRecord } from "../facts.ts"
 import { durabilityProperty, newEntry, type PartitionHistory } from "../partition.ts"
 import { describeRecord } from "../reads.ts"
+import type { KafkaViolations } from "../violations.ts"
 import { findFirstIndex } from "./sorted.ts"
 
 /**

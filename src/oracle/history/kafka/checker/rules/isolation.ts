@@ -1,6 +1,6 @@
-import type { KafkaViolations } from "../blames.ts"
 import { endOf, isAborted, isCommitted, type ObservedRecord, type ObservedTransaction } from "../facts.ts"
 import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"
+import type { KafkaViolations } from "../violations.ts"
 
 const property = "only-committed-is-visible"
 

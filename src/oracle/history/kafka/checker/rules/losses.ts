@@ -1,9 +1,9 @@
 import type { OperationLines } from "../../../checker.ts"
 import type { JepsenAnomaly } from "../../properties.ts"
-import type { KafkaViolation } from "../blames.ts"
 import { endOf, type ObservedFinalRead, type ObservedRecord, type SkippedRange } from "../facts.ts"
 import { durabilityProperty } from "../partition.ts"
 import { describeRecord } from "../reads.ts"
+import type { KafkaViolation } from "../violations.ts"
 import { findFirstInRange, requiredFor, type SortedLog } from "./sorted.ts"
 
 /** A record that must be visible is missing from these reads. */

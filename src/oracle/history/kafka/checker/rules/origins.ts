@@ -1,7 +1,7 @@
 import { groupBy } from "../../../../../support/collections.ts"
-import type { KafkaViolation } from "../blames.ts"
 import { endOf, isPinned, isRefused, type ObservedBatch, type ObservedRecord } from "../facts.ts"
 import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"
+import type { KafkaViolation } from "../violations.ts"
 
 /** One record of a batch. */
 interface Sent {

@@ -1,6 +1,6 @@
-import type { KafkaViolations } from "../blames.ts"
 import { isCommitted, type ObservedLog, type ObservedRecord, type RecordedIsolation } from "../facts.ts"
 import type { PartitionHistory } from "../partition.ts"
+import type { KafkaViolations } from "../violations.ts"
 
 /** A log, once all lines are read and each record has its batch. */
 export interface SortedLog extends ObservedLog {

@@ -1,9 +1,9 @@
 import { formatCount } from "../../../../../support/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import { lengthOf } from "../facts.ts"
-import type { KafkaObservations } from "./gathered.ts"
 import { isRequiredUnplaced } from "./holes.ts"
 import { isUnread } from "./losses.ts"
+import type { KafkaObservations } from "./observations.ts"
 import type { SortedLog } from "./sorted.ts"
 
 /** What each setting keeps from being judged. */

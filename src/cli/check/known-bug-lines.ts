@@ -1,0 +1,81 @@
+import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import { isNotice } from "../../engine/index.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
+import { createStyles, type Io } from "../io.ts"
+import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
+import { formatFileCommand } from "./rerun-command.ts"
+
+/** The known bugs that a check has hit, each with its trace, and the names of the others. `files` are the saved traces. */
+export function formatKnownBugs(
+  checked: CheckResult,
+  files: readonly string[],
+  detail: ReportDetail,
+  io: Io,
+): readonly string[] {
+  const { scenario, met, verdict } = checked
+  if (met === undefined || scenario.knownDefects.length === 0) return []
+  const { strong, bad } = createStyles(io)
+  const ids = met.map(({ id }) => id)
+  if (verdict === "violated" && files.length === 0)
+    return formatNameList("Known bugs hit earlier", ids, io).map((line) => `  ${line}`)
+  const width = Math.max(...ids.map((id) => id.length))
+  const rows = met.map(({ id, violation: { property, length } }, index) => {
+    const trace =
+      files[index] === undefined ? "" : `: ${formatFileCommand(checked, io.program, "replay", files[index])}`
+    return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${formatCount(length, "step")}${trace}`
+  })
+  const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
+  const notHit = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
+  const title = `Known bugs, hit and then fixed in the model${more}`
+  const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
+  return [
+    ...(isBrief ? formatNameList(title, ids, io) : [...wrapText(title, io.width).map(strong), ...rows]),
+    ...formatNameList("Known bugs not hit in this check", notHit, io, minorLinesMax[detail]),
+  ]
+}
+
+/** The faults of a scenario after which some properties are not checked, each with those properties. */
+export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
+  Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config))
+
+export function formatAllowedLossLines(checked: CheckResult, detail: ReportDetail, io: Io): readonly string[] {
+  const allowed = allowedLossesOf(checked)
+  if (allowed.length === 0 || checked.isGoalSearch) return []
+  const title = "Runs with these faults skip some properties"
+  if (detail !== "full")
+    return formatNameList(
+      title,
+      allowed.map(([budget]) => budget),
+      io,
+    )
+  const lines = allowed.flatMap(([budget, names]) => wrapText(`${budget}: ${names.join(", ")}`, io.width, "  ", "    "))
+  return [`${title}, which the faults may violate by design`, ...lines]
+}
+
+/** Losses that no property forbids: a sentence for each that happened, and the names of those that were not seen. */
+export function formatAllowedOutcomes(
+  { properties, report }: CheckResult,
+  detail: ReportDetail,
+  io: Io,
+): readonly string[] {
+  const { strong, bad } = createStyles(io)
+  const notices = properties
+    .filter(isNotice)
+    .map((one) => ({ ...one, seen: report.properties.find(({ name }) => name === one.name) }))
+  const happened = notices.flatMap(({ name, says, seen }) => {
+    if (seen === undefined) return []
+    const often = seen.runs === undefined ? "" : ` (in ${formatCount(seen.runs, "run")})`
+    const [first = "", ...rest] = wrapText(`${says}${often}. How: --goal ${name}`, io.width, "    ")
+    return [`  ${bad("!")} ${first.trimStart()}`, ...rest]
+  })
+  const namesOf = (isSeen: boolean) =>
+    notices.filter(({ seen }) => (seen !== undefined) === isSeen).map(({ name }) => name)
+  const title = "Allowed outcomes that occurred"
+  return [
+    ...(detail === "names" || happened.length === 0
+      ? formatNameList(`${title} (--goal shows how)`, namesOf(true), io)
+      : [strong(title), ...happened]),
+    ...formatNameList("Allowed, but not seen in this check", namesOf(false), io, minorLinesMax[detail]),
+  ]
+}

@@ -1,0 +1,80 @@
+import { mkdtemp, rm } from "node:fs/promises"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { TimerClock } from "../../../wire/clock.ts"
+import type { PlaceholderValues } from "../options/placeholders.ts"
+import type { ChaosSetup } from "../options/setup.ts"
+import { describeExit, type LifecycleEventData } from "./events.ts"
+import type { FinishedRun, PlanRunRequest } from "./finished-run.ts"
+import { RunLog } from "./log.ts"
+import { freePort } from "./ports.ts"
+import type { EventRecorder } from "./recorder.ts"
+
+export const tickSeconds = 0.1
+
+/** What the parts of any run work with. */
+export interface ChaosRunContext {
+  readonly setup: Pick<ChaosSetup, "env" | "beforeRun" | "restart" | "startTimeout" | "servicePort" | "shouldStop">
+  readonly journal: Pick<EventRecorder<LifecycleEventData>, "now" | "add" | "on">
+  readonly log: RunLog
+  readonly clock: TimerClock
+  /** The values of placeholders in the user's shell commands. */
+  readonly placeholders: PlaceholderValues
+  /** Ends the run with an error in place of a verdict. */
+  fail(error: unknown): void
+  /** Registers a cleanup. The last one runs first. */
+  defer(cleanUp: () => unknown): void
+}
+
+/** Waits for a condition, and returns whether it holds. The time stretches if this thread is busy. */
+export async function waitUntil(
+  { setup, clock }: ChaosRunContext,
+  holds: () => boolean,
+  seconds = Number.POSITIVE_INFINITY,
+): Promise<boolean> {
+  for (let waited = 0; waited < seconds && !holds() && !setup.shouldStop?.(); waited += tickSeconds)
+    await clock.sleep(1000 * tickSeconds)
+  return holds()
+}
+
+/** Gives one run its context. Only its log is left afterwards. An error takes precedence over the verdict. */
+export async function withRunContext<Run extends FinishedRun>(
+  { setup, journal }: Pick<ChaosRunContext, "setup" | "journal">,
+  { run, logFolder }: PlanRunRequest<Run>,
+  play: (context: ChaosRunContext) => Promise<Run>,
+): Promise<Run> {
+  const errors: unknown[] = []
+  const cleanUps: (() => unknown)[] = []
+  const fail = (error: unknown): undefined => {
+    errors.push(error)
+  }
+  let isDisposed = false
+  const defer = (cleanUp: () => unknown): void => {
+    if (isDisposed) cleanUp()
+    else cleanUps.push(cleanUp)
+  }
+  const shouldStop = (): boolean => errors.length > 0 || setup.shouldStop?.() === true
+  async function open(): Promise<Run> {
+    const clock = new TimerClock(fail)
+    const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now)
+    defer(() => {
+      log.close()
+      clock.stop()
+    })
+    journal.on("start", ({ instance }) => log.write("quorate", `${instance} starts`))
+    journal.on("exit", (exit) => log.write("quorate", describeExit(exit)))
+    journal.on("note", ({ message }) => log.write("quorate", message))
+    const dir = await mkdtemp(join(tmpdir(), "quorate-run-"))
+    defer(() => rm(dir, { recursive: true, force: true, maxRetries: 3 }))
+    const port = setup.servicePort ?? (await freePort(defer))
+    const placeholders = { brokers: [], proxies: [], port, run, instance: 1, dir }
+    const result = await play({ setup: { ...setup, shouldStop }, journal, clock, log, placeholders, fail, defer })
+    log.write("quorate", (result.violation ?? result.undecided)?.message ?? "this run passed")
+    return result
+  }
+  const result = await open().catch(fail)
+  while (cleanUps.length > 0) await Promise.resolve().then(cleanUps.pop()).catch(fail)
+  isDisposed = true
+  if (result === undefined || errors.length > 0) throw errors[0]
+  return result
+}

@@ -1,0 +1,125 @@
+import { readdirSync, rmSync } from "node:fs"
+import { join } from "node:path"
+import {
+  type FaultPlanJob,
+  type FinishedRun,
+  hasPassed,
+  type PlanRunRequest,
+  type ProvisionalRun,
+  type SearchSetup,
+} from "./finished-run.ts"
+import { withLogFolder } from "./log.ts"
+
+type RunPlan<Setup, Run extends FinishedRun> = (setup: Setup, order: PlanRunRequest<Run>) => Promise<Run>
+
+/** Concurrent checks in one process must not get the same `{run}`. */
+let runs = 0
+
+/** Runs the plans of one check, and keeps the logs of the first run and of those that did not pass. */
+export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun> {
+  readonly #runPlan: RunPlan<Setup, Run>
+  readonly #folder: string
+  readonly #start = performance.now()
+  readonly #onProgress: Setup["onProgress"]
+  /** The runs that are under way, the oldest first. */
+  readonly #open = new Set<number>()
+  #count = 0
+  #phase = ""
+  #line = ""
+
+  constructor(runPlan: RunPlan<Setup, Run>, logFolder: string, onProgress: Setup["onProgress"]) {
+    this.#onProgress = onProgress
+    this.#runPlan = runPlan
+    this.#folder = logFolder
+  }
+
+  get seconds(): number {
+    return (performance.now() - this.#start) / 1000
+  }
+
+  /** Reports the phase of the check, and what its oldest run is doing. */
+  reportProgress(phase: string, step?: string): void {
+    const line = step ? `${phase}: ${step}` : phase
+    if (line !== this.#line) this.#onProgress?.(line)
+    this.#phase = phase
+    this.#line = line
+  }
+
+  async runPlan(
+    setup: Setup,
+    { plan, changes }: FaultPlanJob<Setup, Run>,
+    onStall?: (provisional: Run) => void,
+  ): Promise<Run> {
+    const count = this.#count++
+    const onStep = (step: string): void => {
+      const isOldest = count === Math.min(...this.#open)
+      if (isOldest) this.reportProgress(this.#phase, step)
+    }
+    this.#open.add(count)
+    runs += 1
+    const result = await this.#runPlan(
+      { ...setup, ...changes },
+      { plan, run: runs, index: count, logFolder: this.#folder, onStep, onStall },
+    )
+    this.#open.delete(count)
+    if (count > 0 && (hasPassed(result) || result.undecided?.cause === "stopped"))
+      rmSync(result.log.file, { force: true })
+    return result
+  }
+
+  /** Runs jobs concurrently. Once `isEnough` returns true, or a job throws, the others are stopped and not counted. */
+  async runAll(
+    setup: Setup,
+    next: () => FaultPlanJob<Setup, Run> | undefined,
+    isEnough: (result: ProvisionalRun<Run>, job: FaultPlanJob<Setup, Run>) => boolean,
+    takesStalls = false,
+  ): Promise<void> {
+    let isOver = false
+    const shouldStop = (): boolean => isOver || setup.shouldStop?.() === true
+    const lane = async (): Promise<void> => {
+      while (!shouldStop()) {
+        const job = next()
+        if (job === undefined) return
+        const result = await (takesStalls
+          ? this.#untilStall(setup, job, shouldStop)
+          : this.runPlan({ ...setup, shouldStop }, job)
+        ).catch((error) => {
+          isOver = true
+          throw error
+        })
+        if (!shouldStop()) isOver = isEnough(result, job)
+      }
+    }
+    for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, lane)))
+      if (result.status === "rejected") throw result.reason
+  }
+
+  /** A run that has been returned as provisional goes on, although the others are stopped. */
+  #untilStall(setup: Setup, job: FaultPlanJob<Setup, Run>, shouldStop: () => boolean): Promise<ProvisionalRun<Run>> {
+    return new Promise((resolve, reject) => {
+      let isReturned = false
+      const own = { ...setup, shouldStop: () => (isReturned ? setup.shouldStop?.() === true : shouldStop()) }
+      const final = this.runPlan(own, job, (provisional) => {
+        isReturned = provisional.violation?.mustRepeat === true
+        if (isReturned) resolve({ ...provisional, final })
+      })
+      final.then(resolve, reject)
+    })
+  }
+}
+
+/** Gives a check its runner. Logs stay unless the check passes. */
+export const withRunner = <
+  Setup extends SearchSetup<Run>,
+  Run extends FinishedRun,
+  Result extends { readonly verdict: string },
+>(
+  runPlan: RunPlan<Setup, Run>,
+  { logs, onProgress }: NoInfer<Setup>,
+  check: (runner: PlanRunner<Setup, Run>) => Promise<Result>,
+): Promise<Result> =>
+  withLogFolder(logs, async (folder) => {
+    const result = await check(new PlanRunner(runPlan, folder, onProgress))
+    if (result.verdict === "passed") for (const name of readdirSync(folder)) rmSync(join(folder, name))
+    return result
+  })

@@ -1,0 +1,130 @@
+import type { CaughtRequest } from "../../../serve/index.ts"
+import { cached } from "../../../support/collections.ts"
+import type { LifecycleEventData } from "../core/events.ts"
+import type { RunningInstance } from "../core/launch.ts"
+import { freePort, isListening, unusedListener } from "../core/ports.ts"
+import { type SupervisedInstance, Supervisor } from "../core/supervisor.ts"
+import { hasInputSource } from "../judge/specification.ts"
+import { fillPlaceholders, type PlaceholderValues } from "../options/placeholders.ts"
+import type { KafkaRunContext } from "../run/context.ts"
+import { createHost } from "./host.ts"
+import { startCommand, startWithContext } from "./start.ts"
+
+/** Slot 1 is the instance that is always meant to run, and slot 2 an added one. */
+export interface ApplicationInstance extends SupervisedInstance {
+  /** Whether it has sent a request, or opened its port. */
+  isUp?: boolean
+  /** Whether it has begun to read its input. Without an input topic: to accept requests, or to write. */
+  isAtWork?: boolean
+  /** Whether it has asked to join a group. */
+  isMember?: boolean
+  /** When it no longer counts as starting, even if it is not at work. */
+  startsUntil: number
+  /** Its requests and its work wait for these. */
+  readonly holds: Set<Promise<void>>
+}
+
+/** How long an instance still counts as starting after its first request, because it must join its group. */
+const joinSeconds = 15
+
+type Work = (instance: ApplicationInstance, id: string) => Promise<void>
+
+/** The instances of the application in one run on Kafka. */
+export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
+  /** An application that has always begun at broker 1 may have no other address. */
+  knowsAllBrokers: boolean
+  readonly #senders = new WeakMap<object, ApplicationInstance | undefined>()
+  readonly #context: KafkaRunContext
+  readonly #proxies: PlaceholderValues["proxies"]
+  readonly #work: Work
+
+  constructor(context: KafkaRunContext, proxies: PlaceholderValues["proxies"], work: Work) {
+    // A consumer in a function stops only after its fetch or its join has ended.
+    super(context, () => context.cluster.drain())
+    this.#context = context
+    this.#proxies = proxies
+    this.#work = work
+    this.knowsAllBrokers = typeof context.setup.application === "function"
+    if (this.knowsAllBrokers) void context.cluster.listeners.main?.close()
+  }
+
+  get isStarting(): boolean {
+    return (
+      this.pendingStarts > 0 ||
+      this.living.some(({ isAtWork, startsUntil }) => !isAtWork && this.#context.journal.now < startsUntil)
+    )
+  }
+
+  /** On a fixed port, nothing tells the instances apart. Otherwise the main listener is that of the user's commands. */
+  senderOf({ listener, body }: CaughtRequest): ApplicationInstance | undefined {
+    if (!this.#context.setup.port) return this.all.find(({ name }) => name === listener)
+    // A fetch can outlive its sender.
+    return cached(this.#senders, body, () => this.living.at(-1) ?? this.all[0])
+  }
+
+  see(instance: ApplicationInstance, { api, broker }: CaughtRequest): void {
+    const { input, port } = this.#context.setup
+    // On a fixed port, only a join is sure to come from an added instance.
+    instance.isMember ||= api === "JoinGroup" || api === "ConsumerGroupHeartbeat"
+    if (port && instance.slot > 1 && !instance.isMember) return
+    this.knowsAllBrokers ||= !instance.isUp && broker > 1 && !port
+    instance.isAtWork ||= api === (input.length > 0 ? "Fetch" : "Produce")
+    this.#seeUp(instance)
+  }
+
+  protected createInstance(basics: SupervisedInstance): ApplicationInstance {
+    return { ...basics, startsUntil: this.#context.journal.now + this.#context.setup.startTimeout, holds: new Set() }
+  }
+
+  protected async launch(instance: ApplicationInstance): Promise<RunningInstance> {
+    const { setup, cluster, defer, fail } = this.#context
+    const { brokers } = setup.port
+      ? cluster
+      : await unusedListener(
+          () => cluster.listen(instance.name),
+          (one) => one.brokers,
+        )
+    const port = instance.slot === 1 ? this.#context.placeholders.port : await freePort(defer)
+    const placeholders = {
+      ...this.#context.placeholders,
+      brokers,
+      port,
+      instance: instance.slot,
+      proxies: this.#proxies,
+    }
+    const host = {
+      ...createHost(this.#context, instance, placeholders),
+      work: (id: string) => Promise.all(instance.holds).then(() => this.#work(instance, id)),
+      ended: (error: string | undefined) => this.ended(instance, error),
+    }
+    if (setup.load !== undefined && setup.input.length === 0) this.#watchPort(instance, port).catch(fail)
+    return typeof setup.application === "function"
+      ? startWithContext(setup.application, host, hasInputSource(setup))
+      : startCommand(
+          setup.application.map((part) => fillPlaceholders(part, placeholders)),
+          host,
+        )
+  }
+
+  /** A service that is fed over HTTP may not connect to Kafka before its first request. */
+  async #watchPort(instance: ApplicationInstance, port: number): Promise<void> {
+    while (instance.status !== "ended" && !(await isListening(port))) await this.#context.clock.sleep(100)
+    if (instance.status === "ended") return
+    instance.isAtWork ||= instance.slot === 1
+    this.#seeUp(instance)
+  }
+
+  #seeUp(instance: ApplicationInstance): void {
+    if (instance.isUp) return
+    instance.isUp = true
+    instance.startsUntil = this.#context.journal.now + joinSeconds
+    this.#context.journal.add("up", { instance: instance.name })
+  }
+
+  /** An added instance that cannot start is a fault that did not take effect. */
+  protected override exitOf(instance: ApplicationInstance, error: string | undefined): LifecycleEventData["exit"] {
+    const exit = super.exitOf(instance, error)
+    if (instance.slot === 1) return exit
+    return { ...exit, restarts: false, isRequested: exit.isRequested || !instance.isMember || exit.clash !== undefined }
+  }
+}

@@ -1,0 +1,98 @@
+import { type EnsembleOptions, startEnsemble } from "../../../../serve/index.ts"
+import { formatCount } from "../../../../support/text.ts"
+import type { FinishedRun, PlanRunRequest } from "../../core/finished-run.ts"
+import { EventRecorder } from "../../core/recorder.ts"
+import { withRunContext } from "../../core/run-context.ts"
+import { runBeforeRun } from "../../core/shell.ts"
+import { type LockEventData, type LockEvents, type LockTimeLimits, noLockEvents } from "../judge/events.ts"
+import { learnLimits } from "../judge/terms.ts"
+import { decideLockVerdict, type LockVerdict } from "../judge/verdict.ts"
+import type { LockSetup } from "../setup.ts"
+import type { LockFault } from "../types.ts"
+import type { LockRunContext } from "./context.ts"
+import { LockRunner } from "./runner.ts"
+
+/** A run on ZooKeeper that has ended, with its verdict. */
+export interface LockRun extends LockVerdict, Pick<FinishedRun, "skipped" | "log"> {
+  readonly plan: readonly LockFault[]
+  readonly fired: readonly LockFault[]
+  readonly events: LockEvents
+  readonly servers: number
+  readonly seconds: number
+}
+
+/** Whether the user decides which session timeouts the servers grant. */
+export const hasOwnTimeouts = ({ set = {} }: LockSetup): boolean =>
+  Object.keys(set).some((name) => /tickTime|SessionTimeout/.test(name))
+
+/** The first run has ZooKeeper's default bounds. A short tick makes sessions expire on time. */
+function chooseSettings(setup: LockSetup): EnsembleOptions["set"] {
+  const maxSessionTimeout = Math.round(1000 * (setup.limits?.session ?? 40))
+  return hasOwnTimeouts(setup) ? setup.set : { tickTime: 500, minSessionTimeout: 4000, maxSessionTimeout, ...setup.set }
+}
+
+/** Limits that show a likely failure sooner. No verdict rests on them. */
+export const shortenLimits = (limits: LockTimeLimits): LockTimeLimits => ({
+  ...limits,
+  timeout: Math.max(limits.timeout / 3, Math.min(limits.timeout, 2 * limits.gap)),
+  overlap: Math.min(limits.overlap, 2 * Math.max(limits.session, limits.turn)),
+})
+
+async function runInContext(
+  context: LockRunContext,
+  { plan, onStep, onStall }: PlanRunRequest<LockRun>,
+): Promise<LockRun> {
+  const { setup, journal, log } = context
+  const { events } = journal
+  function evaluate(limits: LockTimeLimits): LockRun {
+    const fired = events.fault.map(({ fault }) => fault)
+    const seconds = journal.now
+    return {
+      ...decideLockVerdict(events, limits, seconds),
+      plan,
+      fired,
+      skipped: events.skip,
+      events,
+      log,
+      seconds,
+      servers: setup.zookeeper,
+    }
+  }
+  let hasStalled = false
+  function judge(): LockRun {
+    const result = evaluate(context.limits())
+    onStep(
+      events.up.length === 0
+        ? `waiting up to ${setup.startTimeout} s for the application to connect`
+        : `${formatCount(events.fault.length, "fault")}, ${formatCount(events.report.length, "report")}`,
+    )
+    const violation = onStall && !hasStalled && !result.violation && evaluate(shortenLimits(context.limits())).violation
+    if (violation) onStall({ ...result, violation: { ...violation, mustRepeat: true } })
+    hasStalled ||= Boolean(violation)
+    return result
+  }
+  journal.on("fault", ({ message }) => log.write("quorate", `fault: ${message}`))
+  journal.on("sessionEnd", ({ instance }) => log.write("quorate", `a session of ${instance} ends`))
+  journal.on("request", ({ instance, api, path = "", error = "ok" }) =>
+    log.write("zookeeper", `${instance}: ${api} ${path}: ${error}`),
+  )
+  await runBeforeRun(context)
+  await new LockRunner(context, plan, judge).run()
+  journal.seal()
+  const result = evaluate(context.limits())
+  return setup.shouldStop?.()
+    ? { ...result, violation: undefined, undecided: { cause: "stopped", message: "the run was stopped" } }
+    : result
+}
+
+/** Runs one plan on a new ensemble. */
+export function runLockPlan(setup: LockSetup, order: PlanRunRequest<LockRun>): Promise<LockRun> {
+  const journal = new EventRecorder<LockEventData>(noLockEvents(), "Let the application wait between two attempts")
+  const limits = (): LockTimeLimits => setup.limits ?? learnLimits(journal.events, setup)
+  return withRunContext({ setup, journal }, order, async (base) => {
+    const ensemble = await startEnsemble({ servers: setup.zookeeper, set: chooseSettings(setup) })
+    base.defer(() => Promise.all([base.clock.stop(), ensemble.stop()]))
+    const placeholders = { ...base.placeholders, zookeeper: ensemble.connectString }
+    return runInContext({ ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits }, order)
+  })
+}

@@ -1,0 +1,194 @@
+import type { Moment, ZooKeeperRequest } from "../../../../serve/index.ts"
+import { hasPassed } from "../../core/finished-run.ts"
+import { tickSeconds, waitUntil } from "../../core/run-context.ts"
+import type { SupervisedInstance } from "../../core/supervisor.ts"
+import type { LockEventData } from "../judge/events.ts"
+import type { LockVerdict } from "../judge/verdict.ts"
+import type { LockFault } from "../types.ts"
+import { LockContenders } from "./contenders.ts"
+import type { LockRunContext } from "./context.ts"
+import { lockEffects } from "./effects.ts"
+import { SessionObserver } from "./sessions.ts"
+
+/** A run without faults waits for so many reports, which show the application's pace. */
+const reportsMin = 5
+/** If timers are later than this, so are responses, and clients begin to time out. */
+const lagSeconds = 0.5
+/** Judging takes time in proportion to the events, and the servers share this thread. So the pause between verdicts grows. */
+const eventsPerPauseSecond = 10_000
+/** Instance 1 may not lead while it is alone, so its head start has a limit. */
+const headStartSeconds = (session: number): number => Math.min(10, 2 * session)
+/** How long to watch a run without faults: longer than a short session timeout, but bounded to keep the check quick. */
+const calibrationSeconds = (session: number): number => Math.min(6, 1.5 * session)
+/** The shortest time to watch before and after each fault, so that the instances can settle into their roles. */
+const settleSeconds = (session: number): number => session / 4
+
+/** Runs the application under a plan, and records what happens in the journal. */
+export class LockRunner {
+  readonly #context: LockRunContext
+  readonly #contenders: LockContenders
+  readonly #sessions: SessionObserver
+  readonly #judge: () => LockVerdict
+  /** The faults that are still to come. */
+  readonly #plan: LockFault[]
+  readonly #hasFaults: boolean
+  /** The instances that have reported since their newest node. A release and a failed attempt may send the same request. */
+  readonly #haveLed = new Set<string>()
+  /** The requests that have matched the trigger of the next fault. */
+  #matches = 0
+  /** Since when a report may trigger the next fault. */
+  #armedAt = Number.POSITIVE_INFINITY
+  #isOpen = false
+  #isOver = false
+
+  constructor(context: LockRunContext, plan: readonly LockFault[], judge: () => LockVerdict) {
+    const shouldStop = (): boolean => this.#isOver || context.setup.shouldStop?.() === true
+    this.#context = { ...context, setup: { ...context.setup, shouldStop } }
+    this.#contenders = new LockContenders(this.#context, (report) => this.#seeReport(report))
+    this.#sessions = new SessionObserver(this.#context, this.#contenders)
+    this.#judge = judge
+    this.#plan = [...plan]
+    this.#hasFaults = plan.length > 0
+  }
+
+  /** Ends with the plan, or as soon as the run cannot pass. */
+  async run(): Promise<void> {
+    const { setup, ensemble, journal, clock, fail } = this.#context
+    const unwatch = ensemble.watch((request, moment) => this.#see(request, moment))
+    journal.on("node", ({ instance, isOwned }) => {
+      if (isOwned) this.#haveLed.delete(instance)
+    })
+    const end = (): void => {
+      this.#isOver = true
+    }
+    this.#followPlan().then(end, fail)
+    while (!setup.shouldStop?.()) {
+      const eventCount = journal.events.report.length + journal.events.node.length
+      const due = journal.now + 2 * tickSeconds + eventCount / eventsPerPauseSecond
+      await clock.sleep(1000 * (due - journal.now))
+      if (journal.now - due > lagSeconds) journal.add("lag", { seconds: journal.now - due })
+      this.#sessions.read()
+      const verdict = this.#judge()
+      this.#isOpen = verdict.isOpen
+      if (!hasPassed(verdict)) end()
+    }
+    end()
+    unwatch()
+  }
+
+  async #followPlan(): Promise<void> {
+    const { setup, journal, limits } = this.#context
+    const { fault, recovery } = journal.events
+    await this.#start()
+    while (!setup.shouldStop?.()) {
+      await waitUntil(this.#context, () => recovery.length === fault.length)
+      const next = this.#plan[0]
+      const left = this.#plan.length
+      const hasFired = (): boolean => this.#plan.length < left
+      await this.#sessions.untilRestored()
+      if (!hasFired()) await this.#observe(hasFired)
+      if (next === undefined) return
+      if (!next.at && !hasFired()) this.#armedAt = journal.now
+      const seconds = next.at && limits().session + 2 * limits().turn
+      if (!(await waitUntil(this.#context, hasFired, seconds))) this.#skip("its request did not come")
+    }
+  }
+
+  /** Instance 1 gets a head start, so that the roles are the same in each run. */
+  async #start(): Promise<void> {
+    const { setup, journal, limits } = this.#context
+    const { report, fault } = journal.events
+    await this.#contenders.join(1)
+    await waitUntil(this.#context, () => report.length + fault.length > 0, headStartSeconds(limits().session))
+    await Promise.all(Array.from({ length: setup.instances - 1 }, (_, index) => this.#contenders.join(index + 2)))
+  }
+
+  /** Waits for a report so late that a blocked queue or a second leader would have shown. */
+  async #observe(isInterrupted: () => boolean): Promise<void> {
+    const { journal, limits } = this.#context
+    const { report, fault } = journal.events
+    const { session, gap, turn, overlap, timeout } = limits()
+    const since = journal.now
+    const before = report.length
+    const afterFault = 2 * gap + (this.#contenders.living.length - 1) * turn
+    const seconds = this.#hasFaults
+      ? settleSeconds(session) + (fault.length > 0 ? afterFault : 0)
+      : calibrationSeconds(session)
+    const hasWorked = (): boolean =>
+      (report.at(-1)?.at ?? 0) > since + seconds && (this.#hasFaults || report.length >= before + reportsMin)
+    journal.add("faultsEnded", {})
+    await waitUntil(this.#context, () => isInterrupted() || hasWorked())
+    await waitUntil(this.#context, () => isInterrupted() || !this.#isOpen, overlap + timeout)
+  }
+
+  #seeReport(report: LockEventData["report"]): void {
+    if (this.#isOver) return
+    // An expiry that has caused this report must come before it.
+    this.#sessions.read()
+    const { journal, setup } = this.#context
+    journal.add("report", report)
+    // A fault at the end of a turn would find no work left, so it waits for a new turn.
+    const waitSeconds = this.#haveLed.has(report.instance) ? (setup.limits?.turn ?? 0) : 0
+    this.#haveLed.add(report.instance)
+    if (journal.now >= this.#armedAt + waitSeconds) this.#inject(this.#contenders.named(report.instance))
+  }
+
+  #see(request: ZooKeeperRequest, moment: Moment): void {
+    const { api, path, listener, response } = request
+    const sender = this.#contenders.named(listener)
+    const next = this.#plan[0]
+    if (sender === undefined) return
+    const hasLed = this.#haveLed.has(listener)
+    if (moment === "done" && api !== "ping") {
+      this.#context.journal.add("request", {
+        instance: listener,
+        slot: sender.slot,
+        hasLed,
+        api,
+        path,
+        error: response?.error,
+      })
+      this.#sessions.read()
+    }
+    if (next?.at?.api !== api || next.at.from !== sender.slot) return
+    if (next.at.hasLed !== undefined && next.at.hasLed !== hasLed) return
+    const isBefore = next.kind.endsWith("-request") || next.kind === "remove-instance"
+    if (moment !== (isBefore ? "received" : "done")) return
+    this.#matches += 1
+    if (this.#matches === next.at.count) this.#inject(sender, request)
+  }
+
+  #inject(sender: SupervisedInstance | undefined, request?: ZooKeeperRequest): void {
+    const { journal, fail } = this.#context
+    const fault = this.#plan[0]
+    const contenders = this.#contenders
+    if (fault === undefined || this.#isOver) return
+    const { kind, on = sender?.slot } = fault
+    const leader = journal.events.report.at(-1)?.instance
+    const instance = contenders.living.find(
+      ({ name, slot, status }) => status === "running" && (on === "waiter" ? name !== leader : slot === on),
+    )
+    const effect = instance
+      ? lockEffects[kind]({ ...this.#context, contenders, sessions: this.#sessions, instance, request })
+      : "the instance was not running"
+    if (typeof effect === "string") {
+      this.#skip(effect)
+      return
+    }
+    this.#advance()
+    const trigger = request ? `as ${request.listener} sends ${`${request.api} ${request.path ?? ""}`.trim()}, ` : ""
+    const of = journal.add("fault", { fault, message: trigger + effect.message, lanes: effect.lanes })
+    new Promise((resolve) => resolve(effect.act())).then(() => journal.add("recovery", { of }), fail)
+  }
+
+  #skip(cause: string): void {
+    const fault = this.#advance()
+    if (fault && !this.#isOver) this.#context.journal.add("skip", { fault, cause })
+  }
+
+  #advance(): LockFault | undefined {
+    this.#matches = 0
+    this.#armedAt = Number.POSITIVE_INFINITY
+    return this.#plan.shift()
+  }
+}

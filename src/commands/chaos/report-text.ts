@@ -1,0 +1,118 @@
+import { groupBy } from "../../support/collections.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
+import { descriptionOf, faultLabel } from "./catalogue.ts"
+import type { FailureOf, ReportOf } from "./core/finished-run.ts"
+import type { ApplicationFailure, RunEvidence } from "./types.ts"
+
+/** A report in sentences, for the terminal, a page or an error. */
+export interface ChaosReportText {
+  readonly verdict: string
+  readonly says: string
+  readonly story: readonly string[]
+  readonly remarks: readonly string[]
+}
+
+function formatCounts(title: string, counts: ReportOf["checks"], never: string): readonly string[] {
+  const some = Object.entries(counts).flatMap(([name, count = 0]) =>
+    count > 0 ? `${name} ${formatNumber(count)}` : [],
+  )
+  const none = Object.keys(counts).filter((name) => counts[name] === 0)
+  return [
+    ...(some.length > 0 ? [`${title}: ${some.join(", ")}`] : []),
+    ...(none.length > 0 ? [`${never}: ${none.join(", ")}`] : []),
+  ]
+}
+
+const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
+  ...(excerpt.length > 0 ? ["From the log:", ...excerpt.map((line) => `| ${line}`)] : []),
+  ...(logs ? [`Full log: ${logs}`] : []),
+]
+
+/** The faults that were never injected, by cause. */
+const unfiredLines = ({ unfired = {} }: ReportOf): readonly string[] =>
+  [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(
+    ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
+  )
+
+function describeFailure(failure: FailureOf, effort = ""): ChaosReportText {
+  const { promise: property, story, cure, plan, shrunkFrom, repeats, reruns } = failure
+  const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
+  return {
+    verdict: "✗ violated",
+    says: `${property}. ${descriptionOf(property)}`,
+    story,
+    remarks: [
+      ...(cure ? [`The usual fix: ${cure}`] : []),
+      `Faults: ${faults}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. Reproduced in ${repeats} of ${reruns} reruns.${effort}`,
+      ...logLines(failure),
+    ],
+  }
+}
+
+export const describeEffort = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
+  `${formatCount(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
+
+export function describeChaosReport(report: ReportOf): ChaosReportText {
+  const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired } = report
+  const effort = describeEffort(report)
+  const asides = notes.map((note) => `Note: ${note}`)
+  if (failure) {
+    const words = describeFailure(failure, ` ${effort}.`)
+    return { ...words, remarks: [...words.remarks, ...asides] }
+  }
+  const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
+    count > 0 ? `${faultLabel(kind)} ${count}` : [],
+  )
+  const held = checks["one-leader"] === 0 ? "leads-again, but one-leader was not checked" : "a property"
+  return {
+    verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
+    says: doubts[0] ?? `no run violated ${held}. Random testing is not a proof`,
+    story: [],
+    remarks: [
+      effort,
+      ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
+      ...formatCounts("Checks", checks, "Nothing to check for").map((line) =>
+        line.replace(/for: nothing-lost/, "$& (it is about reported acknowledgements)"),
+      ),
+      ...formatCounts("Outputs", outputs, "Stayed empty"),
+      ...(injected.length > 0
+        ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]
+        : ["Faults injected: none"]),
+      ...asides,
+      ...logLines(report),
+    ],
+  }
+}
+
+export const formatChaosReport = (report: ReportOf, width = 120): readonly string[] => [
+  ...formatLines(describeChaosReport(report), width),
+  ...(report.otherFailures ?? []).flatMap((failure, index) => [
+    "",
+    `Failure ${index + 2}`,
+    ...formatLines(describeFailure(failure), width),
+  ]),
+]
+
+/** A failure as it is first seen. */
+export const formatFirstFailure = ({ promise, story }: ApplicationFailure<string>, width = 120): readonly string[] =>
+  formatLines(
+    {
+      verdict: /catch|again/.test(promise) ? "A run seems stuck" : "A run failed",
+      says: `${promise}. Shrinking and confirming it now`,
+      story,
+      remarks: [],
+    },
+    width,
+  )
+
+function formatLines({ verdict, says, story, remarks }: ChaosReportText, width: number): readonly string[] {
+  const steps = story.flatMap((line, index) =>
+    wrapText(escapeControlCharacters(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
+  )
+  return [
+    ...wrapText(escapeControlCharacters(`${verdict}: ${says}`), width, "", "  "),
+    ...(steps.length > 0 ? ["", ...steps, ""] : []),
+    ...remarks.flatMap((line) => wrapText(escapeControlCharacters(line), width, "  ", "    ")),
+  ]
+}

@@ -1,0 +1,181 @@
+import type { CaughtRequest, Moment } from "../../../serve/index.ts"
+import { tickSeconds, waitUntil } from "../core/run-context.ts"
+import { KafkaSupervisor } from "../instances/supervisor.ts"
+import { decideEnd, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
+import { listUsed, type RunEndReason } from "../judge/events.ts"
+import type { KafkaRunState } from "../judge/run-state.ts"
+import { hasInputSource } from "../judge/specification.ts"
+import { compactionMarker, dependencyTrigger } from "../plans.ts"
+import type { FaultPlan } from "../types.ts"
+import { compactedTopics } from "./compaction.ts"
+import type { KafkaRunContext } from "./context.ts"
+import { produceInputs } from "./feed.ts"
+import { FaultInjector } from "./injector.ts"
+import { runLoad } from "./load.ts"
+import { MemberTracker } from "./members.ts"
+import { InputPacer } from "./pace.ts"
+import { partitionsInUse, partitionsOf } from "./partitions.ts"
+import { openProxy } from "./proxy.ts"
+import { ResultsPoller } from "./results.ts"
+import { TopicReader } from "./topics.ts"
+import { TrafficObserver } from "./traffic.ts"
+
+/** A service may open its port before it starts its consumers. */
+const consumerStartMs = 500
+/** The wait for the first fetches is bounded, because the application may never read some partitions. */
+const firstFetchSeconds = 10
+/** The final read needs a leader for each partition, and an election may still be under way. */
+const electionSeconds = 5
+/** Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts grows. */
+const recordsPerPauseSecond = 5000
+
+type Watcher = (runState: KafkaRunState, now: number) => void
+
+interface RunComponents {
+  readonly supervisor: KafkaSupervisor
+  readonly injector: FaultInjector
+  readonly members: MemberTracker
+  readonly traffic: TrafficObserver
+  readonly topics: TopicReader
+  readonly results: ResultsPoller | undefined
+}
+
+async function createComponents(context: KafkaRunContext, plan: FaultPlan): Promise<RunComponents> {
+  const { setup, cluster } = context
+  let injector: FaultInjector | undefined
+  const proxies = []
+  for (const [index, target] of setup.proxy.entries())
+    proxies.push(
+      await openProxy(context, target, (exchange) => injector?.seeExchange(dependencyTrigger(index), exchange)),
+    )
+  const supervisor = new KafkaSupervisor(context, proxies, async (instance, id) => injector?.work(instance, id))
+  const topics = new TopicReader(context)
+  injector = new FaultInjector(context, supervisor, topics, plan)
+  const results = setup.results === undefined ? undefined : new ResultsPoller(context, setup.results)
+  return {
+    supervisor,
+    injector,
+    results,
+    members: new MemberTracker(cluster),
+    traffic: new TrafficObserver(context),
+    topics,
+  }
+}
+
+function observeRequest(
+  { supervisor, injector, members, traffic, topics }: RunComponents,
+  request: CaughtRequest,
+  moment: Moment,
+): void {
+  const instance = members.ownerOf(request) ?? supervisor.senderOf(request)
+  if (instance === undefined) return
+  supervisor.see(instance, request)
+  if (moment !== "received") {
+    members.see(instance, request)
+    traffic.see(instance, request)
+  }
+  if (moment === "done" && /Produce$|EndTxn/.test(request.api)) topics.read(instance.name, request.broker)
+  if (moment === "received" && request.api === "DeleteRecords") topics.read()
+  if (instance.holds.size === 0) injector.seeRequest(instance, request, moment)
+  if (moment !== "appended") instance.holds.forEach(request.hold)
+}
+
+/** A consumer that starts at `latest` must have its positions before the first input. */
+async function waitUntilReady(
+  context: KafkaRunContext,
+  { supervisor, traffic: { fetched } }: RunComponents,
+): Promise<void> {
+  const { setup, cluster, journal, clock } = context
+  const fetches = (topics: readonly string[]): readonly boolean[] =>
+    partitionsOf(cluster)
+      .filter(({ topic }) => topics.includes(topic))
+      .map(({ topic, index }) => fetched.has(`${topic}-${index}`))
+  if (setup.input.length > 0) await waitUntil(context, () => fetches(setup.input).some(Boolean))
+  else {
+    await waitUntil(context, () => supervisor.living.some(({ isAtWork }) => isAtWork))
+    await clock.sleep(consumerStartMs)
+    await waitUntil(
+      context,
+      () => fetched.size > 0 || !listUsed(journal.events, "trigger").includes("FindCoordinator"),
+      firstFetchSeconds,
+    )
+  }
+  await waitUntil(
+    context,
+    () => fetches([...setup.input, ...listUsed(journal.events, "commits")]).every(Boolean),
+    firstFetchSeconds,
+  )
+}
+
+async function supplyInputs(context: KafkaRunContext, parts: RunComponents): Promise<void> {
+  const { setup, journal } = context
+  await waitUntilReady(context, parts)
+  if (journal.isOver || setup.shouldStop?.()) return
+  await parts.results?.begin()
+  const pace = new InputPacer(context, parts.injector)
+  const isCutShort = await (setup.load === undefined
+    ? produceInputs(context, pace, setup.records).then(() => false)
+    : runLoad(context, pace, setup.load))
+  if (!journal.isOver) journal.add("inputEnded", { isCutShort })
+}
+
+async function waitForEnd(
+  { setup, journal, clock }: KafkaRunContext,
+  { injector, members, traffic, topics }: RunComponents,
+  watch: Watcher,
+): Promise<RunEndReason> {
+  const { input, output } = journal.events
+  for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
+    injector.tick(tickSeconds)
+    members.expireAbsent()
+    traffic.readCommits()
+    topics.read()
+    if (journal.now < judgeAt) continue
+    const { now, runState } = journal
+    const ending = decideEnd(runState, now)
+    if (ending) return ending
+    watch(runState, now)
+    if (mayAwaitTimeouts(runState, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
+    judgeAt = journal.now + (input.length + output.length) / recordsPerPauseSecond
+  }
+  return "stopped"
+}
+
+async function finish(
+  context: KafkaRunContext,
+  { supervisor, results, topics }: RunComponents,
+  ending: RunEndReason,
+): Promise<void> {
+  const { setup, journal, cluster } = context
+  journal.add("end", { ending })
+  // A graceful shutdown gives the application a last chance to write what it holds.
+  const stop = (): Promise<void> =>
+    supervisor.close(ending === "drained" || (ending === "caught-up" && !hasInputSource(setup)))
+  await (results?.finish(stop) ?? stop())
+  if (!(await waitUntil(context, () => partitionsInUse(context).every(({ leader }) => leader), electionSeconds)))
+    journal.add("harnessError", {
+      message: "a partition had no leader at the end of a run. Give its topic more replicas with --topic",
+    })
+  cluster.expire(({ kind }) => kind === "transaction")
+  topics.finish()
+  if (compactedTopics(context).length > 0) journal.use("trigger", compactionMarker)
+}
+
+/** Runs the application under a plan, and records what happens in the journal. It judges nothing. */
+export async function runApplication(context: KafkaRunContext, plan: FaultPlan, watch: Watcher): Promise<void> {
+  const { setup, cluster, fail } = context
+  const parts = await createComponents(context, plan)
+  // Faults must spare the replicas of the internal topics, so these exist from the start.
+  for (const of of ["groups", "transactions"] as const) cluster.coordinatorOf(of)
+  cluster.watch((request, moment) => {
+    try {
+      observeRequest(parts, request, moment)
+    } catch (error) {
+      fail(error)
+    }
+  })
+  if (!hasInputSource(setup)) await parts.results?.begin()
+  await parts.supervisor.start()
+  if (hasInputSource(setup)) supplyInputs(context, parts).catch(fail)
+  await finish(context, parts, await waitForEnd(context, parts, watch))
+}

@@ -1,0 +1,117 @@
+import { startCluster } from "../../../serve/index.ts"
+import { formatCount } from "../../../support/text.ts"
+import type { FinishedRun, PlanRunRequest } from "../core/finished-run.ts"
+import type { RunLog } from "../core/log.ts"
+import { type ChaosRunContext, withRunContext } from "../core/run-context.ts"
+import { runBeforeRun } from "../core/shell.ts"
+import { asStalled } from "../judge/ending.ts"
+import type { KafkaEventKind, KafkaRunEvent } from "../judge/events.ts"
+import type { KafkaRunState } from "../judge/run-state.ts"
+import { hasInputSource } from "../judge/specification.ts"
+import { decideVerdict, type KafkaRunVerdict } from "../judge/verdict.ts"
+import type { FaultPlan } from "../types.ts"
+import { withoutCleaning } from "./compaction.ts"
+import type { KafkaRunContext, KafkaRunSetup } from "./context.ts"
+import { KafkaRunJournal } from "./journal.ts"
+import { runApplication } from "./run-application.ts"
+
+/** A run that has ended, with its verdict. */
+export interface FinishedKafkaRun extends KafkaRunVerdict, Pick<FinishedRun, "skipped" | "log"> {
+  readonly plan: FaultPlan
+  readonly fired: FaultPlan
+  readonly runState: KafkaRunState
+  readonly brokers: number
+}
+
+/** Applications may shorten their own timers, which makes runs quicker. */
+const quickSettings = { "group.min.session.timeout.ms": 100, "replica.lag.time.max.ms": 500 }
+
+async function createContext(
+  base: ChaosRunContext,
+  setup: KafkaRunSetup,
+  journal: KafkaRunJournal,
+): Promise<KafkaRunContext> {
+  const { brokers, port, kafka, input, output, deadLetter } = setup
+  const topics = {
+    ...Object.fromEntries([...input, ...output, ...deadLetter].map((topic) => [topic, 3])),
+    ...setup.topics,
+  }
+  const set = { ...quickSettings, ...setup.set, ...withoutCleaning }
+  const cluster = await startCluster({ brokers, port, kafka, topics, set })
+  // The run's timers must not act on a cluster that is stopping.
+  base.defer(() => Promise.all([base.clock.stop(), cluster.stop()]))
+  logEvents(journal, base.log)
+  return {
+    ...base,
+    setup,
+    journal,
+    cluster,
+    placeholders: { ...base.placeholders, brokers: cluster.brokers, proxies: setup.proxy },
+  }
+}
+
+async function runInContext(
+  context: KafkaRunContext,
+  { plan, onStep, onStall }: PlanRunRequest<FinishedKafkaRun>,
+): Promise<FinishedKafkaRun> {
+  const { journal, log, cluster } = context
+  await runBeforeRun(context)
+  function evaluate(runState: KafkaRunState): FinishedKafkaRun {
+    const fired = runState.events.fault.map(({ fault }) => fault)
+    return {
+      ...decideVerdict(runState),
+      runState,
+      plan,
+      fired,
+      skipped: runState.events.skip,
+      log,
+      brokers: cluster.brokers.length,
+    }
+  }
+  let stalled: KafkaRunState | undefined
+  await runApplication(context, plan, (runState, now) => {
+    onStep(describeProgress(runState))
+    if (stalled || !onStall) return
+    stalled = asStalled(runState, now)
+    if (stalled) onStall(evaluate(stalled))
+  })
+  journal.seal()
+  return evaluate(journal.runState)
+}
+
+/** Runs one plan on a new cluster. */
+export function runKafkaPlan(given: KafkaRunSetup, order: PlanRunRequest<FinishedKafkaRun>): Promise<FinishedKafkaRun> {
+  const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * order.index }
+  const journal = new KafkaRunJournal(setup)
+  return withRunContext({ setup, journal }, order, async (base) =>
+    runInContext(await createContext(base, { ...setup, ...base.setup }, journal), order),
+  )
+}
+
+/** Writes the main events into the log file, between the application's own lines. */
+function logEvents(journal: KafkaRunJournal, log: RunLog): void {
+  const logEach = <Kind extends KafkaEventKind>(
+    kind: Kind,
+    describe: (event: KafkaRunEvent<Kind>) => string | undefined,
+  ): void =>
+    journal.on(kind, (event) => {
+      const line = describe(event)
+      if (line) log.write("quorate", line)
+    })
+  logEach("input", ({ id, topic, place, message: describe }) => {
+    if (place) return `input ${id} is at offset ${place.offset} of ${place.partition}`
+    return topic ? undefined : describe
+  })
+  logEach("commit", ({ to, partition }) => `offset ${to} of ${partition} is committed`)
+  logEach("fault", ({ message: describe, fault }) => `fault: ${describe ?? fault.kind}`)
+  logEach("end", ({ ending }) => `the run is over (${ending}), and its instances are stopped`)
+}
+
+/** What a run is doing, for the progress line. */
+function describeProgress({ events, spec, inputs, stored, missing: [gap] }: KafkaRunState): string {
+  if (events.up.length === 0) return `waiting up to ${spec.startTimeout} s for the application to connect`
+  if (hasInputSource(spec) && inputs.length === 0) return "the application is starting"
+  if (events.inputEnded.length > 0)
+    return `waiting for ${gap && spec.expect !== "baseline" ? gap.input.id : "the last outputs"}`
+  return `${formatCount(events.fault.length, "fault")}, ${formatCount(stored.length, "output")}`
+}

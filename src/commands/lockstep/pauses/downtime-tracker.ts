@@ -1,0 +1,28 @@
+import type { ServerEvent } from "../recording/recording.ts"
+
+/** Measures for how long brokers are paused or dead. */
+export class DowntimeTracker {
+  readonly #now: () => number
+  readonly #since = new Map<number, number>()
+  #endedMs = 0
+
+  constructor(now: () => number) {
+    this.#now = now
+  }
+
+  get longestMs(): number {
+    return Math.max(this.#endedMs, ...[...this.#since.values()].map((since) => this.#now() - since))
+  }
+
+  note({ is, id }: Pick<ServerEvent, "is" | "id">): void {
+    if (is === "resume") {
+      this.#endedMs = this.longestMs
+      this.#since.delete(id)
+    } else if ((is === "pause" || is === "kill") && !this.#since.has(id)) this.#since.set(id, this.#now())
+  }
+
+  clear(): void {
+    this.#since.clear()
+    this.#endedMs = 0
+  }
+}

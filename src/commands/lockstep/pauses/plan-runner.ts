@@ -1,0 +1,171 @@
+import { HistoryRecorder } from "../../../wire/recorder/history.ts"
+import { produceTimeoutMs, responseTimeoutMs } from "../real/ask.ts"
+import { InconclusiveRoundError } from "../real/errors.ts"
+import { type ObservedCluster, RealCluster } from "../real/real-cluster.ts"
+import type { ServerStatus } from "../real/runnable.ts"
+import { lagDetectionFactor, type RealClusterOptions, sessionMsOf } from "../real/settings.ts"
+import type { LockstepMove, RecordedRound, ServerEvent } from "../recording/recording.ts"
+import { findDeviations } from "../reproduce/expectation.ts"
+import { type PlannedMove, type ReproductionPlan, type ReproductionRound, stillOpen } from "../reproduce/plan.ts"
+import { DowntimeTracker } from "./downtime-tracker.ts"
+import { type ClusterTimeouts, computeTimeouts } from "./times.ts"
+import { RecordWriter } from "./writer.ts"
+
+/** How a plan is played. */
+export interface PlanRunnerOptions extends RealClusterOptions {
+  /** How many times longer than usual the sessions are. */
+  readonly room?: number
+  /** Gets the writes and their answers. */
+  readonly history?: HistoryRecorder
+}
+
+/** A cluster that differs from the model and stands still for so long will not agree later. In milliseconds. */
+const stuckMs = 8000
+
+/** An open write outlasts each run. */
+const openMs = 3_600_000
+
+/** A pause that has used this share of the allowed lag may have been noticed, so a difference after it proves nothing. */
+const noticedLagShare = 0.9
+
+/** Runs a plan on real servers. A cluster does not settle during a pause, so then it waits for the expected state. */
+export class PlanRunner {
+  readonly cluster: RealCluster
+  readonly #times: ClusterTimeouts | undefined
+  readonly #writer: RecordWriter
+  readonly #silences = new DowntimeTracker(() => performance.now())
+  /** The brokers that began to stop during a pause. They may have to wait for its end. */
+  readonly #stops = new Map<number, Promise<void>>()
+  #topics: RecordedRound["topics"]
+
+  private constructor(cluster: RealCluster, times: ClusterTimeouts | undefined, history: HistoryRecorder) {
+    this.cluster = cluster
+    this.#times = times
+    this.#writer = new RecordWriter({ connect: (broker) => cluster.kafka.connect(broker, responseTimeoutMs) }, history)
+  }
+
+  static async start(
+    { cluster, plannedMoves }: Pick<ReproductionPlan, "cluster" | "plannedMoves">,
+    options: PlanRunnerOptions = {},
+  ): Promise<PlanRunner> {
+    const { room = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
+    const times = computeTimeouts(plannedMoves, room)
+    const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
+    const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)
+    return new PlanRunner(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
+  }
+
+  /** Throws `InconclusiveRoundError` if the result says nothing about Kafka. */
+  async play(plannedMove: PlannedMove): Promise<ReproductionRound> {
+    const round = plannedMove.isInPause ? await this.#inPause(plannedMove) : await this.#untilSettled(plannedMove)
+    this.#topics = round.topics ?? this.#topics
+    this.#writer.take([...Object.keys(round.late ?? {}).map(Number), ...completedRecords(round)])
+    return round
+  }
+
+  /** Ends all pauses, starts all brokers that are down, and waits for rest. */
+  async heal(): Promise<void> {
+    await this.#actOnAll("paused", "resume")
+    await this.#stopped()
+    await this.#actOnAll("down", "start")
+    this.#topics = (await this.cluster.rest()).topics
+  }
+
+  async #actOnAll(status: ServerStatus, is: ServerEvent["is"]): Promise<void> {
+    for (const [index, one] of this.cluster.statuses.broker.entries())
+      if (one === status) await this.cluster.act({ is, role: "broker", id: index + 1 })
+  }
+
+  async close(): Promise<void> {
+    this.#writer.close()
+    await this.cluster.close()
+  }
+
+  async #untilSettled({ move }: PlannedMove): Promise<ReproductionRound> {
+    if (this.#silences.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
+    this.#silences.clear()
+    const isResume = move.server?.is === "resume"
+    if (!isResume) await this.#stopped()
+    const written = this.#write(move, produceTimeoutMs)
+    if (written === undefined && !isResume) return this.#withResponses(await this.cluster.play(move))
+    if (move.server !== undefined) await this.cluster.act(move.server)
+    await Promise.all([written, this.#stopped()])
+    return this.#withResponses({ ...move, ...(await this.cluster.rest()) })
+  }
+
+  async #stopped(): Promise<void> {
+    await Promise.all(this.#stops.values())
+    this.#stops.clear()
+  }
+
+  async #inPause({ move, expected, timer }: PlannedMove): Promise<ReproductionRound> {
+    const begun = await this.#begin(move)
+    if (!this.cluster.statuses.broker.includes("up")) return this.#withResponses(begun)
+    const roundWith = (observed: ObservedCluster): ReproductionRound =>
+      this.#withResponses({ ...begun, ...this.#visible(observed) })
+    const missing = (observed: ObservedCluster): readonly string[] =>
+      expected === undefined ? [] : findDeviations(roundWith(observed), expected).flatMap(({ fields }) => fields)
+    const { sessionMs = 0, lagMs = sessionMs } = this.#times ?? {}
+    const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : lagDetectionFactor * lagMs))
+    const differs = missing(observed).length > 0
+    if (timer !== undefined) this.#silences.clear()
+    if (differs && this.#silences.longestMs - stuckMs > noticedLagShare * lagMs) throw overlongPause()
+    return roundWith(observed)
+  }
+
+  /** Waits neither for the end of a stop, nor for the response to a write. */
+  async #begin(move: LockstepMove): Promise<RecordedRound> {
+    if (move.server !== undefined) await this.#signal(move.server)
+    else if (this.#write(move, openMs) === undefined)
+      return { ...move, answers: await this.cluster.send(move.requests) }
+    return move
+  }
+
+  async #signal(event: ServerEvent): Promise<void> {
+    this.#silences.note(event)
+    if (event.is === "stop") {
+      this.#stops.set(event.id, this.cluster.stopInTime(event.id))
+      return
+    }
+    if (event.is.startsWith("start")) await this.#stops.get(event.id)
+    if (event.is !== "resume") this.#stops.delete(event.id)
+    await this.cluster.act(event)
+  }
+
+  /** Undefined unless the move is a write to a leader that is up. */
+  #write({ requests = {} }: LockstepMove, waitMs: number): Promise<void> | undefined {
+    const [topic = "", write] = Object.entries(requests)[0] ?? []
+    if (write?.is !== "write") return undefined
+    const { partition = 0 } = write
+    const leader = this.#topics?.[topic]?.[partition]?.leader ?? 0
+    if (this.cluster.statuses.broker[leader - 1] !== "up") return undefined
+    return this.#writer.send(leader, `${topic}-${partition}`, write, waitMs)
+  }
+
+  /** Adds the response to the round's own write, and those to earlier ones. */
+  #withResponses(round: RecordedRound): ReproductionRound {
+    const late = new Map(this.#writer.answers)
+    const [topic = "", write] = Object.entries(round.requests ?? {})[0] ?? []
+    const own = write?.is === "write" && { answers: { [topic]: late.get(write.record) ?? stillOpen } }
+    if (write?.is === "write") late.delete(write.record)
+    return { ...own, ...round, ...(late.size > 0 && { late: Object.fromEntries(late) }) }
+  }
+
+  /** Nobody can say when a broker that stops is gone, so its logs are not compared. */
+  #visible({ topics = {}, ...others }: ObservedCluster): ObservedCluster {
+    const running = ([broker]: readonly [string, unknown]): boolean => !this.#stops.has(Number(broker))
+    const shown = Object.entries(topics).map(([topic, views]) => [
+      topic,
+      views.map((view) => ({ ...view, logs: Object.fromEntries(Object.entries(view.logs).filter(running)) })),
+    ])
+    return { ...others, topics: Object.fromEntries(shown) }
+  }
+}
+
+const overlongPause = (): InconclusiveRoundError =>
+  new InconclusiveRoundError("disturbed", "a pause took so long that the cluster noticed it.")
+
+const completedRecords = ({ requests = {}, answers = {} }: RecordedRound): readonly number[] =>
+  Object.entries(requests).flatMap(([topic, request]) =>
+    request.is === "write" && answers[topic] !== stillOpen ? [request.record] : [],
+  )

@@ -1,0 +1,61 @@
+import type { ClusterShape, LockstepMove, ServerEvent } from "../recording/recording.ts"
+
+export type ServerStatus = "up" | "paused" | "down"
+
+/** The status of each server. The first of a role has the id 1. */
+export type ServerStatuses = { readonly [role in ServerEvent["role"]]: readonly ServerStatus[] }
+
+const preconditions: { readonly [is in ServerEvent["is"]]: readonly ServerStatus[] } = {
+  kill: ["up", "paused"],
+  stop: ["up"],
+  pause: ["up"],
+  resume: ["paused"],
+  start: ["down"],
+  "start-empty": ["down"],
+}
+
+/** The ids of the servers that run and are not paused. */
+export const upOf = (statuses: readonly ServerStatus[]): readonly number[] =>
+  statuses.flatMap((status, index) => (status === "up" ? [index + 1] : []))
+
+export const hasQuorum = ({ quorum }: ServerStatuses): boolean => upOf(quorum).length > quorum.length / 2
+
+/** Whether anybody can describe the topics. With KRaft, only a broker can. */
+export const canDescribe = (statuses: ServerStatuses, mode: ClusterShape["mode"]): boolean =>
+  hasQuorum(statuses) && (mode === "zookeeper" || statuses.broker.includes("up"))
+
+export function statusAfter({ is }: ServerEvent): ServerStatus {
+  if (is === "kill" || is === "stop") return "down"
+  return is === "pause" ? "paused" : "up"
+}
+
+/** The status of each server after some moves. At first all are up. */
+export function statusesAfter({ brokers, quorum }: ClusterShape, moves: readonly LockstepMove[]): ServerStatuses {
+  const statuses = { broker: Array<ServerStatus>(brokers).fill("up"), quorum: Array<ServerStatus>(quorum).fill("up") }
+  for (const { server } of moves) if (server !== undefined) statuses[server.role][server.id - 1] = statusAfter(server)
+  return statuses
+}
+
+/** Why an event makes no sense for its server. Undefined if it does. */
+export function whyImpossible(statuses: ServerStatuses, { is, role, id }: ServerEvent): string | undefined {
+  const status = statuses[role][id - 1]
+  const server = role === "broker" ? `broker ${id}` : `server ${id} of the quorum`
+  if (status === undefined) return `there is no ${server}`
+  return preconditions[is].includes(status) ? undefined : `${server} is ${status}`
+}
+
+/** Why a move cannot be played in lockstep: it would hang, or a race would decide it. Undefined if it can be played. */
+export function whyUnrunnable(statuses: ServerStatuses, { server, requests }: LockstepMove): string | undefined {
+  if (server !== undefined) return whyImpossible(statuses, server) ?? whyNeverSettles(statuses, server)
+  if (Object.values(requests).every(({ is }) => is === "write")) return undefined
+  if (!hasQuorum(statuses)) return "without a quorum, an admin request waits and may take effect later"
+  return statuses.broker.includes("up") ? undefined : "no broker is up to take an admin request"
+}
+
+function whyNeverSettles(statuses: ServerStatuses, { is, role, id }: ServerEvent): string | undefined {
+  if (role === "broker")
+    return is === "kill" || hasQuorum(statuses) ? undefined : `without a quorum, the ${is} of a broker does not finish`
+  if (hasQuorum({ ...statuses, quorum: statuses.quorum.with(id - 1, "down") })) return undefined
+  if (is === "pause") return "after a pause of the whole quorum, its timers race with the heartbeats of the brokers"
+  return is === "start-empty" ? "without a quorum of other servers, an empty disk can lose all metadata" : undefined
+}

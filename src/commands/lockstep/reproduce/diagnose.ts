@@ -1,0 +1,68 @@
+import { heal, runFairly } from "../../../engine/healing.ts"
+import { replay, type Step } from "../../../engine/index.ts"
+import { applyStep, initialState } from "../../../engine/walk.ts"
+import { withValue } from "../../../formats/spec/profiled-config.ts"
+import { checkPropertyAt } from "../../../formats/trace/judge.ts"
+import type { Trace } from "../../../formats/trace/read.ts"
+import { formatTraceStep } from "../../../formats/trace/steps.ts"
+import { findExternalEvents } from "./events.ts"
+import { newObstacle, type ReproductionObstacle } from "./plan.ts"
+import type { ConfigDifference } from "./release-model.ts"
+
+const stepsMax = 2_000
+
+/** Whether the property is violated at rest, if the steps run as written up to `exact`, and from then on with rest after each event. */
+function violatesWhenSettled(
+  { model, property }: Pick<Trace, "model" | "property">,
+  steps: readonly Step[],
+  exact: number,
+): boolean {
+  const protocol = model.actions.filter(({ kind }) => kind === "protocol")
+  const rest = (from: object): object => runFairly(protocol, from, stepsMax).state
+  const start = initialState(model)
+  let state = rest(replay(model, steps.slice(0, exact)).states.at(-1) ?? start)
+  if (checkPropertyAt(property, state, start, steps[exact - 1]) !== null) return true
+  for (const event of findExternalEvents({ model }, steps.slice(exact))) {
+    const before = state
+    state = rest(applyStep(model, before, event) ?? before)
+    if (checkPropertyAt(property, state, before, event) !== null) return true
+  }
+  return property.kind === "afterHealing" && property.broken(heal(model, state, stepsMax, property).state) !== null
+}
+
+/** The step of a trace that needs exact timing. Undefined if the violation stays with rest after each event. */
+export function findTimingObstacle(trace: Trace, length: number): ReproductionObstacle | undefined {
+  const steps = trace.data.steps.slice(0, length)
+  const { name, kind } = trace.property
+  if (violatesWhenSettled(trace, steps, 0)) return undefined
+  if (!violatesWhenSettled(trace, steps, length))
+    return newObstacle(
+      length === 0 ? null : length,
+      kind === "afterHealing"
+        ? `${name} is violated only if the messages after the last step arrive in a certain order.`
+        : `${name} is violated only for a moment. The violation is gone once the cluster has settled.`,
+    )
+  let gone = 0
+  let shown = length
+  while (shown - gone > 1) {
+    const middle = (gone + shown) >> 1
+    if (violatesWhenSettled(trace, steps, middle)) shown = middle
+    else gone = middle
+  }
+  const step = formatTraceStep(steps[gone] as Step)
+  return newObstacle(
+    shown,
+    `${step} needs exact timing. If the cluster settles before that step, ${name} is not violated.`,
+  )
+}
+
+/** The configuration differences that the violation depends on: it is gone if any one of them has its real value. */
+export const findNeededDifferences = (
+  trace: Trace,
+  length: number,
+  all: readonly ConfigDifference[],
+): readonly ConfigDifference[] =>
+  all.filter(({ id, inCluster }) => {
+    const model = trace.system.model(withValue(trace.config, id.split("."), inCluster))
+    return !violatesWhenSettled({ model, property: trace.property }, trace.data.steps.slice(0, length), 0)
+  })

@@ -1,0 +1,60 @@
+import { sameData } from "../../../engine/data.ts"
+import type { RecordedRound } from "../recording/recording.ts"
+import { findDeviations, type TopicDeviation } from "./expectation.ts"
+import {
+  newObstacle,
+  type PlannedMove,
+  type ReproductionObstacle,
+  type ReproductionPlan,
+  type ReproductionRound,
+} from "./plan.ts"
+
+/** The three outcomes of running a trace on real servers. */
+export type ReproductionResult =
+  | { readonly answer: "reproduced"; readonly shown: string }
+  | { readonly answer: "differs"; readonly plannedMove: PlannedMove; readonly deviations: readonly TopicDeviation[] }
+  | ReproductionObstacle
+
+/** A cue, and what the real cluster made of it. */
+export interface ExecutedMove {
+  readonly plannedMove: PlannedMove
+  readonly round: ReproductionRound
+}
+
+/** Plays the cues of a plan, and compares after each. `onRound` sees every round, also one that differs. */
+export async function runPlan(
+  plan: ReproductionPlan,
+  runMove: (plannedMove: PlannedMove) => Promise<RecordedRound>,
+  onRound: (played: ExecutedMove) => void,
+): Promise<ReproductionResult> {
+  const rounds: RecordedRound[] = []
+  let { plannedMoves } = plan
+  for (let plannedMove = plannedMoves[0]; plannedMove !== undefined; plannedMove = plannedMoves[rounds.length]) {
+    const round = await runMove(plannedMove)
+    rounds.push(round)
+    onRound({ plannedMove, round })
+    const found = deviationsAt(plannedMove, round)
+    if (found.length === 0) continue
+    const others = plan.along?.(rounds)
+    if (others === undefined || !agreeWith(others, rounds)) return { answer: "differs", plannedMove, deviations: found }
+    plannedMoves = others
+  }
+  const shown = plan.symptom(rounds)
+  if (shown !== null) return { answer: "reproduced", shown }
+  return newObstacle(
+    plannedMoves.at(-1)?.step ?? null,
+    "No server could describe the real cluster after the last event.",
+  )
+}
+
+const deviationsAt = ({ expected }: PlannedMove, round: RecordedRound): readonly TopicDeviation[] =>
+  expected === undefined ? [] : findDeviations(round, expected)
+
+const isSameMove = ({ move }: PlannedMove, round: RecordedRound): boolean =>
+  sameData(move.server ?? move.requests, round.server ?? round.requests)
+
+const agreeWith = (plannedMoves: readonly PlannedMove[], rounds: readonly RecordedRound[]): boolean =>
+  rounds.every((round, index) => {
+    const plannedMove = plannedMoves[index]
+    return plannedMove !== undefined && isSameMove(plannedMove, round) && deviationsAt(plannedMove, round).length === 0
+  })

@@ -1,0 +1,139 @@
+import { replicaName } from "../../model/broker/index.ts"
+import { isUp } from "../../model/broker/liveness.ts"
+import { traitsOf } from "./placements.ts"
+import { partition } from "./runs/one-partition.ts"
+import { acknowledgedRecords, findLostRecord, storedPartition } from "./runs/records.ts"
+import { applyIncident, type Incident, locateQuorum, modelIds, type PartitionRun } from "./runs/run.ts"
+import type { SurvivalEvent } from "./runs/timeline-event.ts"
+
+/** The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does. */
+export interface LossTimelines {
+  readonly withDisks?: readonly SurvivalEvent[]
+  readonly withoutDisk?: readonly SurvivalEvent[]
+}
+
+interface Node {
+  readonly run: PartitionRun
+  readonly hasWritten: boolean
+  readonly hasLostDisk: boolean
+}
+
+/** Whether an acknowledged record is gone. */
+export const hasLost = ({ driver, situation, hasLostMetadata }: PartitionRun): boolean =>
+  findLostRecord(driver, situation) !== undefined || (hasLostMetadata && acknowledgedRecords(situation).length > 0)
+
+/**
+ * Tries every order of one incident, then every order of two, and so on, with at most one write and one failed disk. So no shorter
+ * order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted. A test compares the
+ * results with those that it gets without `takesShortcuts`.
+ */
+export function findShortestLosses(
+  start: PartitionRun,
+  incidents: readonly Incident[],
+  most: Readonly<Record<keyof LossTimelines, number>>,
+  takesShortcuts = true,
+): LossTimelines {
+  const known = new Set<string>()
+  // Without a quorum, a broker can come back empty and still be in the ISR.
+  const isOrderly =
+    takesShortcuts &&
+    locateQuorum(start) === "outside" &&
+    start.replicas.every(({ seat, unknownSeats }) => (seat ?? unknownSeats) === undefined)
+  // An unclean election goes by the order of the replicas.
+  const isSymmetric = isOrderly && !start.placement.uncleanElection
+  const limits = { ...most }
+  let found: LossTimelines = {}
+  let nodes: readonly Node[] = [{ run: start, hasWritten: false, hasLostDisk: false }]
+  for (let length = 1; nodes.length > 0; length += 1)
+    nodes = nodes.flatMap((node) =>
+      (isSymmetric ? dropSymmetric(node.run, incidents) : incidents).flatMap((incident) => {
+        const kind = node.hasLostDisk || incident.losesDisk ? "withoutDisk" : "withDisks"
+        const left = Math.max(limits[kind], limits.withoutDisk) - length
+        if (left < (isOrderly ? countIncidentsNeeded(node.run, incident) : 0) || !canLose(node, incident, left))
+          return []
+        const run = applyIncident(node.run, incident)
+        if (run === undefined) return []
+        const reached = {
+          run,
+          hasWritten: node.hasWritten || incident.does === "write",
+          hasLostDisk: kind === "withoutDisk",
+        }
+        if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
+        if (length <= limits[kind]) found = { ...found, [kind]: run.story }
+        limits[kind] = 0
+        return []
+      }),
+    )
+  return found
+}
+
+/**
+ * How many more incidents a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every record.
+ * So each of them must fail, and without unclean elections a broker must then come back.
+ */
+function countIncidentsNeeded(run: PartitionRun, { does, servers }: Incident): number {
+  const { driver, situation, placement } = run
+  const failing = does === "fail" ? modelIds(run, servers) : []
+  const inSync =
+    storedPartition(driver, situation.state)?.isr.filter((id) => isUp(situation.state, id) && !failing.includes(id)) ??
+    []
+  const needsWrite = does !== "write" && acknowledgedRecords(situation).length === 0
+  const rejoins = does === "comeBack" && inSync.length > 0
+  let needed = inSync.length
+  if (rejoins) needed += 1
+  if (needsWrite) needed += 1
+  if (inSync.length > 0 && !placement.uncleanElection) needed += 1
+  return needed
+}
+
+/** Of the incidents that do the same to replicas in the same state, the first. */
+function dropSymmetric(run: PartitionRun, incidents: readonly Incident[]): readonly Incident[] {
+  const replicaKeys = computeReplicaKeys(run)
+  const known = new Set<string>()
+  return incidents.filter(({ does, losesDisk, servers }) =>
+    isNew(known, `${does} ${losesDisk} ${modelIds(run, servers).map((id) => replicaKeys[id - 1])}`),
+  )
+}
+
+/** Only an acknowledged record can be lost, by an incident after it. So a timeline that has too few incidents left is not followed. */
+function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: Incident, left: number): boolean {
+  if (does === "write") return !hasWritten && left > 0
+  if (acknowledgedRecords(run.situation).length > 0) return !(losesDisk && hasLostDisk)
+  return !losesDisk && left > 1
+}
+
+function isNew(known: Set<string>, text: string): boolean {
+  if (known.has(text)) return false
+  known.add(text)
+  return true
+}
+
+/** The key of a settled cluster. It has all that decides how the cluster continues, so equal keys are searched once. */
+function computeStateKey({ run, hasWritten, hasLostDisk }: Node, isSymmetric: boolean): string {
+  const { situation } = run
+  const replicaKeys = isSymmetric ? computeReplicaKeys(run).toSorted() : computeReplicaKeys(run)
+  return `${hasWritten} ${hasLostDisk} ${situation.hasQuorum} ${acknowledgedRecords(situation)} ${replicaKeys}`
+}
+
+/** The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by their rank. */
+function computeReplicaKeys({
+  driver,
+  situation: { state, lagging },
+  replicas: servers,
+}: PartitionRun): readonly string[] {
+  const { leader, isr = [], elr = [] } = storedPartition(driver, state) ?? {}
+  const replicas = driver.brokers.map((broker) => state.replicas[replicaName(broker, partition)])
+  const epochs = new Set(replicas.flatMap((replica) => replica?.epochs.map(({ epoch }) => epoch) ?? []))
+  const ranks = [...epochs].sort((a, b) => a - b)
+  const checkpoints = Object.values(state.checkpoints).map((offsets) => offsets[partition])
+  return servers.map((server, index) => {
+    const id = index + 1
+    const replica = replicas[index]
+    return JSON.stringify([
+      [traitsOf(server), isUp(state, id), id === leader, [isr, elr, lagging].map((ids) => ids.includes(id))],
+      replica?.log.map((entry) => [entry?.value, ranks.indexOf(entry?.epoch ?? -1)]),
+      replica?.epochs.map(({ epoch, startOffset }) => [ranks.indexOf(epoch), startOffset]),
+      [replica?.highWatermark, checkpoints[index]],
+    ])
+  })
+}

@@ -1,0 +1,160 @@
+import { QuorateError, shouldPropagate } from "../support/errors.ts"
+import { sameData } from "./data.ts"
+import type { HealingMode, HealingResult } from "./healing.ts"
+import { type KeysRead, type KeyView, newKeyView, readsTheSame } from "./key-view.ts"
+import type { EnabledStep, Step } from "./model.ts"
+import type { AfterHealing, Always, AlwaysNext, NoDeadlock, Property, Sometimes, Where } from "./property.ts"
+import { expectBoolean, expectWhereOrNull } from "./return-values.ts"
+import { take } from "./walk.ts"
+
+/** A violated property, and where it is violated. */
+export interface ViolatedProperty {
+  readonly property: string
+  readonly where: Where
+}
+
+/** Checks states and steps by a list of properties. */
+export interface PropertyChecker<S> {
+  readonly goals: readonly Sometimes<S>[]
+  /** What can follow the end of a run, each with the `afterHealing` properties that are checked then. */
+  readonly endings: readonly HealingCheck<S>[]
+  readonly deadlock: NoDeadlock<S> | undefined
+  /** Whether a state is a deadlock: no enabled step changes it, and it is not an end. */
+  isStuck(enabled: readonly EnabledStep<S>[], state: S): boolean
+  /** The first property that an initial state violates. */
+  ofState(state: S): ViolatedProperty | null
+  /** The first property that a step, or the state after it, violates. */
+  ofStep(before: S, after: S, step: Step): ViolatedProperty | null
+}
+
+/** What happens once no more faults come, and how the result is checked. */
+export interface HealingCheck<S> extends HealingMode {
+  /** The first `afterHealing` property that the last state violates. */
+  ofSettled(state: S): ViolatedProperty | null
+}
+
+/** Checks properties in their order. So if a step breaks two at once, the first one is always reported. */
+export function newPropertyChecker<S extends object>(properties: readonly Property<S>[]): PropertyChecker<S> {
+  const judged = properties.filter((property) => property.kind === "always" || property.kind === "alwaysNext")
+  const invariants = properties.filter((property): property is Always<S> => property.kind === "always")
+  const goals = properties.filter((property): property is Sometimes<S> => property.kind === "sometimes")
+  const deadlock = properties.find((property): property is NoDeadlock<S> => property.kind === "noDeadlock")
+  const invariant = newInvariants<S>()
+  return {
+    goals,
+    endings: createHealingChecks(properties),
+    deadlock,
+    isStuck: (enabled, state) =>
+      deadlock !== undefined &&
+      enabled.every((step) => sameData(take(state, step), state)) &&
+      !isTerminal(deadlock, state),
+    ofState: (state) => findFirstViolated(invariants, (property) => invariant(property, state)),
+    ofStep: (before, after, step) =>
+      findFirstViolated(judged, (property) =>
+        property.kind === "always" ? invariant(property, after) : property.broken(before, after, step),
+      ),
+  }
+}
+
+function createHealingChecks<S>(properties: readonly Property<S>[]): readonly HealingCheck<S>[] {
+  const settled = properties.filter((property): property is AfterHealing<S> => property.kind === "afterHealing")
+  return [{}, { faultsStay: true } as const].flatMap((ending) => {
+    const judged = settled.filter(({ faultsStay }) => faultsStay === ending.faultsStay)
+    const ofSettled = (state: S) => findFirstViolated(judged, (property) => property.broken(state))
+    return judged.length === 0 ? [] : [{ ...ending, ofSettled }]
+  })
+}
+
+/** Lets a system settle in each way that is checked, up to the first in which it violates a property. */
+export function checkAfterHealing<S>(
+  { endings }: Pick<PropertyChecker<S>, "endings">,
+  settle: (ending: HealingMode) => HealingResult<S>,
+): { readonly broken: ViolatedProperty; readonly healed: HealingResult<S> } | null {
+  for (const ending of endings) {
+    const healed = settle(ending)
+    const broken = ending.ofSettled(healed.state)
+    if (broken !== null) return { broken, healed }
+  }
+  return null
+}
+
+/**
+ * Checks states by `always` properties, and runs each only where its result can be new. A property that held in one state
+ * holds in the next one if everything that it read is unchanged.
+ */
+function newInvariants<S extends object>(): (property: Always<S>, state: S) => Where | null {
+  const heldOf = new Map<Always<S>, KeysRead>()
+  let view: KeyView<S> | undefined
+  return (property, state) => {
+    const held = heldOf.get(property)
+    if (held !== undefined && readsTheSame(state, held)) return null
+    view ??= newKeyView(Object.keys(state) as (keyof S & string)[])
+    const { answer, read } = view.run(state, (seen) => property.broken(seen))
+    if (answer === null) heldOf.set(property, read)
+    return answer
+  }
+}
+
+/** A judge of one property only. */
+export function newCheckerFor<S extends object>(properties: readonly Property<S>[], name: string): PropertyChecker<S> {
+  return newPropertyChecker(properties.filter((property) => property.name === name))
+}
+
+function findFirstViolated<P extends Named>(
+  properties: readonly P[],
+  broken: (property: P) => Where | null,
+): ViolatedProperty | null {
+  for (const property of properties) {
+    const where = locateViolation(property, () => broken(property))
+    if (where !== null) return { property: property.name, where }
+  }
+  return null
+}
+
+interface Named {
+  readonly name: string
+}
+
+/** Where a property is violated, or null. Fails with BAD_MODEL, naming the property, where it throws or returns anything else. */
+export function locateViolation(property: Named, broken: () => Where | null): Where | null {
+  try {
+    return expectWhereOrNull(broken())
+  } catch (cause) {
+    throw propertyError(property, cause)
+  }
+}
+
+/** Whether a goal is reached. Fails like `locateViolation`. */
+function isReached(goal: Named, reached: () => boolean): boolean {
+  try {
+    return expectBoolean("reached", reached())
+  } catch (cause) {
+    throw propertyError(goal, cause)
+  }
+}
+
+/** Whether a step violates a property, or reaches a goal. */
+export const isViolatedOrReached = <S>(
+  property: AlwaysNext<S> | Sometimes<S>,
+  before: S,
+  after: S,
+  step: Step,
+): boolean =>
+  property.kind === "sometimes"
+    ? isReached(property, () => property.reached(before, after, step))
+    : locateViolation(property, () => property.broken(before, after, step)) !== null
+
+/** Whether nothing has to happen any more in a state. Fails like `locateViolation`. */
+export function isTerminal<S>(deadlock: NoDeadlock<S>, state: S): boolean {
+  try {
+    return expectBoolean("isEnd", deadlock.isEnd(state))
+  } catch (cause) {
+    throw propertyError(deadlock, cause)
+  }
+}
+
+function propertyError({ name }: Named, cause: unknown): Error {
+  if (shouldPropagate(cause)) return cause
+  const message = cause instanceof Error ? cause.message : String(cause)
+  return new QuorateError("BAD_MODEL", `property ${name} failed: ${message}`, { cause })
+}

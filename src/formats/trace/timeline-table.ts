@@ -1,0 +1,142 @@
+import type { Summary } from "../../engine/index.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
+import type { TimelineLine, TraceTimeline } from "./timeline.ts"
+
+/** Colours for parts of a line. */
+export interface Emphasis {
+  readonly strong: (text: string) => string
+  readonly faint: (text: string) => string
+  readonly bad: (text: string) => string
+}
+
+export interface TimelineStyle {
+  readonly width: number
+  readonly emphasis: Emphasis
+  /** Whether the property is violated; the timeline of a fixed trace has no line that violates it. */
+  readonly isBroken: boolean
+  /** The number of steps after which a healing that never came to rest was cut. */
+  readonly unsettledAfter?: number | undefined
+}
+
+/** The least width of the text. Columns that leave it less are left out, the last ones first. */
+const textWidthMin = 30
+/** A timeline with many words gets up to this width before any column does, to keep its text near `linesWanted` lines. */
+const textWidthPreferred = 48
+const linesWanted = 18
+/** The greatest width of the text, so that the columns stay near it. */
+const textWidthMax = 60
+/** Lines of healing that are shown: the first and the last ones. */
+const healingLinesMax = 16
+
+/** A trace as a table: what happens, and a column for each part of the summary. */
+export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): readonly string[] {
+  const healing = elideMiddle(timeline.healing)
+  const lines = [...timeline.steps, ...healing, ...timeline.loop]
+  const summaries = [...timeline.steps, ...timeline.healing, ...timeline.loop].map(({ summary }) => summary)
+  const rows = [timeline.start, ...summaries, timeline.end]
+  const { shown, constant } = selectColumns(rows, timeline.subjects)
+  const table = layout(lines, rows, shown, style)
+  const hasLoop = timeline.loop.length > 0
+  const isAboutHealing = timeline.isHealed || hasLoop
+  const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>
+    some.flatMap((line, index) => table.line(line, isBreaking && index === some.length - 1))
+  const isBrokenAtStart = style.isBroken && timeline.steps.length === 0 && !isAboutHealing
+  return [
+    ...table.head,
+    ...(table.head.length > 0 || isBrokenAtStart ? table.row("", "at the start", timeline.start, isBrokenAtStart) : []),
+    ...part(timeline.steps, style.isBroken && !isAboutHealing),
+    ...(isAboutHealing ? ["  Faults stop here. The system continues on its own:"] : []),
+    ...part(healing, false),
+    ...(hasLoop ? ["  These steps repeat forever:", ...part(timeline.loop, style.isBroken)] : []),
+    ...(isAboutHealing && !hasLoop ? table.row("", describeEnding(style), timeline.end, style.isBroken) : []),
+    ...(constant === "" ? [] : wrapText(`Unchanged: ${constant}`, style.width, "  ").map(style.emphasis.faint)),
+  ]
+}
+
+/** Where the property is violated, and why. */
+export const formatWhereAndWhy = (
+  { place, reasons }: Pick<TraceTimeline, "place" | "reasons">,
+  width: number,
+): string[] => [
+  ...(place === "" ? [] : wrapText(`Where: ${place}`, width, "  ", "    ")),
+  ...(reasons.length === 0 ? [] : wrapText(`Why: ${reasons.join(" ")}`, width, "  ", "    ")),
+]
+
+const describeEnding = ({ unsettledAfter }: TimelineStyle): string =>
+  unsettledAfter === undefined
+    ? "nothing more happens"
+    : `after ${formatCount(unsettledAfter, "step")} it has not settled`
+
+/** Long healing without its middle. */
+function elideMiddle(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  if (lines.length <= healingLinesMax) return lines
+  const half = healingLinesMax / 2
+  const first = lines[half]
+  const last = lines.at(-half)
+  if (first === undefined || last === undefined) return lines
+  const gap = { first: first.first, last: last.first - 1, says: "…", summary: {}, isMinor: true }
+  return [...lines.slice(0, half), gap, ...lines.slice(-half)]
+}
+
+/** The columns that change, with all of the same kind: if one broker changes, all brokers. So does a subject. The rest is said once. */
+function selectColumns(
+  rows: readonly Summary[],
+  subjects: readonly string[],
+): { readonly shown: readonly string[]; readonly constant: string } {
+  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  const filled = names.filter((name) => rows.some((row) => (row[name] ?? "") !== ""))
+  const kindOf = (name: string): string => name.replace(/ \d+$/, "")
+  const changes = (name: string): boolean => new Set(rows.map((row) => row[name])).size > 1
+  const changing = new Set(filled.filter((name) => changes(name) || subjects.includes(name)).map(kindOf))
+  const shown = filled.filter((name) => changing.has(kindOf(name)))
+  const rest = filled.filter((name) => !shown.includes(name))
+  return { shown, constant: rest.map((name) => `${name} ${rows[0]?.[name]}`).join(" · ") }
+}
+
+interface Table {
+  readonly head: readonly string[]
+  readonly row: (number: string, says: string, summary: Summary, isBreaking: boolean) => readonly string[]
+  readonly line: (line: TimelineLine, isBreaking: boolean) => readonly string[]
+}
+
+/** Chooses the columns that fit beside the text. */
+function layout(
+  lines: readonly TimelineLine[],
+  rows: readonly Summary[],
+  shown: readonly string[],
+  { width, emphasis }: TimelineStyle,
+): Table {
+  const widthOf = (name: string): number => Math.max(name.length, ...rows.map((row) => (row[name] ?? "").length)) + 2
+  const numbers = Math.max(...lines.map((line) => formatStepRange(line).length), 0) + 2
+  const columns: string[] = []
+  const wordy = Math.ceil(lines.reduce((sum, { says }) => sum + says.length, 0) / linesWanted)
+  const least = Math.max(textWidthMin, Math.min(wordy, textWidthPreferred))
+  let left = width - 2 - numbers - least
+  for (const name of shown) {
+    if (widthOf(name) > left) break
+    columns.push(name)
+    left -= widthOf(name)
+  }
+  const longest = Math.max(...lines.map(({ says }) => says.length), "nothing more happens".length)
+  const most = columns.length === 0 ? width : textWidthMax
+  const textWidth = Math.min(longest + 2, least + left, most)
+  const row: Table["row"] = (number, says, summary, isBreaking) => {
+    const [first = "", ...rest] = wrapText(says, textWidth - 2)
+    const cells = columns.map((name) => (summary[name] ?? "").padEnd(widthOf(name))).join("")
+    const text = `${number.padEnd(numbers)}${first.padEnd(textWidth)}${cells}`.trimEnd()
+    return [
+      isBreaking ? `${emphasis.bad("✗")} ${emphasis.strong(text)}` : `  ${text}`,
+      ...rest.map((more) => " ".repeat(numbers + 2) + more),
+    ]
+  }
+  /** The further lines of a step have no number. */
+  const goesOn = (line: TimelineLine): boolean => lines[lines.indexOf(line) - 1]?.last === line.last
+  const heads = Object.fromEntries(columns.map((name) => [name, name]))
+  return {
+    head: columns.length === 0 ? [] : row("", "", heads, false).map(emphasis.faint),
+    row,
+    line: (line, isBreaking) => row(goesOn(line) ? "" : formatStepRange(line), line.says, line.summary, isBreaking),
+  }
+}
+
+const formatStepRange = ({ first, last }: TimelineLine): string => (first === last ? `${first}` : `${first}–${last}`)

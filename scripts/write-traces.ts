@@ -18,10 +18,10 @@ import { packageRoot } from "../src/support/package-root.ts"
  */
 try {
   const bugs = readBugs(join(packageRoot, "spec/bugs"))
-  const plan = planTraces(packageRoot, { wrongModels: propertyMutants, bugs }, process.argv.slice(2))
-  for (const { of, file } of plan.wrongModels) write(file, () => ofWrongModel(of, file))
+  const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs }, process.argv.slice(2))
+  for (const { of, file } of plan.mutants) write(file, () => ofWrongModel(of, file))
   for (const { of, file } of plan.bugs) write(file, (recorded) => ofBug(of, recorded))
-  if (plan.wrongModels.length + plan.bugs.length === 0) console.log("No trace is missing.")
+  if (plan.mutants.length + plan.bugs.length === 0) console.log("No trace is missing.")
   for (const file of plan.orphans) console.log(`${file}: belongs to no mutant and no bug; delete it, or add one`)
 } catch (error) {
   if (!(error instanceof QuorateError)) throw error

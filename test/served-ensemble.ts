@@ -24,10 +24,10 @@ export async function servedEnsemble(options: EnsembleOptions = {}) {
       { timeout: 20_000 },
       { onWatch: ({ event, path }) => events.push(`${event} ${path}`) },
     )
-    const ticket = (await connection.handshake(asked, lastZxid)) as SessionCredentials
+    const handshake = (await connection.handshake(asked, lastZxid)) as SessionCredentials
     const call = (operation: ZooKeeperWireOperation) => connection.send(requests.operation(operation))
     const create = (path: string, more = {}) => call({ f: "create", path, value: "", ...more })
-    return { connection, ticket, id: `0x${ticket.id?.toString(16)}`, events, call, create }
+    return { connection, handshake, id: `0x${handshake.id?.toString(16)}`, events, call, create }
   }
   return { ensemble, said, addressOf, client }
 }

@@ -120,7 +120,7 @@ export function newServedRun(rules: ServedRules, controllers = 3) {
     },
   }
   /** Settles after an event, and lets its response arrive. */
-  async function play(event: keyof typeof events, id = 1) {
+  async function perform(event: keyof typeof events, id = 1) {
     count += 1
     void events[event](id)
     driver.settle()
@@ -129,11 +129,11 @@ export function newServedRun(rules: ServedRules, controllers = 3) {
   driver.settle()
   for (const id of driver.brokers) create(topicOf(partitionAt(id)), id)
   driver.settle()
-  return { driver, open, seen, play, leaderOf }
+  return { driver, open, seen, perform, leaderOf }
 }
 
 export type ServedRun = ReturnType<typeof newServedRun>
-export type Events = readonly (readonly [Parameters<ServedRun["play"]>[0], number])[]
+export type Events = readonly (readonly [Parameters<ServedRun["perform"]>[0], number])[]
 
 const event = fc.oneof(
   fc.constantFrom("write", "commit", "init", "send", "send", "end"),

@@ -14,8 +14,8 @@ const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
 
 test("there is a trace for every wrong model and for every bug, and no other", () => {
-  const plan = planTraces(packageRoot, { wrongModels: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
-  expect(plan, "npm run traces").toEqual({ wrongModels: [], bugs: [], orphans: [] })
+  const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
+  expect(plan, "npm run traces").toEqual({ mutants: [], bugs: [], orphans: [] })
 })
 
 test("the steps of each begin on the first screen", () => {

@@ -92,7 +92,7 @@ async function runCalls(
   const cluster = await startCluster({ brokers: 1, controllers: 1, kafka: release, set: { ...commonSettings, ...set } })
   try {
     const pair = await ServerPair.open(release, port, cluster)
-    await subject.play(pair, watchCalls(pair)).finally(() => pair.close())
+    await subject.perform(pair, watchCalls(pair)).finally(() => pair.close())
     note(pair, calls.length)
     return { findings, exchanges: pair.exchanges }
   } finally {

@@ -6,23 +6,23 @@ import type { ServerPair } from "./pair.ts"
 export interface DifferentialSubject {
   readonly commands: ReadonlyMap<string, CommandGenerator>
   /** Sends the requests of each call before it takes the next one. */
-  play(pair: ServerPair, calls: Iterable<CommandCall>): Promise<void>
+  perform(pair: ServerPair, calls: Iterable<CommandCall>): Promise<void>
 }
 
 export interface DifferentialStep<State> extends CommandGenerator {
-  play(state: State, call: CommandCall): Promise<unknown>
+  perform(state: State, call: CommandCall): Promise<unknown>
 }
 
 /** Arguments are plain data, and relative, as "one above the current epoch" is. So any part of a run is a run too. */
 export function step<State, Arguments>(
   weight: number,
   takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
-  play: (state: State, given: Arguments) => Promise<unknown>,
+  perform: (state: State, given: Arguments) => Promise<unknown>,
 ): DifferentialStep<State> {
   return {
     weight,
     takes: takes as CommandGenerator["takes"],
-    play: (state, { command: _command, age: _age, ...given }) => play(state, given as Arguments),
+    perform: (state, { command: _command, age: _age, ...given }) => perform(state, given as Arguments),
   }
 }
 
@@ -33,9 +33,9 @@ export function subject<State>(
 ): DifferentialSubject {
   return {
     commands: new Map(Object.entries(steps)),
-    async play(pair, calls) {
+    async perform(pair, calls) {
       const state = await begin(pair)
-      for (const call of calls) await steps[call.command]?.play(state, call)
+      for (const call of calls) await steps[call.command]?.perform(state, call)
     },
   }
 }

@@ -6,7 +6,7 @@ import { broker } from "./producer-steps.ts"
 export const abortedSuccessor: ProducerScript<FindingResult> = {
   says: "Real Kafka lets a fenced producer abort the transaction of its successor.",
   control: "the successor begins its transaction after the request of the fenced producer, and commits it",
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const old = await steps.start("A", "KIP-98")
     const successor = await steps.start("B", "KIP-890")
     // Java's producer sends only this request when it aborts after a send that failed inside the client.

@@ -11,7 +11,7 @@ const lastEpoch = 32_766
 export const lastEpochRetry: ProducerScript<FindingResult> = {
   says: "Real Kafka responds to the retry of an InitProducerId with a fatal error at the last epoch. The retry is made by hand.",
   control: "the same requests at epoch 1, and the retry succeeds",
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const epoch = isControl ? 1 : lastEpoch - 1
     const producer = await steps.start("A", "KIP-98")
     for (let raises = 0; raises < epoch; raises++)

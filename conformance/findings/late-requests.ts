@@ -13,7 +13,7 @@ import type { ScriptedProtocol } from "./scripted-producer.ts"
 export const lateMarker: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka loses a committed record when a duplicate of an earlier abort marker arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and a leader of 4.2 or later rejects the duplicate",
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const producer = await steps.start("A", isControl ? "KIP-890" : "KIP-98")
     await producer.begin()
     await steps.write(producer, "orders", "a1")
@@ -33,7 +33,7 @@ export const lateMarker: ProducerScript<RecordedFindingResult> = {
 export const lateCommit: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka shows an aborted record when a duplicate of an earlier commit arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and the coordinator rejects the duplicate",
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const producer = await steps.start("A", isControl ? "KIP-890" : "KIP-98")
     await producer.begin()
     await steps.write(producer, "orders", "a1")

@@ -9,10 +9,10 @@ test.concurrent.for([
 ] as const)("%s locks a broker out, and its control run does not", async ([, lockOut], { expect, onTestFinished }) => {
   const cluster = await startTwoBrokers({ release: "kafka-4.4.0" })
   onTestFinished(() => cluster.close())
-  const play = (isControl: boolean) => runLockOut(cluster, lockOut, { isControl, say: () => {} })
+  const perform = (isControl: boolean) => runLockOut(cluster, lockOut, { isControl, say: () => {} })
 
-  expect(await play(true)).toMatchObject({ isViolated: false, logs: [] })
-  const { isViolated, logs } = await play(false)
+  expect(await perform(true)).toMatchObject({ isViolated: false, logs: [] })
+  const { isViolated, logs } = await perform(false)
   expect(isViolated).toBe(true)
   expect(logs[0]).toContain(lockOut.error)
 })

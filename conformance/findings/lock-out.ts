@@ -46,7 +46,7 @@ export async function runLockOut(
   let last: RecordedRound | undefined
   say(formatRow(["", "leader", "replicas", "ISR", "eligible"]))
   for (const { says, event } of steps.filter(({ isTrigger }) => !(isTrigger && isControl))) {
-    last = await cluster.play("role" in event ? { server: event } : { requests: { [topic]: event } })
+    last = await cluster.perform("role" in event ? { server: event } : { requests: { [topic]: event } })
     const response = last.answers?.[topic] ?? "NONE"
     if (response !== "NONE") throw new Error(`Kafka returned ${response} where ${says}.`)
     say(formatRow([says, ...formatCells(last.topics?.[topic]?.[0])]))

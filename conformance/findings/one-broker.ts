@@ -8,7 +8,7 @@ import { ProducerSteps } from "./producer-steps.ts"
 export interface ProducerScript<Seen extends FindingResult> extends Pick<ReproducibleFinding, "says" | "control"> {
   /** What the broker needs beside the usual settings. */
   readonly settings?: ServerProperties
-  readonly play: (steps: ProducerSteps, isControl: boolean) => Promise<Seen>
+  readonly perform: (steps: ProducerSteps, isControl: boolean) => Promise<Seen>
 }
 
 const usual = {
@@ -35,7 +35,7 @@ export async function runProducerScript<Seen extends FindingResult>(
 ): Promise<Seen> {
   const fixture = new KafkaFixture(cluster, attempt)
   try {
-    return await script.play(await ProducerSteps.prepare(fixture, suffix), attempt.isControl)
+    return await script.perform(await ProducerSteps.prepare(fixture, suffix), attempt.isControl)
   } finally {
     fixture.closeClients()
   }

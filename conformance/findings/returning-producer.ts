@@ -5,7 +5,7 @@ import type { ProducerScript } from "./one-broker.ts"
 export const returningProducer: ProducerScript<RecordedFindingResult> = {
   says: "Real Kafka gives a fenced producer the epoch of its successor, and loses a record that it commits.",
   control: "the successor follows KIP-890 too, and the old producer stays fenced",
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const old = await steps.start("A", "KIP-890")
     const successor = await steps.start("B", isControl ? "KIP-890" : "KIP-98")
     await successor.begin()

@@ -10,7 +10,7 @@ export const revivedProducer: ProducerScript<RecordedFindingResult> = {
     "transactional.id.expiration.ms": 15_000,
     "transaction.remove.expired.transaction.cleanup.interval.ms": 500,
   },
-  async play(steps, isControl) {
+  async perform(steps, isControl) {
     const old = await steps.start("A", "KIP-98")
     const successor = await steps.start("B", "KIP-98")
     await successor.begin()

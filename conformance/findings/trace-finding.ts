@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
 import { formatDeviationLines, formatExecutedMove } from "../../src/cli/replay/real-report.ts"
-import { PlanRunner } from "../../src/commands/lockstep/pauses/plan-runner.ts"
+import { ReproductionRunner } from "../../src/commands/lockstep/pauses/plan-runner.ts"
 import { retryIfDisturbed } from "../../src/commands/lockstep/real/errors.ts"
 import type { RealClusterOptions } from "../../src/commands/lockstep/real/settings.ts"
 import {
@@ -49,7 +49,7 @@ export function reproduceTraceFinding(finding: TraceFinding, attempt: FindingRun
   const plan = { cluster: planned.cluster, symptom: planned.symptom, plannedMoves, notes: [] }
   return retryIfDisturbed(async (room) => {
     const history = new HistoryRecorder("kafka", { minInsyncReplicas: 2 }, { release, isControl })
-    const player = await PlanRunner.start(
+    const player = await ReproductionRunner.start(
       { ...plan, plannedMoves: [...plannedMoves, restart] },
       { ...options, classes, room, history },
     )
@@ -67,26 +67,26 @@ export function reproduceTraceFinding(finding: TraceFinding, attempt: FindingRun
 }
 
 interface RunContext extends Pick<FindingRunOptions, "say"> {
-  readonly player: PlanRunner
+  readonly player: ReproductionRunner
   readonly history: HistoryRecorder
   readonly view: PartitionObserver
 }
 
 async function run(plan: ReproductionPlan, context: RunContext): Promise<TraceFindingResult> {
   const { player, history, view, say } = context
-  const play = async (plannedMove: PlannedMove): Promise<ReproductionRound> => {
-    const round = await player.play(plannedMove)
+  const perform = async (plannedMove: PlannedMove): Promise<ReproductionRound> => {
+    const round = await player.perform(plannedMove)
     await show(context, formatExecutedMove({ plannedMove, round }))
     return round
   }
   say(view.head())
-  const staged = await runPlan(plan, play, () => {})
+  const staged = await runPlan(plan, perform, () => {})
   if (staged.answer === "differs") say(staged.deviations.flatMap(formatDeviationLines).join("\n"))
 
   await player.heal()
   await show(context, "all brokers run again")
   const record = 1 + plan.plannedMoves.filter(({ move }) => move.requests?.[view.topic]?.is === "write").length
-  const { topics } = await play({ step: null, move: { requests: { [view.topic]: { is: "write", record } } } })
+  const { topics } = await perform({ step: null, move: { requests: { [view.topic]: { is: "write", record } } } })
   const reader = new KafkaClient(player.cluster.kafka, history, "reader")
   await reader.record(topics?.[view.topic]?.[0]?.leader ?? 0, fetchFrom(view.partition, 0, { final: true }))
   reader.close()

@@ -11,7 +11,7 @@ const timeout = 60
 
 const clean = { divergences: [], leftovers: [] }
 
-/** One broker of 4.4.0 passes in `wrong-servers.real.ts`. */
+/** One broker of 4.4.0 passes in `server-mutants.real.ts`. */
 describe.each([
   ["kafka-4.4.0", 3],
   ["kafka-3.9.1", 1],

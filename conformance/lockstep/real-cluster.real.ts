@@ -23,7 +23,7 @@ test("a round shows what happens beside its move: a lost session spoils it, and 
   })
 
   await processes.kill("2")
-  expect(await cluster.play({ requests: { orders: { is: "write", record: 7, acks: 1 } } })).toMatchObject({
+  expect(await cluster.perform({ requests: { orders: { is: "write", record: 7, acks: 1 } } })).toMatchObject({
     answers: { orders: "NONE" },
     topics: { orders: [{ leader: 1, isr: [1], logs: { 1: [7] }, end: 1 }] },
     lockedOut: [2],

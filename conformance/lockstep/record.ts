@@ -16,7 +16,7 @@ export async function record<T extends LockstepTypes>(
   const real = await subject.start(head.cluster)
   try {
     for (const move of moves(rounds)) {
-      const round = await real.play(move)
+      const round = await real.perform(move)
       rounds.push(round)
       onRound(recording)
       if (subject.isLast(round)) break

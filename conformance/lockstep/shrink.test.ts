@@ -60,12 +60,12 @@ function examination(runs: number, compare = differencesIn) {
     async start() {
       const played: LockstepMove[] = []
       clusters.push(played)
-      const play = async (move: LockstepMove): Promise<RecordedRound> => {
+      const perform = async (move: LockstepMove): Promise<RecordedRound> => {
         expect(kafka.whyUnplayable(cluster, played, move)).toBeUndefined()
         played.push(move)
         return move
       }
-      return { play, close: async () => {} }
+      return { perform, close: async () => {} }
     },
     compare: ({ rounds }) => ({ differences: compare(rounds) }),
     symptomOf: () => "cancel",

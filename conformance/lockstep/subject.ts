@@ -32,7 +32,7 @@ export interface EpisodeSize {
 
 /** Kafka, or ZooKeeper alone: all that recording and shrinking need of it. */
 export interface LockstepSubject<T extends LockstepTypes> {
-  start(shape: T["shape"]): Promise<{ play(move: T["move"]): Promise<T["round"]>; close(): Promise<void> }>
+  start(shape: T["shape"]): Promise<{ perform(move: T["move"]): Promise<T["round"]>; close(): Promise<void> }>
   /** Why a move cannot follow these others. Undefined if it can. */
   whyUnplayable(shape: T["shape"], before: readonly T["move"][], move: T["move"]): string | undefined
   /** Whether a run ends with this round. */

@@ -34,7 +34,7 @@ test.each([
   ["followers truncate to their own high watermark (before KIP-101)", { truncation: "highWatermark" }, 981],
   ["consumers read to the end of the leader's log", { consumerReads: "logEnd" }, 47],
   ["a replica outside the ISR can lead", { uncleanElection: "on" }, 295],
-])("wrong model, found from client lines alone: %s", (_, kafka, firstSeed) => {
+])("mutant, found from client lines alone: %s", (_, kafka, firstSeed) => {
   let isFound = false
   for (const events of clusterHistories(kafka, 1_000, firstSeed)) {
     isFound = verdict(events) === "violated"

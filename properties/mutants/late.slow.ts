@@ -29,7 +29,7 @@ test("without a late channel, a search misses these mutants and no others", () =
 })
 
 test.each(ofCluster.filter(({ property }) => missed.includes(property)))(
-  "with one late channel, $property fails on its wrong model and holds on the right one",
+  "with one late channel, $property fails on its mutant and holds on the right one",
   (one) => {
     expect(verdictOf(one, "wrong", 1)).toBe("violated")
     expect(verdictOf(one, "right", 1)).toBe("holds")

@@ -8,9 +8,9 @@ import { allowedOutcomes } from "./not-guaranteed.ts"
 const both = ["orders-0", "orders-1"]
 
 /** The goals that the last state of a run reaches. */
-function reached(play: (run: TransactionRun) => TransactionRun, rules = {}) {
+function reached(perform: (run: TransactionRun) => TransactionRun, rules = {}) {
   const transactions = oneLogTransactions(oneLogConfig.parse({ transactions: rules }))
-  const { state } = play(new TransactionRun(rules))
+  const { state } = perform(new TransactionRun(rules))
   return [...transactionGoals(transactions), ...allowedOutcomes(transactions)]
     .filter((goal) => goal.reached(state, state, { action: "", choice: null }))
     .map(({ name }) => name)
@@ -65,7 +65,7 @@ test("transactions interleave only if neither comes first in every partition", (
 })
 
 test("the retry of a commit is fenced, although its first copy has committed", () => {
-  const play = (run: TransactionRun) =>
+  const perform = (run: TransactionRun) =>
     run
       .begin(1)
       .settle("HandleEndTxn")
@@ -74,11 +74,11 @@ test("the retry of a commit is fenced, although its first copy has committed", (
       .do("StartProducer")
       .settle("producer1")
       .settle()
-  expect(reached(play)).toEqual(["a-producer-is-fenced", "a-failed-commit-takes-effect"])
+  expect(reached(perform)).toEqual(["a-producer-is-fenced", "a-failed-commit-takes-effect"])
 })
 
 test("a late abort ends the next transaction only with KIP-98", () => {
-  const play = (run: TransactionRun) =>
+  const perform = (run: TransactionRun) =>
     run
       .begin(1, ["orders-0"], "abort")
       .settle("HandleEndTxn")
@@ -88,8 +88,8 @@ test("a late abort ends the next transaction only with KIP-98", () => {
       .settle("HandleEndTxn")
       .settle("producer1")
       .settle()
-  expect(reached(play, { version: "KIP-98" })).toContain("a-late-request-ends-the-next-transaction")
-  expect(reached(play)).toEqual([committed, aborted])
+  expect(reached(perform, { version: "KIP-98" })).toContain("a-late-request-ends-the-next-transaction")
+  expect(reached(perform)).toEqual([committed, aborted])
 })
 
 test("read_uncommitted shows an aborted record", () => {

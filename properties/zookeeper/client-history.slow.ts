@@ -49,7 +49,7 @@ test.each(
     ],
     ["ephemeral nodes remain after the end of their session", { zookeeper: { sessionEnd: "keepsEphemerals" } }],
   ] as const),
-)("wrong model, found from client lines alone: %s", (_, given) => {
+)("mutant, found from client lines alone: %s", (_, given) => {
   const isFound = () => {
     for (const history of histories(given, 200)) if (verdictOn(history) === "violated") return true
     return false

@@ -18,7 +18,7 @@ interface ValidationIssue {
 /** Either the data as the schema understands it, or everything that is wrong with it. */
 export type ValidationResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly mistakes: readonly ValidationIssue[] }
+  | { readonly ok: false; readonly problems: readonly ValidationIssue[] }
 
 /** Checks plain data against a schema, and phrases what is wrong: what was expected, what was found, what is near. */
 export function validateData<T>(
@@ -29,7 +29,7 @@ export function validateData<T>(
   // Most schemas check too little data to make up for compiling them.
   const result = schema.safeParse(data, { jitless: true })
   if (result.success) return { ok: true, value: result.data }
-  return { ok: false, mistakes: describeIssues(result.error, { shape: shapeOf(schema), data, hint }) }
+  return { ok: false, problems: describeIssues(result.error, { shape: shapeOf(schema), data, hint }) }
 }
 
 /** The issues of a failed parse, in our words. */
@@ -40,7 +40,7 @@ export const describeIssues = ({ issues }: z.ZodError, given: ValidationContext)
 export function checkOptions(schema: z.ZodType, options: unknown): void {
   const checked = validateData(schema, options)
   if (!checked.ok)
-    throw new QuorateError("USAGE", checked.mistakes.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
+    throw new QuorateError("USAGE", checked.problems.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
 }
 
 /** What was checked: the data, the shape that it should have, and what is known of keys that are not valid. */
@@ -67,7 +67,7 @@ export function checkDocument<T>(
 ): T {
   const checked = validateData(schema, partAt(document.data, at) ?? (at.length > 0 ? {} : document.data), hint)
   if (checked.ok) return checked.value
-  throw inputError(code, document.file, locateIssues(document, checked.mistakes, at))
+  throw inputError(code, document.file, locateIssues(document, checked.problems, at))
 }
 
 /** Errors of a part of a document, with their lines and columns. */

@@ -28,8 +28,8 @@ export function adminDriver(choices: object = {}) {
     return runUntil(model, run(model, state, [name, { broker }]))
   }
 
-  const play = (state: ClusterState, ...events: readonly Event[]): ClusterState => events.reduce(playOne, state)
+  const perform = (state: ClusterState, ...events: readonly Event[]): ClusterState => events.reduce(playOne, state)
   const created = (replicas: readonly number[], uncleanElection = false): ClusterState =>
-    play(model.initial, { is: "create", assignment: [replicas], minInsyncReplicas: 1, uncleanElection })
-  return { ask, play, created }
+    perform(model.initial, { is: "create", assignment: [replicas], minInsyncReplicas: 1, uncleanElection })
+  return { ask, perform, created }
 }

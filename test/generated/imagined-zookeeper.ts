@@ -25,7 +25,7 @@ export function generateAllowedHistory(
   function* run(): ExchangeSteps {
     const state = yield* zooKeeperModel.begin(offer)
     for (const call of generateCalls(commands, seed))
-      yield* (commands.get(call.command) as StrictCommand<StrictZooKeeperState>).play(state, call)
+      yield* (commands.get(call.command) as StrictCommand<StrictZooKeeperState>).perform(state, call)
   }
   const recorder = new Recorder()
   for (const imagined of simulate(run(), newRandom(seed).below)) recorder.add(imagined)

@@ -51,7 +51,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
   ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
-  ["wire", "support node node-forge zstddec", "The protocols, the listener and the recording client"],
+  [
+    "wire",
+    "support node node-forge zstddec",
+    "The protocols, the recording client, and the listener, relay, port allocator and orphan guard",
+  ],
   ["real-servers", "wire support node", "Downloads real releases, and starts them"],
   [
     "serve",

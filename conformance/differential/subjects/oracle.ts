@@ -28,7 +28,7 @@ const oldFormats = [
 /** The commands of `quorate test`. Its client connects to a relay, which hands each request to both servers. */
 export const oracle: DifferentialSubject = {
   commands: new Map([...collectCommands(kafkaModel.features)].filter(([name]) => name !== timed)),
-  async play(pair, calls) {
+  async perform(pair, calls) {
     const relay = await listen((socket) => void forward(pair, socket).catch(() => socket.destroy()))
     const brokers = new TestedBrokers(
       { addresses: new Map([[1, relay.address]]), offered: pair.aside.served.offered, hasAuthorizer: false },

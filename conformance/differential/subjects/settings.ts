@@ -148,5 +148,5 @@ async function restore({ aside: { kafka }, release }: ServerPair, client: string
 
 export const settings: DifferentialSubject = {
   ...steps,
-  play: (pair, calls) => steps.play(pair, calls).finally(() => restore(pair, pair.named(""))),
+  perform: (pair, calls) => steps.perform(pair, calls).finally(() => restore(pair, pair.named(""))),
 }

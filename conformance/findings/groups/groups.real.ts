@@ -7,12 +7,12 @@ test("real Kafka shows each defect of groups, and no control run does", async ()
   const consumers = await startJavaConsumers({ release: "kafka-4.4.0" })
   onTestFinished(consumers.close)
   const runs = Object.entries(groupScripts).map(async ([name, script], at) => {
-    const play = (suffix: string) =>
-      consumers.play(script, name + suffix, { isControl: suffix === "-control", say() {} })
+    const perform = (suffix: string) =>
+      consumers.perform(script, name + suffix, { isControl: suffix === "-control", say() {} })
     await sleep(500 * at)
-    const [first, control] = await Promise.all([play(""), play("-control")])
+    const [first, control] = await Promise.all([perform(""), perform("-control")])
     // Two scripts must hit a window of a few seconds, which a busy machine can miss.
-    return [name, first || (await play("-again")), control]
+    return [name, first || (await perform("-again")), control]
   })
   expect(await Promise.all(runs)).toEqual(Object.keys(groupScripts).map((name) => [name, true, false]))
 })

@@ -31,7 +31,7 @@ export interface JavaConsumerGroup {
 
 export interface GroupScript extends Pick<ReproducibleFinding, "says" | "control"> {
   /** Returns whether Kafka has violated the property. */
-  play(group: JavaConsumerGroup, isControl: boolean): Promise<boolean>
+  perform(group: JavaConsumerGroup, isControl: boolean): Promise<boolean>
 }
 
 /** One broker, and one process for the consumers of any number of scripts. That process ends with its input. */
@@ -95,13 +95,13 @@ export async function startJavaConsumers(attempt: Pick<FindingRunOptions, "relea
   }
 
   return {
-    async play(
+    async perform(
       script: GroupScript,
       name: string,
       { isControl, say }: Pick<FindingRunOptions, "isControl" | "say">,
     ): Promise<boolean> {
       await new KafkaAdmin(cluster, 1).createTopic(name, [1], { partitions: 2 })
-      return script.play(
+      return script.perform(
         { name, cluster, start: (member, ...settings) => start(name, say, member, settings) },
         isControl,
       )
@@ -118,7 +118,7 @@ export const newGroupFinding = (script: GroupScript): ReproducibleFinding => ({
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
     const consumers = await startJavaConsumers(attempt)
-    const isViolated = await consumers.play(script, "orders", attempt).finally(consumers.close)
+    const isViolated = await consumers.perform(script, "orders", attempt).finally(consumers.close)
     return { isViolated, logs: [], result: [isViolated ? `Shown: ${script.says}` : "No property was violated."] }
   },
 })

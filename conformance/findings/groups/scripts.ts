@@ -40,7 +40,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "two-owners": {
     says: "With KIP-848 and without any fault, two members own one partition.",
     control: "b's first callback ends only after its next heartbeat",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", modern)
       await stopPolling(a)
       const b = group.start("b", modern)
@@ -64,7 +64,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "upgrade-overlap": {
     says: "An upgrade to KIP-848 gives away a partition that a member is still revoking.",
     control: "the newcomer is a classic consumer",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", cooperative)
       a.set("revoked")
       const b = group.start("b", cooperative)
@@ -75,7 +75,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "stranded-partition": {
     says: "After a downgrade to the classic protocol, nobody gets one of the partitions.",
     control: "the static member returns with KIP-848",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       await (await startAlone(group, "a", modern, instance)).close()
       await sleep(1100)
       const b = group.start("b", classic)
@@ -86,7 +86,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "early-upgrade": {
     says: "A KIP-848 consumer fails if it joins during the initial delay of a classic group.",
     control: "it joins after the first rebalance",
-    async play({ start, cluster, name }, isControl) {
+    async perform({ start, cluster, name }, isControl) {
       const a = start("a", classic)
       const groups = async () => (await cluster.ask(1, "ListGroups", {}))?.groups ?? []
       if (isControl) await a.owns(2)
@@ -101,7 +101,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "fatal-downgrade": {
     says: "The last KIP-848 member fails if it is removed from a group that has classic members.",
     control: "the other member has KIP-848 too",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", modern, instance)
       await group.start("b", isControl ? modern : classic).owns(1)
       await group.cluster.ask(1, "LeaveGroup", {
@@ -114,7 +114,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "self-fencing": {
     says: "A static KIP-848 member is rejected when it repeats its first heartbeat. The run sends both requests itself.",
     control: "the member is dynamic",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       await startAlone(group, "a", modern)
       const member = { groupId: group.name, memberId: "b", instanceId: isControl ? null : "s", memberEpoch: 0 }
       const request = { ...member, rebalanceTimeoutMs: 60_000, subscribedTopicNames: [group.name], topicPartitions: [] }
@@ -126,7 +126,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "KAFKA-12759": {
     says: "A static member returns with a new topic, and nobody gets its partitions.",
     control: "the member is dynamic",
-    async play({ start }, isControl) {
+    async perform({ start }, isControl) {
       const a = start("a", classic, isControl ? {} : instance, { topics: "none" })
       await a.sees("assigned")
       await a.close()
@@ -136,7 +136,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "downgrade-overlap": {
     says: "A downgrade to the classic protocol gives away a partition that a member still owns.",
     control: "the static member returns with KIP-848",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", cooperative)
       await stopPolling(a)
       const b = group.start("b", modern, instance)
@@ -148,7 +148,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "downgrade-fencing": {
     says: "A downgrade to the classic protocol makes a healthy member lose its partitions.",
     control: "that member polls before the downgrade",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", classic)
       if (!isControl) await stopPolling(a)
       const b = group.start("b", modern)
@@ -162,7 +162,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "forgotten-rebalance": {
     says: "An upgrade to KIP-848 drops the rebalance under way, and nobody gets one of the partitions.",
     control: "the static member returns with the classic protocol",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const a = await startAlone(group, "a", classic, instance)
       const b = group.start("b", classic)
       await Promise.all([a.owns(1), b.owns(1)])
@@ -174,7 +174,7 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "unwatched-partition": {
     says: "Nobody gets a partition that was added while the static leader of a classic group restarted.",
     control: "the partition is added after the restart",
-    async play(group, isControl) {
+    async perform(group, isControl) {
       const topics = [{ name: group.name, count: 3, assignments: null }]
       const grow = () => group.cluster.ask(1, "CreatePartitions", { topics, timeoutMs: 60_000 }, { timeout: 60_000 })
       await (await startAlone(group, "a", classic, instance)).close()

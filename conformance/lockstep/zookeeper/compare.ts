@@ -29,7 +29,7 @@ export function compareEnsemble(recording: EnsembleRecording, rules: EnsembleRul
       new EnsembleInstance(sendsLog, state),
       new EnsembleInstance(sendsTree, state),
     ])
-    const seen = tried.map((instance) => instance.play(real))
+    const seen = tried.map((instance) => instance.perform(real))
     states = distinct(tried.filter((_, at) => sameData(seen[at], real)).map(({ state }) => state))
     const [model = real] = seen
     if (states.length > 0) continue

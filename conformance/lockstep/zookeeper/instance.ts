@@ -60,7 +60,7 @@ export class EnsembleInstance {
     return this.#state
   }
 
-  play({ server, write }: EnsembleMove): EnsembleRound {
+  perform({ server, write }: EnsembleMove): EnsembleRound {
     if (write !== undefined) {
       const result = this.#call(write.at, { op: "create", path: `/${write.record}`, data: null })?.results[0]
       if (result === undefined) return { write, answer: "NotServing", serving: this.#read() }

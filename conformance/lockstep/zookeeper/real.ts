@@ -29,7 +29,7 @@ const rest = { pause: 250, readings: 120 }
 /** Plays moves on real ZooKeeper servers. One session moves between them, so reading adds no transaction. */
 export class RealEnsemble {
   readonly #ensemble: ZooKeeperEnsemble
-  #ticket = newSessionCredentials(60_000)
+  #handshake = newSessionCredentials(60_000)
 
   private constructor(ensemble: ZooKeeperEnsemble) {
     this.#ensemble = ensemble
@@ -39,7 +39,7 @@ export class RealEnsemble {
     return new RealEnsemble(await ZooKeeperEnsemble.stopped(servers, release))
   }
 
-  async play({ server, write }: EnsembleMove): Promise<EnsembleRound> {
+  async perform({ server, write }: EnsembleMove): Promise<EnsembleRound> {
     if (write !== undefined) {
       const reply = await this.#call(this.#server(write.at), { f: "create", path: `/${write.record}`, value: null })
       return {
@@ -107,9 +107,9 @@ export class RealEnsemble {
     const connection = await open(server)
     if (connection === undefined) return undefined
     try {
-      const granted = await connection.handshake(this.#ticket)
+      const granted = await connection.handshake(this.#handshake)
       if (granted === "expired") throw new Error(`Server ${server.id} says that the session has expired.`)
-      this.#ticket = granted
+      this.#handshake = granted
       return await connection.send(requests.operation(operation))
     } catch (error) {
       if (error instanceof ConnectionError) return undefined

@@ -95,26 +95,26 @@ export const scripts: Readonly<Record<string, Script>> = {
     for (const step of [raw("unknown"), { f: "set", path: a, value: "x".repeat(2 ** 20) } as const])
       await (await server.open()).send(step)
   },
-  async "resuming a session"({ send, ticket }, { a }, server) {
+  async "resuming a session"({ send, handshake }, { a }, server) {
     await send(create(a, { ephemeral }), get(a, true))
-    await server.open({ ...ticket, password: Buffer.alloc(16, 1) })
-    await server.open({ ...ticket, id: 77n })
-    await server.open(ticket, 2 ** 50)
-    const resumed = await server.open({ ...ticket, timeout: 20_000 })
+    await server.open({ ...handshake, password: Buffer.alloc(16, 1) })
+    await server.open({ ...handshake, id: 77n })
+    await server.open(handshake, 2 ** 50)
+    const resumed = await server.open({ ...handshake, timeout: 20_000 })
     await send(get(a))
     await resumed.send(set(a), raw("closeSession"), get(a))
-    await server.open(ticket)
+    await server.open(handshake)
   },
   async "session timeouts"(client, { root, a }, server) {
     for (const timeout of [-1, 0, 1, 5001, 10 ** 9]) await server.open(newSessionCredentials(timeout))
     const owner = await server.open()
     await owner.send(create(a, { ephemeral }))
     await client.send(get(a, true), children(root, true))
-    const { connection } = await server.open({ ...owner.ticket, timeout: 1 })
+    const { connection } = await server.open({ ...owner.handshake, timeout: 1 })
     connection.close()
     await untilGone(client, a)
     await client.send(children(root))
-    await server.open(owner.ticket)
+    await server.open(owner.handshake)
   },
   async "four-letter words"(_client, _paths, server) {
     for (const word of ["ruok", "isro"]) server.note(word, await server.ask(word))

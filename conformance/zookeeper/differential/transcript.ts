@@ -14,7 +14,7 @@ import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "..
 export type RawRequest = ZooKeeperWireRequest & { readonly label: string }
 
 export interface TranscriptClient {
-  readonly ticket: SessionCredentials
+  readonly handshake: SessionCredentials
   readonly connection: ZooKeeperConnection
   /** Sends one request after the other, and returns the last response. */
   send(...steps: readonly (ZooKeeperWireOperation | RawRequest)[]): Promise<ZooKeeperWireReply | undefined>
@@ -35,7 +35,7 @@ export class ZooKeeperTranscript {
     this.#address = address
   }
 
-  async open(ticket = newSessionCredentials(30_000), lastZxid = 0): Promise<TranscriptClient> {
+  async open(handshake = newSessionCredentials(30_000), lastZxid = 0): Promise<TranscriptClient> {
     const events: string[] = []
     const connection = await ZooKeeperConnection.open(
       this.#address,
@@ -43,9 +43,9 @@ export class ZooKeeperTranscript {
       { onWatch: ({ event, path }) => events.push(`${event} ${path}`) },
     )
     this.#connections.push(connection)
-    const outcome = await connection.handshake(ticket, lastZxid).catch((error) => asConnectionError(error).message)
+    const outcome = await connection.handshake(handshake, lastZxid).catch((error) => asConnectionError(error).message)
     const isRefused = typeof outcome === "string"
-    this.note(`connect for ${ticket.timeout} ms`, isRefused ? outcome : outcome.timeout)
+    this.note(`connect for ${handshake.timeout} ms`, isRefused ? outcome : outcome.timeout)
     const send: TranscriptClient["send"] = async (...steps) => {
       let last: ZooKeeperWireReply | undefined
       for (const step of steps) {
@@ -57,7 +57,7 @@ export class ZooKeeperTranscript {
       }
       return last
     }
-    return { ticket: isRefused ? ticket : outcome, connection, send }
+    return { handshake: isRefused ? handshake : outcome, connection, send }
   }
 
   /** The response to a four-letter word. */

@@ -29,7 +29,7 @@ test.each([
 /** The last state of the shortest trace of a mutant. */
 function brokenBy(property: string): ZabState {
   const wrong = propertyMutants.find((one) => one.property === property && one.system === "zookeeper/published")
-  if (wrong === undefined) throw new Error(`no wrong model of ${property}`)
+  if (wrong === undefined) throw new Error(`no mutant of ${property}`)
   const { model, property: checked } = createMutantCheck(wrong, "wrong")
   const steps: readonly Step[] = exhaustive(model, [checked], { symmetry: true }).violation?.steps ?? []
   return replay(model, steps).states.at(-1) as ZabState

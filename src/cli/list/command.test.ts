@@ -80,7 +80,7 @@ describe("the models of the package", () => {
   const models = systems.map(describeModel)
   const listed = models.flatMap(({ actions, properties }) => [...actions, ...properties])
 
-  test("list every action and property that the sources define; if not, add to addingSettings", () => {
+  test("list every action and property that the sources define; if not, add to featureSettings", () => {
     const defined = projectFiles()
       .filter((file) => /^(src\/model|properties)\//.test(file.path) && !isTest(file))
       .flatMap(({ text }) => [...text.matchAll(/\baction<.*>\(\s*"(\w+)"|\bname: "([\w-]+)",\s+says:/g)])
@@ -90,7 +90,7 @@ describe("the models of the package", () => {
     expect(defined.filter((one) => !listed.some(({ name }) => name === one))).toEqual(["rests-committing"])
   })
 
-  test("need each of addingSettings", () => {
+  test("need each of featureSettings", () => {
     const needed = listed.flatMap(({ needs }) => needs)
     expect(featureSettings.flat().filter((one) => !needed.includes(one))).toEqual([])
   })

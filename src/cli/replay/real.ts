@@ -55,12 +55,12 @@ export async function replayReal(given: Trace, { release, isJson }: RealReplayOp
 /** No server outlives the run. */
 async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
-  const { PlanRunner } = await import("../../commands/lockstep/pauses/plan-runner.ts")
-  const runner = await PlanRunner.start(plan, { room: sessionFactor, say: io.err })
+  const { ReproductionRunner } = await import("../../commands/lockstep/pauses/plan-runner.ts")
+  const runner = await ReproductionRunner.start(plan, { room: sessionFactor, say: io.err })
   const executed: ExecutedMove[] = []
   const runMove = (plannedMove: PlannedMove): Promise<RecordedRound> => {
     io.status(`${formatPlannedMove(plannedMove)} …`)
-    return runner.play(plannedMove)
+    return runner.perform(plannedMove)
   }
   const onRound = (one: ExecutedMove): void => {
     say(formatRoundLines(one, executed.at(-1), io))

@@ -14,17 +14,17 @@ const wrongModels = [
   wrong("lamp", "shines", "no bulb"),
   wrong("jugs", "full", "leak"),
 ]
-const all = { wrongModels, bugs: [{ id: "LAMP-1" }] }
+const all = { mutants: wrongModels, bugs: [{ id: "LAMP-1" }] }
 
 function due(given: readonly string[], wanted = all): readonly string[] {
   const plan = planTraces(root, wanted, given)
-  return [...plan.wrongModels, ...plan.bugs].map(({ file }) => file.replace("traces/", ""))
+  return [...plan.mutants, ...plan.bugs].map(({ file }) => file.replace("traces/", ""))
 }
 
 test("without names, only missing traces are due, wherever a new mutant stands", () => {
   expect(due([])).toEqual([])
   const more = {
-    wrongModels: [wrong("lamp", "shines", "no switch"), ...wrongModels],
+    mutants: [wrong("lamp", "shines", "no switch"), ...wrongModels],
     bugs: [...all.bugs, { id: "LAMP-2" }],
   }
   expect(due([], more)).toEqual(["lamp/shines-3.yaml", "bugs/LAMP-2.yaml"])
@@ -45,6 +45,6 @@ test("an unknown name is refused", () => {
 })
 
 test("files of no mutant and no bug are named", () => {
-  const { orphans } = planTraces(root, { wrongModels: wrongModels.filter((one) => one.wrong !== "no bulb"), bugs: [] })
+  const { orphans } = planTraces(root, { mutants: wrongModels.filter((one) => one.wrong !== "no bulb"), bugs: [] })
   expect(orphans).toEqual(["traces/bugs/LAMP-1.yaml", "traces/lamp/shines.yaml"])
 })

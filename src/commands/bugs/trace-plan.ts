@@ -23,7 +23,7 @@ interface WantedTrace<Of> {
 
 /** The traces to write, and the files in `traces/` that belong to no mutant and no bug. A bug may have a second one in `real/`. */
 export interface TracePlan<W, B> {
-  readonly wrongModels: readonly WantedTrace<W>[]
+  readonly mutants: readonly WantedTrace<W>[]
   readonly bugs: readonly WantedTrace<B>[]
   readonly orphans: readonly string[]
 }
@@ -31,7 +31,7 @@ export interface TracePlan<W, B> {
 /** Selects the traces that are missing or named. A name is a model, a property, a file, the id of a bug, or `bugs`. */
 export function planTraces<W extends MutantIdentity, B extends { readonly id: string }>(
   root: string,
-  all: { readonly wrongModels: readonly W[]; readonly bugs: readonly B[] },
+  all: { readonly mutants: readonly W[]; readonly bugs: readonly B[] },
   given: readonly string[] = [],
 ): TracePlan<W, B> {
   const folder = join(root, "traces")
@@ -39,9 +39,9 @@ export function planTraces<W extends MutantIdentity, B extends { readonly id: st
     .map((file) => `traces/${file.replaceAll("\\", "/")}`)
     .filter((file) => file.endsWith(".yaml"))
     .toSorted()
-  const wrongModels = assignFiles(all.wrongModels, files, root)
+  const mutants = assignFiles(all.mutants, files, root)
   const bugs = all.bugs.map((of) => ({ of, file: `traces/bugs/${of.id}.yaml`, names: ["bugs", of.id] }))
-  const wanted = [...wrongModels, ...bugs]
+  const wanted = [...mutants, ...bugs]
   const words = given.map((word) => posix.normalize(word))
   const valid = wanted.flatMap(({ file, names }) => [file, ...names])
   const unknown = words.find((word) => !valid.includes(word))
@@ -53,7 +53,7 @@ export function planTraces<W extends MutantIdentity, B extends { readonly id: st
   const isDue = ({ file, names }: WantedTrace<unknown>): boolean =>
     !files.includes(file) || [file, ...names].some((name) => words.includes(name))
   return {
-    wrongModels: wrongModels.filter(isDue),
+    mutants: mutants.filter(isDue),
     bugs: bugs.filter(isDue),
     orphans: files.filter((file) => wanted.every((one) => one.file !== file.replace("/real/", "/bugs/"))),
   }
@@ -64,18 +64,18 @@ export function planTraces<W extends MutantIdentity, B extends { readonly id: st
  * mutants does not matter. A mutant that no file names takes the first name that is left.
  */
 function assignFiles<W extends MutantIdentity>(
-  wrongModels: readonly W[],
+  mutants: readonly W[],
   files: readonly string[],
   root: string,
 ): WantedTrace<W>[] {
   const stem = ({ system, property }: W): string => `traces/${system}/${property}`
-  const own = wrongModels.map((one) =>
+  const own = mutants.map((one) =>
     files
       .filter((file) => file.replace(/(-\d+)?\.yaml$/, "") === stem(one) || file === `${stem(one)}.yaml`)
       .find((file) => readDescription(join(root, file)).endsWith(`Wrong here: ${one.wrong}`)),
   )
   const taken = new Set(own)
-  return wrongModels.map((of, index) => {
+  return mutants.map((of, index) => {
     let file = own[index]
     for (let number = 1; file === undefined; number += 1) {
       const next = `${stem(of)}${number === 1 ? "" : `-${number}`}.yaml`

@@ -51,7 +51,7 @@ export function rewriteBugTrace(
  * The text of a bug's trace, with as few changes as possible. The trace keeps the former values of choices that were added after it, if its steps lead
  * to the bug with and without them.
  */
-export function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
+function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
   const again = rewriteBugTrace(bug, side, recorded)
   if (again === null || again === recorded) return again
   const { system, config } = side

@@ -64,7 +64,7 @@ export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}):
   })
   const checked = validateData(schema.partial(), options)
   if (!checked.ok) {
-    const lines = checked.mistakes.map(({ path, says }) => `survive: ${formatPath(path) || "options"}: ${says}`)
+    const lines = checked.problems.map(({ path, says }) => `survive: ${formatPath(path) || "options"}: ${says}`)
     throw new QuorateError("USAGE", lines.join("\n"))
   }
   // An empty list is probably a pattern that matched nothing. The answer would be about another cluster.

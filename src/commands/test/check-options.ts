@@ -37,6 +37,6 @@ export function checkOptions(url: string, options: TestOptions): void {
   } satisfies Record<keyof TestOptions, z.ZodType>
   const checked = validateData(z.strictObject(shape).partial(), options)
   if (checked.ok) return
-  const lines = checked.mistakes.map(({ path, says }) => `testServer: ${formatPath(path) || "options"}: ${says}`)
+  const lines = checked.problems.map(({ path, says }) => `testServer: ${formatPath(path) || "options"}: ${says}`)
   throw new QuorateError("USAGE", lines.join("\n"))
 }

@@ -13,7 +13,7 @@ const rulesWith = (...set: [string, string][]) => resolveServedRules(undefined, 
 
 async function played(rules: ServedRules, events: Events, controllers?: number) {
   const run = newServedRun(rules, controllers)
-  for (const [event, id] of events) await run.play(event, id)
+  for (const [event, id] of events) await run.perform(event, id)
   return run
 }
 

@@ -54,7 +54,7 @@ test("the driver leaves no step of the model untaken, and what it has acknowledg
   check(isThorough ? 300 : 8, async (run, events) => {
     let isHeld = false
     for (const [event, id] of events) {
-      await run.play(event, id)
+      await run.perform(event, id)
       isHeld = event === "hold" || (isHeld && event !== "heal")
       expect(possibleSteps(run).filter((name) => !(isHeld && name.startsWith("HandleFetch")))).toEqual([])
     }
@@ -62,7 +62,7 @@ test("the driver leaves no step of the model untaken, and what it has acknowledg
   }))
 
 test("a step in place gives the same state as on a draft", () =>
-  check(isThorough ? 8 : 1, async ({ open, play }, events) => {
+  check(isThorough ? 8 : 1, async ({ open, perform }, events) => {
     const copy = (state: object) => JSON.parse(JSON.stringify({ ...state, budgets: {} }))
     for (const action of open.actions.values()) {
       const { effect } = action
@@ -72,7 +72,8 @@ test("a step in place gives the same state as on a draft", () =>
         expect(sameData(copy(state), copy(expected)), action.name).toBe(true)
       }
     }
-    for (const [event, id] of events.slice(0, isThorough ? undefined : 6)) if (event !== "commit") await play(event, id)
+    for (const [event, id] of events.slice(0, isThorough ? undefined : 6))
+      if (event !== "commit") await perform(event, id)
   }))
 
 test("an unknown action and a run without an end are errors, and a cycle is no rest", () => {
@@ -96,15 +97,15 @@ test.each(["crashController", "isolate"] as const)(
   "after %s of a majority, only existing leaders serve",
   async (fault) => {
     const run = newServedRun(rules)
-    const { driver, play, seen, leaderOf } = run
-    await play(fault, 1)
+    const { driver, perform, seen, leaderOf } = run
+    await perform(fault, 1)
     expect(driver.quorum.leader).toBe(2)
-    await play(fault, 3)
-    for (const event of ["write", "commit", "create", "move", "crash"] as const) await play(event)
+    await perform(fault, 3)
+    for (const event of ["write", "commit", "create", "move", "crash"] as const) await perform(event)
     expect([driver.quorum.leader, seen.writes.size, seen.commits.size]).toEqual([null, 1, 1])
     expect([leaderOf("orders-0"), "other" in driver.metadata.topics]).toEqual([1, false])
-    await play("heal")
-    await play("create")
+    await perform("heal")
+    await perform("create")
     expect([leaderOf("orders-0"), "other" in driver.metadata.topics]).toEqual([2, true])
     expectRecovered(run)
   },
@@ -113,10 +114,10 @@ test.each(["crashController", "isolate"] as const)(
 test.runIf(isThorough)("faults between compactions lose no commit", () =>
   check(20, async (run, events) => {
     for (const [event, id] of events) {
-      await run.play(event, id)
-      await repeat(60, () => run.play("commit", 4))
+      await run.perform(event, id)
+      await repeat(60, () => run.perform("commit", 4))
     }
-    await repeat(3, () => run.play("move", 2).then(() => expectRecovered(run)))
+    await repeat(3, () => run.perform("move", 2).then(() => expectRecovered(run)))
   }),
 )
 
@@ -125,21 +126,21 @@ const entriesOf = ({ driver }: ServedRun, partition: string) =>
 
 test("logs keep only their live entries, and a broker with a new disk can take over", async () => {
   const run = newServedRun(rules)
-  const { driver, play, leaderOf } = run
-  const transaction = () => play("send").then(() => play("end", 2))
-  await play("commit", 1)
-  await play("init")
-  await repeat(600, () => play("commit", 2))
+  const { driver, perform, leaderOf } = run
+  const transaction = () => perform("send").then(() => perform("end", 2))
+  await perform("commit", 1)
+  await perform("init")
+  await repeat(600, () => perform("commit", 2))
   await repeat(200, transaction)
-  await play("send")
+  await perform("send")
   driver.logs.deleteBelow({ broker: 1, partition: "orders-0" }, 401)
-  await play("crash", 3)
-  await play("loseDisk", 3)
+  await perform("crash", 3)
+  await perform("loseDisk", 3)
   for (const partition of ["orders-0", offsetsLog, transactionLog])
     expect(Math.max(...entriesOf(run, partition))).toBeLessThan(100)
-  for (const id of [2, 3, 3]) await play("move", id)
+  for (const id of [2, 3, 3]) await perform("move", id)
   expect([leaderOf(offsetsLog), leaderOf(transactionLog)]).toEqual([3, 3])
-  await play("end", 2)
+  await perform("end", 2)
   await transaction()
   const leader = driver.replica(1, "orders-0")
   expect(
@@ -154,11 +155,11 @@ test("logs keep only their live entries, and a broker with a new disk can take o
 
 test("deleted topics leave nothing behind, even while a broker reads no metadata", async () => {
   const run = newServedRun(rules)
-  await run.play("cutOff", 3)
-  await repeat(70, () => run.play("create").then(() => run.play("delete")))
+  await run.perform("cutOff", 3)
+  await repeat(70, () => run.perform("create").then(() => run.perform("delete")))
   expect(run.open.state.metadataLog.versions.length).toBeLessThan(105)
-  await run.play("crashController", 1)
-  await run.play("heal")
+  await run.perform("crashController", 1)
+  await run.perform("heal")
   expect([run.open.fetches.size, Object.keys(run.open.state.replicas).length]).toEqual([3, 9])
   expectRecovered(run)
 })

@@ -54,7 +54,7 @@ const bootedStates = new WeakMap<ServedRules, Map<string, string>>()
 
 /**
  * Drives a served cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
- * Unlike `Driver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
+ * Unlike `ClusterDriver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
  * costs about the same in a large cluster.
  */
 export class ServedDriver extends ServedClusterView {

@@ -46,7 +46,7 @@ export interface DecisionTrees {
   readonly roots: ReadonlyMap<number, DecisionNode | number>
   /** The number of nodes and answers. */
   readonly size: number
-  /** Fails with NotDeterministic where the same numbers led to another answer or another position before. */
+  /** Fails with NotDeterministicError where the same numbers led to another answer or another position before. */
   insert(query: number, read: readonly number[], numberAt: NumberAt, answer: number): void
   forget(query: number): void
 }

@@ -66,7 +66,7 @@ export function applyOverrides(
   if (checked.ok) return checked.value
   throw new QuorateError(
     "BAD_SPEC",
-    checked.mistakes
+    checked.problems
       .map(
         ({ path, says }) =>
           `--set ${findCause(path, overrides)}: ${formatPath(path)}: ${says}${hintAtSeveralSettings(path, overrides)}`,

@@ -4,13 +4,13 @@ import { storedState } from "../../../test/drivers/cluster.ts"
 import type { AdminRequest } from "../broker/requests.ts"
 import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
 
-const { ask, play, created } = adminDriver()
+const { ask, perform, created } = adminDriver()
 const partition = "orders-0"
 const healthy = created([2, 3])
-const leaderless = play(created([2]), { kill: 2 })
-const moving = play(leaderless, { is: "reassign", replicas: [3] })
-const deleted = play(healthy, { is: "delete" })
-const states = { healthy, leaderless, moving, deleted, deleting: play(leaderless, { is: "delete" }) }
+const leaderless = perform(created([2]), { kill: 2 })
+const moving = perform(leaderless, { is: "reassign", replicas: [3] })
+const deleted = perform(healthy, { is: "delete" })
+const states = { healthy, leaderless, moving, deleted, deleting: perform(leaderless, { is: "delete" }) }
 const settings = { minInsyncReplicas: 1, uncleanElection: false }
 
 test.each<[keyof typeof states, AdminRequest, string]>([
@@ -56,15 +56,19 @@ test("the answer to a deletion waits neither for a reassignment nor for a dead r
 })
 
 test("a change of one setting keeps the other, and unclean elections can be forbidden again", () => {
-  const allowed = play(healthy, { is: "configure", uncleanElection: true }, { is: "configure", minInsyncReplicas: 2 })
+  const allowed = perform(
+    healthy,
+    { is: "configure", uncleanElection: true },
+    { is: "configure", minInsyncReplicas: 2 },
+  )
   const failures = [{ kill: 3 }, { kill: 2 }, { start: 3 }]
-  expect(storedState(play(allowed, ...failures), partition)?.leader).toBe(3)
-  const forbidden = play(allowed, { is: "configure", uncleanElection: false }, ...failures)
+  expect(storedState(perform(allowed, ...failures), partition)?.leader).toBe(3)
+  const forbidden = perform(allowed, { is: "configure", uncleanElection: false }, ...failures)
   expect(storedState(forbidden, partition)?.leader).toBeNull()
   expect(metadataInZooKeeper(forbidden).topics.orders?.minInsyncReplicas).toBe(2)
 })
 
 test("the brokers of a new topic use its own min.insync.replicas", () => {
-  const state = play(deleted, { is: "create", assignment: [[2, 3]], ...settings, minInsyncReplicas: 2 })
+  const state = perform(deleted, { is: "create", assignment: [[2, 3]], ...settings, minInsyncReplicas: 2 })
   expect([2, 3].map((broker) => state.brokers[broker]?.minInsyncReplicas.orders)).toEqual([2, 2])
 })

@@ -13,8 +13,8 @@ test("a minority accepts no client, and gets the majority's writes afterwards", 
     faults: ["isolate 3"],
   })
   await expect(old.create("/lost")).rejects.toThrow("closed")
-  await expect(client(3, old.ticket)).rejects.toThrow("closed")
-  expect(await (await client(1, old.ticket)).create("/kept")).toMatchObject({ zxid: 0x200000001 })
+  await expect(client(3, old.handshake)).rejects.toThrow("closed")
+  expect(await (await client(1, old.handshake)).create("/kept")).toMatchObject({ zxid: 0x200000001 })
   ensemble.heal()
   expect(await (await client(3)).call({ f: "children", path: "/" })).toMatchObject({ children: ["zookeeper", "kept"] })
 })
@@ -48,7 +48,7 @@ test("a silent client loses its session, and learns it only when the silence end
   expect(holder.connection.isOpen).toBe(true)
   undo()
   await expect(holder.create("/late")).rejects.toThrow("closed")
-  expect((await client(1, holder.ticket)).ticket).toBe("expired")
+  expect((await client(1, holder.handshake)).handshake).toBe("expired")
 })
 
 test("a request and an event that waited in a silent link arrive", async () => {
@@ -105,7 +105,7 @@ test("no event overtakes the delayed response that set its watch", async () => {
 test("a session that has moved cannot write through its old connection", async () => {
   const { client } = await servedEnsemble()
   const old = await client(1)
-  await client(2, old.ticket)
+  await client(2, old.handshake)
   expect(await old.create("/a")).toMatchObject({ error: "SessionMoved" })
 })
 

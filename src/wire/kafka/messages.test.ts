@@ -67,7 +67,7 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
     }
   })
 
-  test("throws only Garbled, whatever the bytes of an answer are", () => {
+  test("throws only DecodeError, whatever the bytes of an answer are", () => {
     for (const version of versions) {
       const bodies = damageBytes(answers(version).map((response) => bodyOf(api, version, response)))
       const property = fc.property(bodies, (bytes) => decodesOrRejects(() => readResponse(api, version, bytes)))

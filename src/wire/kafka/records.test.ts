@@ -51,7 +51,7 @@ function sealed(entry: Buffer): Buffer {
   return frameEntry(0, entry)
 }
 
-test("damaged batches throw only Garbled, also with a right CRC", () => {
+test("damaged batches throw only DecodeError, also with a right CRC", () => {
   const written = batches.map((batch) => writeBatches([batch]))
   const all = fc.oneof(damageBytes(written), damageBytes(written.map((bytes) => bytes.subarray(12))).map(sealed))
   fc.assert(

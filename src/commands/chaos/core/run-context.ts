@@ -41,7 +41,7 @@ export async function waitUntil(
 export async function withRunContext<Run extends FinishedRun>(
   { setup, journal }: Pick<ChaosRunContext, "setup" | "journal">,
   { run, logFolder }: PlanRunRequest<Run>,
-  play: (context: ChaosRunContext) => Promise<Run>,
+  perform: (context: ChaosRunContext) => Promise<Run>,
 ): Promise<Run> {
   const errors: unknown[] = []
   const cleanUps: (() => unknown)[] = []
@@ -68,7 +68,7 @@ export async function withRunContext<Run extends FinishedRun>(
     defer(() => rm(dir, { recursive: true, force: true, maxRetries: 3 }))
     const port = setup.servicePort ?? (await freePort(defer))
     const placeholders = { brokers: [], proxies: [], port, run, instance: 1, dir }
-    const result = await play({ setup: { ...setup, shouldStop }, journal, clock, log, placeholders, fail, defer })
+    const result = await perform({ setup: { ...setup, shouldStop }, journal, clock, log, placeholders, fail, defer })
     log.write("quorate", (result.violation ?? result.undecided)?.message ?? "this run passed")
     return result
   }

@@ -24,7 +24,7 @@ import { sinks } from "./events.ts"
 const abc = consumed("a b c")
 const redelivered = fetched(1, 3)
 const database = { output: undefined, results: "query" }
-const learnt = (options: ChaosOptions, runs: readonly ChaosTestStep[], input = abc) =>
+const calibrate = (options: ChaosOptions, runs: readonly ChaosTestStep[], input = abc) =>
   specOf({ expect: "baseline", ...options }, ...runs.map((steps) => [input, steps]))
 
 /** `runs` are the outputs without faults. Each row has those of a run with a kill. */
@@ -39,7 +39,7 @@ function application(
 ): void {
   describe(title, () => {
     test.each(table)("%s", (_, steps, message) => {
-      const spec = learnt(options, runs, input)
+      const spec = calibrate(options, runs, input)
       expect(spec.profile?.baseline?.some(cannotDetectLoss)).toBe(false)
       expect(verdictText(runOf(spec, [input, fault("kill"), steps]))).toContain(message)
     })
@@ -187,11 +187,11 @@ test.each<[string, boolean, ChaosTestStep[]]>([
   ],
   ["a random row for each input", false, [rows("u v w"), rows("x y z")]],
 ])("a baseline of %s cannot see a loss: %s", (_, expected, runs) => {
-  expect(learnt(database, runs).profile?.baseline?.map(cannotDetectLoss)).toEqual([expected])
+  expect(calibrate(database, runs).profile?.baseline?.map(cannotDetectLoss)).toEqual([expected])
 })
 
 test("a difference without any fault is no violation", () => {
-  expect(verdictText(runOf(learnt({}, [counts]), [abc, outputs("n=4")]))).toContain("undecided, skipped")
+  expect(verdictText(runOf(calibrate({}, [counts]), [abc, outputs("n=4")]))).toContain("undecided, skipped")
 })
 
 const balances = (...all: [number, string][]) => outputs(all.map(([count, time]) => ["n", { count, time }]))

@@ -62,7 +62,7 @@ type Templates = Pick<ChaosSetup, "env" | "beforeRun" | "load" | "results"> & { 
 
 const wordsOf = ({ application }: Templates): readonly string[] => (Array.isArray(application) ? application : [])
 
-/** `lackOf` says why a placeholder has no value in this check. */
+/** `explainMissing` says why a placeholder has no value in this check. */
 export function* findPlaceholderConflicts(
   setup: Templates,
   explainMissing: (name: string) => string | false,

@@ -14,7 +14,7 @@ export interface TopicTracker {
   readonly topic: string
   readonly instance: TopicModel
   readonly situation: DriverState
-  /** See `epochLeads`. */
+  /** See `computeEpochLeads`. */
   readonly leads: readonly number[]
 }
 
@@ -47,7 +47,7 @@ export function prepareAttempts(
     const rest = isIdle ? asked : settleWithSchedule(instance, begun, schedule)
     const locksOut = context.hasQuorum ? findLockedOut(instance, rest.state, paused.broker) : []
     const situation = withCheckpoints(instance, withoutLockedOut(instance, rest, context), context)
-    // Another topic can be the cause of a real lock-out. `compareTape` checks that some topic is.
+    // Another topic can be the cause of a real lock-out. `compareRecording` checks that some topic is.
     const lockedOut = [...real.lockedOut, ...locksOut.filter((broker) => !real.lockedOut.includes(broker))]
     const model = { ...observeModel(instance, situation, context), lockedOut, answer: sent?.responseAt(rest.state) }
     return {

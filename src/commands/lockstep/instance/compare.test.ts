@@ -32,7 +32,7 @@ const roundsWith = (ofB: Partial<PartitionView> = {}): readonly RecordedRound[] 
 const signatures = (rounds: readonly RecordedRound[]): readonly string[] =>
   compareRecording({ cluster, rounds }).differences.map((one) => `${one.topic}: ${signatureOf(one)}`)
 
-describe("compareTape", () => {
+describe("compareRecording", () => {
   it("counts the event of a server once for each topic, and once for all", () => {
     expect(compareRecording({ cluster, rounds: roundsWith() })).toMatchObject({
       differences: [],

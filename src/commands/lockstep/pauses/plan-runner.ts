@@ -12,7 +12,7 @@ import { type ClusterTimeouts, computeTimeouts } from "./times.ts"
 import { RecordWriter } from "./writer.ts"
 
 /** How a plan is played. */
-export interface PlanRunnerOptions extends RealClusterOptions {
+export interface ReproductionRunnerOptions extends RealClusterOptions {
   /** How many times longer than usual the sessions are. */
   readonly room?: number
   /** Gets the writes and their answers. */
@@ -29,7 +29,7 @@ const openMs = 3_600_000
 const noticedLagShare = 0.9
 
 /** Runs a plan on real servers. A cluster does not settle during a pause, so then it waits for the expected state. */
-export class PlanRunner {
+export class ReproductionRunner {
   readonly cluster: RealCluster
   readonly #times: ClusterTimeouts | undefined
   readonly #writer: RecordWriter
@@ -46,17 +46,17 @@ export class PlanRunner {
 
   static async start(
     { cluster, plannedMoves }: Pick<ReproductionPlan, "cluster" | "plannedMoves">,
-    options: PlanRunnerOptions = {},
-  ): Promise<PlanRunner> {
+    options: ReproductionRunnerOptions = {},
+  ): Promise<ReproductionRunner> {
     const { room = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
     const times = computeTimeouts(plannedMoves, room)
     const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
     const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)
-    return new PlanRunner(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
+    return new ReproductionRunner(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
   }
 
   /** Throws `InconclusiveRoundError` if the result says nothing about Kafka. */
-  async play(plannedMove: PlannedMove): Promise<ReproductionRound> {
+  async perform(plannedMove: PlannedMove): Promise<ReproductionRound> {
     const round = plannedMove.isInPause ? await this.#inPause(plannedMove) : await this.#untilSettled(plannedMove)
     this.#topics = round.topics ?? this.#topics
     this.#writer.take([...Object.keys(round.late ?? {}).map(Number), ...completedRecords(round)])
@@ -87,7 +87,7 @@ export class PlanRunner {
     const isResume = move.server?.is === "resume"
     if (!isResume) await this.#stopped()
     const written = this.#write(move, produceTimeoutMs)
-    if (written === undefined && !isResume) return this.#withResponses(await this.cluster.play(move))
+    if (written === undefined && !isResume) return this.#withResponses(await this.cluster.perform(move))
     if (move.server !== undefined) await this.cluster.act(move.server)
     await Promise.all([written, this.#stopped()])
     return this.#withResponses({ ...move, ...(await this.cluster.rest()) })

@@ -89,9 +89,9 @@ test("a session that expires is a pause that outlasts it", () => {
 test("a cluster that refuses the open write differs from the model", async () => {
   const plan = slowFollower()
   const staged = (late: string) => {
-    const play = async ({ move, expected = move }: PlannedMove): Promise<ReproductionRound> =>
+    const perform = async ({ move, expected = move }: PlannedMove): Promise<ReproductionRound> =>
       "late" in expected ? { ...expected, late: { 1: late } } : expected
-    return runPlan(plan, play, () => {})
+    return runPlan(plan, perform, () => {})
   }
   expect(await staged("NONE")).toMatchObject({ answer: "reproduced" })
   expect(await staged("NOT_ENOUGH_REPLICAS_AFTER_APPEND")).toMatchObject({

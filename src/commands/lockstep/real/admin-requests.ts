@@ -70,7 +70,7 @@ async function sendBatch<One extends { readonly name: string }>(
   })
 }
 
-/** With ZooKeeper, some responses wait for leaders that may never come. `withPatience` makes up for the short wait. */
+/** With ZooKeeper, some responses wait for leaders that may never come. `resolveEarlyTimeouts` makes up for the short wait. */
 const timeoutOf = ({ plan }: RealKafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
 
 function configsOf({

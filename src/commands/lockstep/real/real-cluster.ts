@@ -69,8 +69,8 @@ export class RealCluster {
     return this.#finder.stuck
   }
 
-  /** Plays a move, and waits for rest. Throws `SpoiledRound` if the result says nothing about Kafka. */
-  async play(move: LockstepMove): Promise<RecordedRound> {
+  /** Plays a move, and waits for rest. Throws `InconclusiveRoundError` if the result says nothing about Kafka. */
+  async perform(move: LockstepMove): Promise<RecordedRound> {
     const obstacle = whyUnrunnable(this.statuses, move)
     if (obstacle !== undefined) throw new QuorateError("USAGE", `This move cannot be played: ${obstacle}.`)
     if (move.server !== undefined) {
@@ -108,7 +108,7 @@ export class RealCluster {
     return toObserved(snapshot)
   }
 
-  /** Waits for rest. A paused broker must lose its session for that. Throws `SpoiledRound`. */
+  /** Waits for rest. A paused broker must lose its session for that. Throws `InconclusiveRoundError`. */
   async rest(): Promise<ObservedCluster> {
     this.#snapshot = (await this.#finder.find(() => this.#candidate())).snapshot
     const lockedOut = this.#watch.endRound(this.#snapshot.topics)

@@ -74,7 +74,7 @@ function parseLine<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
   const checked = validateData(schema, parseJson(line, refuse))
   if (checked.ok) return checked.value
   return refuse(
-    ...checked.mistakes.map(({ path, says }) => (path.length === 0 ? says : `${formatPath(path)}: ${says}`)),
+    ...checked.problems.map(({ path, says }) => (path.length === 0 ? says : `${formatPath(path)}: ${says}`)),
   )
 }
 

@@ -84,7 +84,7 @@ const idFacts = ["leader", "ISR", "ELR", "controller"]
 /** The words before ids of brokers in a sentence. With ZooKeeper, a controller has the id of its broker. */
 const brokerWords = "brokers?|controller|leader|ISR|replicas|target"
 
-/** A scene with the real ids of its servers. `words` is a pattern for what comes before such ids. */
+/** An event with the real ids of its servers. `words` is a pattern for what comes before such ids. */
 export function renumber(diagram: EventDiagram, realId: (id: number) => number, words: string): EventDiagram {
   const idsInText = new RegExp(String.raw`\b(?:${words}) \d+(?:(?:, ?| and )\d+)*`, "g")
   const ids = (text: string): string => text.replaceAll(/\d+/g, (id) => String(realId(Number(id))))

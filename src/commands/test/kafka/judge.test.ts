@@ -33,7 +33,7 @@ const suites = kafkaModel.features.map(({ name, rules, commands, uses = [] }) =>
 function* run(commands: Commands, seed: number, recorder: KafkaRecorder): ExchangeSteps {
   const state = yield* kafkaModel.begin(offer)
   for (const call of generateCalls(commands, seed))
-    yield* (commands.get(call.command) as StrictCommand<StrictKafkaState>).play(state, call)
+    yield* (commands.get(call.command) as StrictCommand<StrictKafkaState>).perform(state, call)
   recorder.isFinal = !hasOpenTransaction(state.producers)
   for (const partition of state.partitions ?? [])
     for (const isolation of ["read_uncommitted", "read_committed"] as const)

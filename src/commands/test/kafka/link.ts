@@ -123,7 +123,7 @@ export class KafkaRunLink {
     throw new NotOfferedError(api)
   }
 
-  /** Sends a request, and again only if a quota has refused it. Throws `BlockedError`, `NoAnswer`, `NotOfferedError` or `TestStoppedError`. */
+  /** Sends a request, and again only if a quota has refused it. Throws `BlockedError`, `MissingResponseError`, `NotOfferedError` or `TestStoppedError`. */
   async call<A extends Api>(
     broker: number,
     api: A,

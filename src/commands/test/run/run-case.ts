@@ -101,7 +101,7 @@ export class CaseRunner {
       if (this.#isOver()) break
       const before = this.#lines.length
       this.#calls.push(call)
-      const steps = commands.get(call.command)?.play(state, call)
+      const steps = commands.get(call.command)?.perform(state, call)
       if (steps !== undefined) await this.#follow(steps, call.age)
       if (this.#lines.length > before || this.#isStateUnknown) this.#watcher.onCall?.(call, this.#isStateUnknown)
     }

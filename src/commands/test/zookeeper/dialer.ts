@@ -21,7 +21,7 @@ const maxRuns = 12
 
 export interface SessionConnection {
   readonly connection: ZooKeeperConnection
-  readonly ticket: SessionCredentials
+  readonly handshake: SessionCredentials
 }
 
 /** Connects to the addresses of the URL, and to no other. Its methods throw `ConnectionError`. */
@@ -42,7 +42,7 @@ export class EnsembleDialer {
   /** Connects, and sends one handshake. */
   async handshake(
     server: number,
-    ticket = newSessionCredentials(sessionTimeout),
+    handshake = newSessionCredentials(sessionTimeout),
     lastZxid = 0,
     listener: ZooKeeperConnectionListener = {},
   ): Promise<SessionConnection | "expired"> {
@@ -52,8 +52,8 @@ export class EnsembleDialer {
       { timeout, tls: access.tls },
       listener,
     )
-    const granted = await connection.handshake(ticket, lastZxid)
-    return granted === "expired" ? granted : { connection, ticket: granted }
+    const granted = await connection.handshake(handshake, lastZxid)
+    return granted === "expired" ? granted : { connection, handshake: granted }
   }
 
   /** A healthy server closes the connection while it is behind the session, or has too many connections. So this tries again. */

@@ -92,10 +92,10 @@ export class ZooKeeperRunClient implements TestRunClient {
     },
     resume: async ({ session, server }) => {
       const line = this.#line(session)
-      const id = line.ticket?.id
+      const id = line.handshake?.id
       return (await line.resume(server)) === "expired"
         ? { error: "SessionExpired" }
-        : { sameSession: line.ticket?.id === id }
+        : { sameSession: line.handshake?.id === id }
     },
     resumeInVain: (request) => this.#resumeInVain(request),
     setWatches: ({ session, data, exists, children }) => {
@@ -141,7 +141,7 @@ export class ZooKeeperRunClient implements TestRunClient {
 
   #ownerOf(id: string): number | string {
     if (id === hex(0)) return 0
-    return [...this.#lines].find(([, { ticket }]) => hex(ticket?.id ?? 0) === id)?.[0] ?? id
+    return [...this.#lines].find(([, { handshake }]) => hex(handshake?.id ?? 0) === id)?.[0] ?? id
   }
 
   async #pipeline({
@@ -165,9 +165,9 @@ export class ZooKeeperRunClient implements TestRunClient {
     server,
     hasPassword,
   }: StrictZooKeeperOperations["resumeInVain"]["request"]): Promise<ExchangeFields> {
-    const ticket = this.#line(session).ticket as SessionCredentials
-    const password = hasPassword ? ticket.password : Buffer.from(ticket.password.map((byte) => ~byte))
-    const connected = await this.#dialer.handshake(server, { ...ticket, password }).catch(asConnectionError)
+    const handshake = this.#line(session).handshake as SessionCredentials
+    const password = hasPassword ? handshake.password : Buffer.from(handshake.password.map((byte) => ~byte))
+    const connected = await this.#dialer.handshake(server, { ...handshake, password }).catch(asConnectionError)
     if (connected === "expired") return { error: "SessionExpired" }
     if (
       connected instanceof ConnectionError &&
@@ -177,6 +177,6 @@ export class ZooKeeperRunClient implements TestRunClient {
       return { error: "ConnectionLoss" }
     if (connected instanceof ConnectionError) throw connected
     await closeSession(connected.connection)
-    return { sameSession: connected.ticket.id === ticket.id }
+    return { sameSession: connected.handshake.id === handshake.id }
   }
 }

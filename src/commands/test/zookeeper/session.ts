@@ -41,8 +41,8 @@ export class TestSession {
     }
   }
 
-  get ticket(): SessionCredentials | undefined {
-    return this.#greeted?.ticket
+  get handshake(): SessionCredentials | undefined {
+    return this.#greeted?.handshake
   }
 
   async open(server: number): Promise<void> {
@@ -53,7 +53,7 @@ export class TestSession {
 
   /** It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the cut. */
   get mayHaveExpired(): boolean {
-    return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.ticket?.timeout ?? 0)) / 3
+    return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.handshake?.timeout ?? 0)) / 3
   }
 
   async send(request: ZooKeeperWireRequest): Promise<ZooKeeperWireReply> {
@@ -98,7 +98,7 @@ export class TestSession {
   }
 
   async resume(server: number): Promise<SessionConnection | "expired"> {
-    const connected = await this.#dialer.handshakeWithRetry(server, this.ticket, this.#lastZxid, this.#listener)
+    const connected = await this.#dialer.handshakeWithRetry(server, this.handshake, this.#lastZxid, this.#listener)
     if (connected !== "expired") {
       this.#server = server
       this.#greeted = connected
@@ -115,10 +115,10 @@ export class TestSession {
   /** Closes the session if it is still open, also after a cut. Never throws. */
   async end(): Promise<void> {
     if (this.#greeted === undefined || this.#isClosed) return
-    const { connection, ticket } = this.#greeted
+    const { connection, handshake } = this.#greeted
     const last = connection.isOpen
       ? this.#greeted
-      : await this.#dialer.handshake(this.#server, ticket).catch(asConnectionError)
+      : await this.#dialer.handshake(this.#server, handshake).catch(asConnectionError)
     if (last !== "expired" && !(last instanceof ConnectionError)) await closeSession(last.connection)
   }
 

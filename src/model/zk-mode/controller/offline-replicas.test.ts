@@ -10,6 +10,6 @@ test.each([
   ["the controller fails while the last member of the ISR is dead", [4], [{ kill: 4 }, { kill: 1 }], null, [1, 2]],
   ["a reassignment removes two followers", [2, 3, 4], [{ is: "reassign", replicas: [2] }], 2, [2, 3]],
 ] as const)("one write or one for each replica give the same leader when %s", (_, replicas, events, leader, epochs) => {
-  const states = drivers.map(({ play, created }) => storedState(play(created(replicas), ...events), "orders-0"))
+  const states = drivers.map(({ perform, created }) => storedState(perform(created(replicas), ...events), "orders-0"))
   expect(states).toMatchObject(epochs.map((leaderEpoch) => ({ leader, leaderEpoch })))
 })

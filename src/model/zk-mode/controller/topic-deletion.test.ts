@@ -8,20 +8,20 @@ const exists = (state: ClusterState): boolean => "orders" in metadataInZooKeeper
 const hosts = (state: ClusterState) => [1, 2, 3, 4].filter((broker) => state.replicas[`${broker}/orders-0`])
 const moveTo = (...replicas: number[]) => ({ is: "reassign", replicas }) as const
 const deletion = { is: "delete" } as const
-const { play, created } = adminDriver()
+const { perform, created } = adminDriver()
 
 test.each([
   ["starts", false],
   ["waits", true],
 ])("if a deletion %s during a reassignment without a leader, the topic stays: %s", (deletionInReassignment, stays) => {
   const driver = adminDriver({ deletionInReassignment })
-  expect(exists(driver.play(driver.created([2]), { kill: 2 }, moveTo(3), deletion, { start: 2 }))).toBe(stays)
+  expect(exists(driver.perform(driver.created([2]), { kill: 2 }, moveTo(3), deletion, { start: 2 }))).toBe(stays)
 })
 
 test("a reassignment outlives its topic, and raises a leader epoch of the next one", () => {
-  const gone = play(created([2]), { kill: 2 }, moveTo(3), deletion, { start: 2 }, { kill: 4 })
-  const next = play(gone, { is: "create", assignment: [[3, 4]], minInsyncReplicas: 1, uncleanElection: false })
-  expect(storedState(play(next, { start: 4 }), "orders-0")).toMatchObject({ leaderEpoch: 1 })
+  const gone = perform(created([2]), { kill: 2 }, moveTo(3), deletion, { start: 2 }, { kill: 4 })
+  const next = perform(gone, { is: "create", assignment: [[3, 4]], minInsyncReplicas: 1, uncleanElection: false })
+  expect(storedState(perform(next, { start: 4 }), "orders-0")).toMatchObject({ leaderEpoch: 1 })
 })
 
 test.each([
@@ -29,13 +29,13 @@ test.each([
   ["skipped", []],
 ])("a reassignment that is %s during a deletion leaves logs on %j", (reassignmentInDeletion, left) => {
   const driver = adminDriver({ reassignmentInDeletion })
-  const gone = driver.play(driver.created([2, 3]), { kill: 2 }, moveTo(2, 4), deletion, { start: 2 })
+  const gone = driver.perform(driver.created([2, 3]), { kill: 2 }, moveTo(2, 4), deletion, { start: 2 })
   expect([exists(gone), hosts(gone)]).toEqual([false, left])
 })
 
 test("a replica that came back while it was still in the ISR is deleted only by the next controller", () => {
-  const back = play(created([2]), { kill: 2 }, moveTo(3), { is: "elect-unclean" }, moveTo(4), moveTo(3))
-  expect(storedState(play(back, { kill: 3 }), "orders-0")?.leader).toBe(3)
-  const held = play(back, deletion)
-  expect([exists(held), exists(play(held, { kill: 1 }))]).toEqual([true, false])
+  const back = perform(created([2]), { kill: 2 }, moveTo(3), { is: "elect-unclean" }, moveTo(4), moveTo(3))
+  expect(storedState(perform(back, { kill: 3 }), "orders-0")?.leader).toBe(3)
+  const held = perform(back, deletion)
+  expect([exists(held), exists(perform(held, { kill: 1 }))]).toEqual([true, false])
 })

@@ -44,7 +44,7 @@ export function parseOperation(source: History, data: unknown, number: number): 
     return { ...data, process: String(data.process) } as JepsenOperation
   const operation = validateData(jepsenOperation, data)
   if (operation.ok) return operation.value
-  const message = operation.mistakes.map(({ path, says: what }) => `${formatPath(path)}: ${what}`.replace(/^: /, ""))
+  const message = operation.problems.map(({ path, says: what }) => `${formatPath(path)}: ${what}`.replace(/^: /, ""))
   throw badHistory(source, number, message.join("; "))
 }
 

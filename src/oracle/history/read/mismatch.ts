@@ -17,7 +17,7 @@ export const newMismatch = (schema: z.ZodType, data: unknown, first: SchemaMisma
   path: first,
   says(...within) {
     const result = validateData(schema, excerpt(data, first))
-    return (result.ok ? [] : result.mistakes)
+    return (result.ok ? [] : result.problems)
       .map(({ path, says }) => [formatPath([...within, ...pathInWhole(path, first)]), says].filter(Boolean).join(": "))
       .join("; ")
   },

@@ -21,7 +21,7 @@ export interface CommandGenerator {
 
 /** Something that a client does, in one request or in a few. */
 export interface StrictCommand<State> extends CommandGenerator {
-  play(state: State, call: CommandCall): ExchangeSteps
+  perform(state: State, call: CommandCall): ExchangeSteps
 }
 
 /**
@@ -33,7 +33,7 @@ export function command<State, Arguments extends { readonly [name: string]: Argu
   takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
   run: (state: State, given: Arguments) => ExchangeSteps,
 ): StrictCommand<State> {
-  return { weight, takes, play: (state, call) => run(state, call as unknown as Arguments) }
+  return { weight, takes, perform: (state, call) => run(state, call as unknown as Arguments) }
 }
 
 /** One of some values. Shrinking tries the first. */

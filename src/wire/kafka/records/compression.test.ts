@@ -30,14 +30,17 @@ const samples = [
   ],
 ] as const
 
-test.each(samples)("%s of another program is read, and throws only Garbled if it is damaged", (compression, base64) => {
-  const right = Buffer.from(base64, "base64")
-  expect(unpack(compression, right).toString()).toBe(text)
-  const property = fc.property(damageBytes(fc.constant(right)), (bytes) =>
-    decodesOrRejects(() => unpack(compression, bytes)),
-  )
-  fc.assert(property, { seed: 1, numRuns: runs(4000) })
-})
+test.each(samples)(
+  "%s of another program is read, and throws only DecodeError if it is damaged",
+  (compression, base64) => {
+    const right = Buffer.from(base64, "base64")
+    expect(unpack(compression, right).toString()).toBe(text)
+    const property = fc.property(damageBytes(fc.constant(right)), (bytes) =>
+      decodesOrRejects(() => unpack(compression, bytes)),
+    )
+    fc.assert(property, { seed: 1, numRuns: runs(4000) })
+  },
+)
 
 test.each(compressions)("%s holds more than one block", (compression) => {
   const bytes = Buffer.alloc(100_000, text)

@@ -108,7 +108,7 @@ export class ConfigsReader {
     return true
   }
 
-  /** `isAnswer` says that the settings come from the process itself, which therefore runs. */
+  /** `isFromProcess` says that the settings come from the process itself, which therefore runs. */
   #take({ kind, name, file, line }: Entity, shown: readonly InputSetting[], isFromProcess: boolean): void {
     const collector = this.#collector
     // With --all, Kafka shows these values for settings that are not set.

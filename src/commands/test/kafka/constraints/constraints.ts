@@ -10,7 +10,7 @@ export interface TopicTemplate {
 
 type Activity = "creation" | "deletion" | "records" | "largeRecords" | "groups" | "transactions"
 
-/** What a cluster allows this user. `learnTerms` fills it in before the first run. */
+/** What a cluster allows this user. `probeConstraints` fills it in before the first run. */
 export interface ClusterConstraints {
   settings: DescribedConfigs
   form: TopicTemplate

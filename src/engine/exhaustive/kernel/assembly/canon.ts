@@ -23,7 +23,7 @@ class Move {
   length: u32
 }
 
-/** Does what `canonise` in search/canon.ts does. */
+/** Does what `canonise` in parts/canon.ts does. */
 export function canonise(group: Group, components: usize, row: usize): i32 {
   const positions = group.positions
   const order = group.order

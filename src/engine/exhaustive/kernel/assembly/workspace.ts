@@ -18,7 +18,7 @@ export class Workspace {
   /** The columns of a block: of its packed words, and of its components. */
   packed: usize
   columns: usize
-  /** The columns of a step, and of the components before and after it in turns, as in memo/judges.ts. 0 without such properties. */
+  /** The columns of a step, and of the components before and after it in turns, as in memo/checkers.ts. 0 without such properties. */
   both: usize
   /** By state of the block: the address of its row, its hash, the address of its first successor, and how many it has so far. */
   parents: usize

@@ -21,7 +21,7 @@ const commands = collectCommands(kafkaModel.features)
 
 function* run(calls: readonly CommandCall[]): ExchangeSteps {
   const state = yield* kafkaModel.begin({ brokers: 3, versions, levels: {} })
-  for (const call of calls) yield* commands.get(call.command)?.play(state, call) ?? []
+  for (const call of calls) yield* commands.get(call.command)?.perform(state, call) ?? []
 }
 
 test.for([committedOffsets, classicGroups, consumerGroups])(

@@ -11,6 +11,6 @@ export interface KafkaObservations {
   readonly offsets: readonly ObservedGroupOffsets[]
   /** Whether the history has its end. Without that, nothing is blamed for being absent. */
   readonly isWhole: boolean
-  /** Throws `ReadingStopped` if time is up. What was blamed until then stays true. */
+  /** Throws `ReadingStoppedError` if time is up. What was blamed until then stays true. */
   checkTime(): void
 }

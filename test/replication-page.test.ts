@@ -19,7 +19,7 @@ const choices = systems
 test("the README links to the page, and the page to the rules", () => {
   expect(linksOf(read("README.md"))).toContain("docs/guides/replication.md")
   expect(rules.map(([name]) => name)).toEqual(
-    expect.arrayContaining(["becomeFollower", "serveFollowerFetch", "advanceHighWatermark", "mayJoinIsr", "grants"]),
+    expect.arrayContaining(["becomeFollower", "serveFollowerFetch", "nextHighWatermark", "isInSync", "decideVote"]),
   )
 })
 

@@ -73,8 +73,8 @@ describe.skipIf(process.platform === "win32")("links and pipes", () => {
   test("standard input that does not block is waited for", async () => {
     // Touching process.stdin makes it non-blocking.
     const [node = "", ...words] = program(
-      'import { sourcesOf } from "src/commands/survive/files/sources.ts"',
-      'process.stdin; console.log("ready"); console.log(JSON.stringify(sourcesOf(["-", "-"])))',
+      'import { readSources } from "src/commands/survive/files/sources.ts"',
+      'process.stdin; console.log("ready"); console.log(JSON.stringify(readSources(["-", "-"])))',
     )
     const child = spawn(node, words)
     await once(child.stdout, "data")

@@ -1,7 +1,7 @@
 import { defineScenario, explore, extendSystems, type Rules, readScenario, systems } from "quorate"
 import { expect, test } from "vitest"
-import { rules as flexible } from "./flexible-quorums.ts"
-import { rules as majorityAcks } from "./majority-acks.ts"
+import { rules as flexible } from "../examples/proposals/flexible-quorums.ts"
+import { rules as majorityAcks } from "../examples/proposals/majority-acks.ts"
 
 test("acknowledging on a majority loses a record", () => {
   const { model, properties } = defineScenario({
@@ -20,7 +20,7 @@ test("acknowledging on a majority loses a record", () => {
 })
 
 function findViolation(file: string, rules: Rules, runs: number): string | undefined {
-  const path = `${import.meta.dirname}/${file}`
+  const path = `${import.meta.dirname}/../examples/proposals/${file}`
   const { model, properties } = readScenario(path, extendSystems(systems, { rules }))
   return explore(model, properties, { runs, extraRuns: 0 }).violation?.property
 }

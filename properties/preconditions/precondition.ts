@@ -1,7 +1,7 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { Rules } from "../../src/model/rules.ts"
 
-/** What a configuration must have, so that a search checks a property or requires a goal. */
+/** A property or goal is checked by default only if the configuration meets this condition. */
 export interface Precondition<Config> {
   /** Completes "It needs …". */
   readonly description: string

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { invariant } from "./errors.ts"
 
-/** The folder of this package, which is not as far up from `src/` as it is from `dist/src/`. */
+/** The package's folder. It is found by walking up, because the source and the built code are at different depths. */
 export const packageRoot: string = findRoot(dirname(fileURLToPath(import.meta.url)))
 
 function findRoot(folder: string): string {

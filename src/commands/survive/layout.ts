@@ -53,7 +53,7 @@ export interface ClusterLayout {
   readonly offsets: ClusterTopic
   /** `__transaction_state`. Null before Kafka 0.11. */
   readonly transactions: ClusterTopic | null
-  /** Whether the input configures or lists transactions. Only then does a requirement count them. */
+  /** Whether the input configures or lists transactions. `--require` checks transactions only if it does. */
   readonly usesTransactions: boolean
   readonly downtimeLimits?: readonly DowntimeLimit[]
 }
@@ -73,7 +73,7 @@ export const votersOf = ({ servers }: Pick<ClusterLayout, "servers">): readonly 
 export const isEnsemble = ({ servers }: Pick<ClusterLayout, "servers">): boolean =>
   servers.every(({ kind }) => kind === "zookeeper")
 
-/** The kind of process that clients use. Disks, racks and rolling restarts are about these. */
+/** The kind of process that clients connect to. Disk failures, rack failures and rolling restarts apply to this kind. */
 export const mainKindOf = (layout: Pick<ClusterLayout, "servers">): LayoutServer["kind"] =>
   isEnsemble(layout) ? "zookeeper" : "broker"
 
@@ -111,13 +111,13 @@ export const hasQuorum = (layout: Pick<ClusterLayout, "metadata" | "servers">): 
     layout.servers.filter(({ isDown }) => !isDown),
   )
 
-/** A topic that no tool has shown, and that has more replicas than there are brokers, cannot be created. */
+/** True if a tool has listed the topic, or if there are enough brokers to create it. */
 export const canExist = (
   layout: Pick<ClusterLayout, "servers">,
   { partitions, replicationFactor }: ClusterTopic,
 ): boolean => partitions !== undefined || replicationFactor <= brokersOf(layout).length
 
-/** The internal topics that count for a verdict. That for transactions does only if the cluster uses them. */
+/** The internal topics that count for a verdict. `__transaction_state` counts only if the cluster uses transactions. */
 export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: ClusterLayout): Needed => ({
   groups: [offsets],
   transactions: usesTransactions && transactions !== null ? [transactions] : [],
@@ -125,7 +125,7 @@ export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: Cl
 
 type Needed = Readonly<Record<"groups" | "transactions", readonly ClusterTopic[]>>
 
-/** The numbers of a cluster, for the topics with some settings. */
+/** Summarises the cluster's size, together with the given replication settings. */
 export function summarizeCluster(layout: ClusterLayout, settings: ReplicationSettings): ClusterSummary {
   const { replicationFactor, minInsyncReplicas, uncleanElection } = settings
   const { metadata, profiles } = layout

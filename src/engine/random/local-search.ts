@@ -6,7 +6,7 @@ import type { ShrinkFinding, TraceTester } from "./trace-tester.ts"
 export interface LocalSearchLimits<S> {
   readonly allowedSteps: AllowedSteps<S>
   readonly stepsMax: number
-  /** States to make, known ones included. */
+  /** The maximum number of states to generate, counting duplicates. */
   readonly statesMax: number
   /** Later states of a known trace, by key, each with the number of steps that the trace takes to get there. */
   readonly later?: ReadonlyMap<string, number>

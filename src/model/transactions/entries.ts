@@ -41,7 +41,7 @@ export interface TransactionMetadata extends ProducerIdAndEpoch {
 export interface MemberOffset {
   readonly kind: "offset"
   readonly offset: number
-  /** They are in the request. A real log does not keep them. */
+  /** The member and its generation come from the commit request. A real log does not keep them. */
   readonly member: number
   readonly generation: number
 }

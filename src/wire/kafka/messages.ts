@@ -109,7 +109,7 @@ export function readResponse<A extends Api>(
 ): KafkaResponses[A] {
   const reading = newDecodeContext(api, version)
   const read = (from: ByteReader): MessageStruct => {
-    // The header of this response has no tags, so that each client can read it.
+    // The header of an ApiVersions response has no tags, so that every client can read it.
     if (api !== "ApiVersions") decodePart("header", () => readStruct(from, headerTags, reading))
     const response = readStruct(from, apis[api].response, reading)
     onSurplus?.(from.bytes(from.left).length)

@@ -56,7 +56,7 @@ function describeChosenAction({ action, choice }: Step): Happening | undefined {
   return action === "Timeout" ? { who: `server ${server}`, does: `loses its connection to server ${other}` } : undefined
 }
 
-/** Of a step that processes a message: which, and from whom. */
+/** Describes the type and the sender of the message that a step handles. */
 function describeDelivery({ action, choice }: Step): readonly Happening[] {
   const type = /^(?:Leader|Follower)Process([A-Z]+)$/.exec(action)?.[1]
   const { server, other } = choice as ActorAndOther

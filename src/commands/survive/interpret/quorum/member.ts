@@ -1,6 +1,6 @@
 import type { ConfiguredProcess, InputLocation } from "../../files/setting.ts"
 
-/** A server as a list of voters has it. */
+/** One entry in a list of voters. */
 export interface VoterEntry extends InputLocation {
   readonly id: number
   /** `localhost` stands for loopback and wildcard addresses. */

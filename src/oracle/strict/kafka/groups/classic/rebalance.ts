@@ -8,7 +8,7 @@ import { describeMember } from "../commits.ts"
 import { newName, type StrictClassicGroup } from "../state.ts"
 import { classicRules as rules } from "./rules.ts"
 
-/** Undefined if the server has answered so that the model gives the group up. */
+/** Undefined if a response has made the model stop tracking the group. */
 type Reached = ExchangeSteps<StrictClassicGroup | undefined>
 
 export const namesOf = (members: readonly { readonly name: string }[]): string[] => members.map(({ name }) => name)

@@ -7,12 +7,26 @@ import { hasGroups, startGroup } from "./process-group.ts"
 /** Takes a line with the field `quorate`, as data and as text. */
 type OnReport = (data: Readonly<Record<string, unknown>>, line: string) => void
 
+/** Each try parses the rest of the line, so a line full of braces needs a limit. */
+const prefixBracesMax = 32
+
+/** A logger may put a prefix before a report, and that prefix may have braces of its own. */
+function parseReport(line: string): Readonly<Record<string, unknown>> | undefined {
+  if (!line.includes('"quorate"')) return undefined
+  let start = line.indexOf("{")
+  for (let skipped = 0; start >= 0 && skipped <= prefixBracesMax; skipped += 1) {
+    const data = parseJson(line.slice(start))
+    if (isMap(data) && "quorate" in data) return data
+    start = line.indexOf("{", start + 1)
+  }
+  return undefined
+}
+
 /** Starts the application's command, without a shell. */
 export function startProcess(command: readonly string[], host: InstanceHost, onReport: OnReport): RunningInstance {
   function take(line: string): void {
-    // A logger may put a time before a report.
-    const data = line.includes('"quorate"') ? parseJson(line.slice(line.indexOf("{"))) : undefined
-    if (isMap(data) && "quorate" in data) onReport(data, line)
+    const data = parseReport(line)
+    if (data) onReport(data, line)
     else host.print(line)
   }
   const { ended, signal, kill } = startGroup(command, { env: host.env, onOut: take, onErr: take })

@@ -1,5 +1,7 @@
 import type { spawn as nodeSpawn } from "node:child_process"
+import { readdirSync, readFileSync } from "node:fs"
 import type { Readable } from "node:stream"
+import { setTimeout as sleep } from "node:timers/promises"
 import crossSpawn from "cross-spawn"
 import { startOrphanGuard } from "../../../wire/orphan-guard.ts"
 
@@ -8,6 +10,8 @@ const spawn = crossSpawn as typeof nodeSpawn
 export const hasGroups = process.platform !== "win32"
 /** How long output is read after a kill. A process that has left the group could keep the pipes open forever. */
 const drainMs = 5000
+/** How often a graceful shutdown is checked once its wrapper has ended. */
+const shutdownPollMs = 50
 /** Output without line breaks must not fill the memory. */
 const lineLengthMax = 2 ** 22
 const colours = /\p{Cc}\[[\d;]*m/gu
@@ -41,6 +45,27 @@ function eachLine(stream: Readable, take: (line: string) => void): void {
     .on("end", () => rest && give(rest))
 }
 
+/** Whether a process of the group still runs. A container without an init process keeps zombies, which do not count. */
+function isGroupRunning(group: number): boolean {
+  try {
+    process.kill(-group, 0)
+  } catch {
+    return false
+  }
+  if (process.platform !== "linux") return true
+  return readdirSync("/proc").some((pid) => /^\d+$/.test(pid) && isRunningMember(pid, group))
+}
+
+function isRunningMember(pid: string, group: number): boolean {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, "utf8")
+    const [state, _parent, ownGroup] = stat.slice(stat.lastIndexOf(")") + 2).split(" ")
+    return Number(ownGroup) === group && state !== "Z"
+  } catch {
+    return false
+  }
+}
+
 /** Starts a command in a process group of its own. Signals go to the whole group. */
 export function startGroup(
   [program = "", ...args]: readonly string[],
@@ -64,6 +89,7 @@ export function startGroup(
     }
   }
   function kill(): void {
+    isStopping = false
     signal("SIGKILL")
     if (isOver) return
     setTimeout(() => {
@@ -78,7 +104,9 @@ export function startGroup(
   // A wrapper such as npm may end before the application has finished its stop.
   child.on("exit", () => isStopping || kill())
   const ended = new Promise<string | undefined>((resolve, reject) => {
-    child.on("error", reject).on("close", (code, name) => {
+    child.on("error", reject).on("close", async (code, name) => {
+      // An application that logs to a file holds none of our pipes, so it may still be shutting down.
+      while (isStopping && hasGroups && child.pid && isGroupRunning(child.pid)) await sleep(shutdownPollMs)
       signal("SIGKILL")
       isOver = true
       guard?.watch([])

@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { QuorateError } from "../../../support/errors.ts"
 import { TimerClock } from "../../../wire/clock.ts"
 import type { PlaceholderValues } from "../options/placeholders.ts"
 import type { ChaosSetup } from "../options/setup.ts"
@@ -37,6 +38,17 @@ export async function waitUntil(
   return holds()
 }
 
+/** `{dir}` is inserted into shell commands without quotes. With a space in it, `rm -rf {dir}/state` would remove another folder. */
+function chooseTemporaryFolder(): string {
+  const folder = tmpdir()
+  if (process.platform !== "win32") return /^[\p{L}\w./+-]+$/u.test(folder) ? folder : "/tmp"
+  if (/^[\p{L}\w.:\\/~-]+$/u.test(folder)) return folder
+  throw new QuorateError(
+    "USAGE",
+    `${folder} is not safe in a shell command. Set TEMP to a folder without spaces or special characters`,
+  )
+}
+
 /** Gives one run its context. Only its log is left afterwards. An error takes precedence over the verdict. */
 export async function withRunContext<Run extends FinishedRun>(
   { setup, journal }: Pick<ChaosRunContext, "setup" | "journal">,
@@ -64,7 +76,7 @@ export async function withRunContext<Run extends FinishedRun>(
     journal.on("start", ({ instance }) => log.write("quorate", `${instance} starts`))
     journal.on("exit", (exit) => log.write("quorate", describeExit(exit)))
     journal.on("note", ({ message }) => log.write("quorate", message))
-    const dir = await mkdtemp(join(tmpdir(), "quorate-run-"))
+    const dir = await mkdtemp(join(chooseTemporaryFolder(), "quorate-run-"))
     defer(() => rm(dir, { recursive: true, force: true, maxRetries: 3 }))
     const port = setup.servicePort ?? (await freePort(defer))
     const placeholders = { brokers: [], proxies: [], port, run, instance: 1, dir }

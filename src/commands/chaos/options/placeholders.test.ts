@@ -1,5 +1,11 @@
 import { afterEach, expect, test, vi } from "vitest"
-import { buildEnvironment, escapeInlineCode, fillPlaceholders, type PlaceholderValues } from "./placeholders.ts"
+import {
+  buildEnvironment,
+  escapeInlineCode,
+  fillPlaceholders,
+  findInheritedAddresses,
+  type PlaceholderValues,
+} from "./placeholders.ts"
 
 const proxies = [
   { host: "p", port: 5 },
@@ -40,4 +46,18 @@ test("inherited brokers are replaced in any spelling, and the user's variables t
   expect(env).toMatchObject({ KAFKA_BROKERS: "a:1,b:2", SPRING_KAFKA_BOOTSTRAPSERVERS: "a:1,b:2", PORT: "old" })
   expect(env).toMatchObject({ KAFKA_BROKER: "kafka://a:1", EMPTY: "", QUARKUS_HTTP_PORT: "80", QUORATE_RUN: "7" })
   expect(env).not.toHaveProperty("KAFKA_URL")
+})
+
+test.each([
+  ["SPRING_APPLICATION_JSON", '{"spring.kafka.bootstrap-servers":"production:19092"}', false, true],
+  ["ConnectionStrings__kafka", "production:9092", false, true],
+  ["EVENT_BUS", "production:9092", false, true],
+  ["KAFKA_BOOTSTRAP_SERVERS", "production:9092", true, true],
+  ["KAFKA_BOOTSTRAP_SERVERS", "production:9092", false, false],
+  ["KAFKA_OVERRIDDEN", "production:9092", false, false],
+  ["KAFKA_TOPIC", "orders", false, false],
+  ["DATABASE_URL", "postgres://db:5432", false, false],
+])("%s=%s, on ZooKeeper: %s, may point to another cluster: %s", (name, value, isOnZooKeeper, isNamed) => {
+  vi.stubEnv(name, value)
+  expect(findInheritedAddresses({ KAFKA_OVERRIDDEN: "{brokers}" }, isOnZooKeeper).includes(name)).toBe(isNamed)
 })

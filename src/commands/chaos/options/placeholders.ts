@@ -89,6 +89,21 @@ export function escapeInlineCode(command: readonly string[]): readonly string[] 
   )
 }
 
+/** The names of inherited variables that seem to hold the address of another Kafka or ZooKeeper, and that nothing replaces. */
+export function findInheritedAddresses(
+  env: Readonly<Record<string, string>>,
+  isOnZooKeeper: boolean,
+): readonly string[] {
+  const replaced = Object.keys(isOnZooKeeper ? zooKeeperVariables : brokerVariables).map(normaliseName)
+  return Object.entries(process.env)
+    .filter(([name]) => !(name in env) && !replaced.includes(normaliseName(name)) && !name.startsWith("npm_"))
+    .filter(([name, value]) =>
+      /kafka|bootstrap.?server|brokers|zookeeper|^zk_|:(909\d|2181)\b/i.test(`${name} ${value}`),
+    )
+    .filter(([, value = ""]) => /[\w\]]:\d{4,5}\b/.test(value))
+    .map(([name]) => name)
+}
+
 /** The environment of an instance or a command: the inherited variables, the defaults, and the user's. */
 export function buildEnvironment(
   env: Readonly<Record<string, string>>,

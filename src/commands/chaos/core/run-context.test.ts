@@ -1,0 +1,16 @@
+import { existsSync, mkdirSync } from "node:fs"
+import { dirname, join } from "node:path"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { temporaryFile } from "../../../../test/temporary-file.ts"
+import { runFaultPlan } from "../library.ts"
+
+test("{dir} stays one word if the temporary folder has a space", async () => {
+  const sibling = temporaryFile("my", "")
+  const folder = join(dirname(sibling), "my temporary-files")
+  mkdirSync(folder)
+  vi.stubEnv("TMPDIR", folder)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const options = { input: "orders", beforeRun: "rm -f {dir}/state; exit 3" }
+  await expect(runFaultPlan(["true"], [], options)).rejects.toThrow("--before-run failed with exit code 3")
+  expect(existsSync(sibling)).toBe(true)
+})

@@ -216,3 +216,15 @@ test.concurrent.for([
   )
   expect(seen).toEqual(["catches-up"])
 })
+
+test.concurrent("words about a lock in the log do not make a crash after a fault undecided", async ({ expect }) => {
+  const noisy = (app: ApplicationContext) =>
+    consuming((id, { send }) =>
+      send(id).catch((error) => {
+        app.crash(new Error("nightly job skipped: lock is held by another node"))
+        throw error
+      }),
+    )(app)
+  const plan = at("fail", "record")
+  expect(await runFaultPlan(noisy, plan, topics)).toMatchObject({ verdict: "passed", fired: plan })
+})

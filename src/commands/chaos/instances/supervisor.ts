@@ -124,7 +124,9 @@ export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
   /** An added instance that cannot start is a fault that did not take effect. */
   protected override exitOf(instance: ApplicationInstance, error: string | undefined): LifecycleEventData["exit"] {
     const exit = super.exitOf(instance, error)
-    if (instance.slot === 1) return exit
+    // An instance that has worked until a fault has its port and its locks, whatever words its log contains.
+    const hasWorked = instance.isAtWork && this.#context.journal.events.fault.length > 0
+    if (instance.slot === 1) return hasWorked ? { ...exit, clash: undefined } : exit
     return { ...exit, restarts: false, isRequested: exit.isRequested || !instance.isMember || exit.clash !== undefined }
   }
 }

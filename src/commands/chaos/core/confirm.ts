@@ -119,7 +119,10 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
     if (repeats[0]) return { failure: { ...buildFailure(repeats[0]), ...facts, plan, repeats: repeats.length } }
   }
   // A lost record or a lasting overlap is a fact, even if its timing is rare.
-  if (!violation.mustRepeat) return { failure: { ...buildFailure(found), ...facts, plan: fired, repeats: 0 } }
+  // An early alarm may have turned into such a fact by the end of its run.
+  const final = (await found.final) ?? found
+  if (violatesSameProperty<Run>(final, found) && !final.violation.mustRepeat)
+    return { failure: { ...buildFailure(final), ...facts, plan: final.fired, repeats: 0 } }
   const faults = fired.map(({ kind }) => faultLabel(kind)).join(", ") || "no fault"
   return {
     undecided: `after ${faults}, ${violation.message}. That did not happen again. If the application can be that slow, raise --timeout`,

@@ -1,5 +1,5 @@
 import type { RunTimelineEntry } from "../types.ts"
-import { describeExit, type EventsByKind, type LifecycleEventData } from "./events.ts"
+import { describeExit, type EventsByKind, isFatalExit, type LifecycleEventData } from "./events.ts"
 
 /** An event in words. `number` is its place among the events. */
 export type NumberedTimelineEntry = RunTimelineEntry & { readonly number: number }
@@ -28,7 +28,7 @@ export const describeInstances = ({
     until: exit.find(({ instance }) => instance === one.instance)?.at,
   })),
   ...exit
-    .filter(({ isRequested }) => !isRequested)
+    .filter((one) => !one.isRequested || isFatalExit(one))
     .map((one) => newEntry("error", one, describeExit(one), one.instance)),
   ...note.map((one) => newEntry("note", one, one.message, one.instance)),
 ]

@@ -22,5 +22,9 @@ export type StampedEvent<Data> = Readonly<Data & { at: number; number: number }>
 
 export type EventsByKind<Data> = { readonly [Kind in keyof Data]: readonly StampedEvent<Data[Kind]>[] }
 
+/** Whether an exit is a crash even after a stop signal. A shell reports SIGABRT and SIGSEGV as 134 and 139. */
+export const isFatalExit = ({ error = "" }: LifecycleEventData["exit"]): boolean =>
+  /^(SIG(SEGV|ABRT|BUS|ILL|FPE)|exit code 13[49])$/.test(error)
+
 export const describeExit = ({ instance, error }: LifecycleEventData["exit"]): string =>
   `${instance} terminates with ${error ?? "exit code 0"}`

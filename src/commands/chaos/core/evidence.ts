@@ -48,7 +48,7 @@ function selectExcerpt(run: RunDescription): readonly string[] {
     ...shorten(distinct, excerptMax - 2),
   ])
   const shown = chosen.size > 0 || !run.isStuck ? all.filter((one) => chosen.has(one)) : all.slice(-excerptMax)
-  return shown.map(({ source, line }) => `${source}: ${truncateLine(line.trim(), 300)}`)
+  return shown.map(({ source, line }) => `${source}: ${truncateLine(line.trim().replaceAll("\t", " "), 300)}`)
 }
 
 function buildTimeline(run: RunDescription): RunTimeline {

@@ -1,5 +1,5 @@
 import { formatCount, formatList } from "../../../support/text.ts"
-import { describeExit } from "../core/events.ts"
+import { describeExit, isFatalExit } from "../core/events.ts"
 import type { ApplicationProperty } from "../types.ts"
 import { formatContent } from "./differences.ts"
 import { computeWaits, crashesMax } from "./ending.ts"
@@ -169,5 +169,8 @@ export const propertyChecks: Readonly<Record<ApplicationProperty, (run: KafkaRun
   "clean-rebalance": checkCleanRebalance,
   "exactly-once": checkExactlyOnce,
   "commits-catch-up": checkCommitsCatchUp,
-  "never-crashes": ({ events }) => [1, findCrashes(events).map((crash) => ({ message: describeExit(crash) }))[0]],
+  "never-crashes": ({ events }) => {
+    const crash = findCrashes(events)[0] ?? events.exit.find(isFatalExit)
+    return [1, crash && { message: describeExit(crash) }]
+  },
 }

@@ -168,6 +168,12 @@ describe("other properties", () => {
     ["a commit after the end", commits, [waiting, outputs("b"), ended("stalled"), committed(2)], "commits-catch-up: b"],
     ["a crash", checking("never-crashes"), [withoutB, crashed, ended("crashed")], "never-crashes: instance 1"],
     [
+      "a fatal signal in a shutdown",
+      checking("never-crashes"),
+      [whole, exited({ isRequested: true, error: "SIGSEGV" })],
+      "SIGSEGV",
+    ],
+    [
       "a kill is no crash",
       checking("never-crashes"),
       [whole, exited({ isRequested: true, error: "SIGKILL" })],

@@ -1,6 +1,7 @@
 import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
 import { assignToInputs } from "../../commands/chaos/options/records/topics.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import { ChaosConfigFile } from "./config.ts"
@@ -12,6 +13,8 @@ import { chooseSystem } from "./systems.ts"
 /** A check as the user has asked for it. */
 export interface ChaosRequest {
   readonly command: readonly string[]
+  /** The command as a report may show it. One from a config file may have a password, so only the file is named. */
+  readonly shownCommand: string
   readonly options: UncheckedChaosOptions
   /** The flags, with those of the config file. */
   readonly values: ChaosValues
@@ -38,7 +41,15 @@ export function parseChaosRequest(words: readonly string[], flags: ChaosValues, 
     const options = { ...given, ...(sets.length > 0 && assignToInputs(sets, given.input, note)) }
     system.validate(command, options)
     checkOutputFiles({ ...values, records: sets.map((set) => set.file) })
-    return { command, options, values, argumentsToReplay: (failure) => replayArguments(words, flags, failure) }
+    const shownArguments = file !== undefined && words.length === 0 ? ["--config", file] : ["--", ...words]
+    const shownCommand = formatCommandLine("quorate chaos", ...shownArguments)
+    return {
+      command,
+      shownCommand,
+      options,
+      values,
+      argumentsToReplay: (failure) => replayArguments(words, flags, failure),
+    }
   })
 }
 

@@ -18,7 +18,7 @@ interface ReplayableFailure extends FailureOf {
 
 /** Saves each failure, and prints or writes the report in each requested format. Returns whether all files were written. */
 export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): boolean {
-  const { values, command, argumentsToReplay } = request
+  const { values, shownCommand: source, argumentsToReplay } = request
   const shouldSave = values.replay === undefined || values.save !== undefined
   const findings = [report.failure ?? [], report.otherFailures ?? []]
     .flat()
@@ -26,7 +26,6 @@ export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): b
       const saved = shouldSave ? save(failure, index, request, io) : undefined
       return { ...failure, saved, replay: formatCommandLine(io.program, ...argumentsToReplay(saved)) }
     })
-  const source = formatCommandLine("quorate chaos --", ...command)
   const isWritten =
     values.junit === undefined ||
     writeOutput(

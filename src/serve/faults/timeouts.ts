@@ -8,8 +8,8 @@ import type { RunningTimeout } from "./types.ts"
 /* Timeouts that expire early. `Faults` and `ServedCluster` describe each. */
 
 /** Users see only the timers of coordinators, which have an id. */
-const toRunningTimeouts = ({ kind, key, id, memberIds }: ServerTimer): readonly RunningTimeout[] =>
-  id === undefined ? [] : [{ kind, key, memberIds, id: kind === "transaction" ? id.slice(modelId("").length) : id }]
+const toRunningTimeouts = ({ kind, key, id, memberIds, ms }: ServerTimer): readonly RunningTimeout[] =>
+  id === undefined ? [] : [{ kind, key, memberIds, ms, id: kind === "transaction" ? id.slice(modelId("").length) : id }]
 
 export const listTimeouts = ({ server }: ClusterFaultContext): RunningTimeout[] =>
   [...runningTimers(server)].flatMap(toRunningTimeouts)

@@ -59,6 +59,8 @@ export interface RunningTimeout {
   readonly key: string
   /** The group id or the transactional id. */
   readonly id: string
+  /** Its full length, in milliseconds. */
+  readonly ms?: number
   /** The group members that it waits for. */
   readonly memberIds?: readonly string[] | undefined
 }

@@ -29,7 +29,7 @@ function describeFaults({ events, spec }: KafkaRunState): readonly NumberedTimel
       ),
     ),
     ...events.expiry.map((one) =>
-      newEntry("note", one, "unresponsive members and open transactions time out", instanceAt(events, one)),
+      newEntry("note", one, "unresponsive group members time out", instanceAt(events, one)),
     ),
   ]
 }

@@ -1,8 +1,10 @@
+import type { RunningTimeout } from "../../../serve/index.ts"
 import type { Undo } from "../../../serve/index.ts"
 import { formatList } from "../../../support/text.ts"
 import { compact, compactedTopics } from "./compaction.ts"
 import type { KafkaRunContext } from "./context.ts"
 import { delayMs, downMs, type FaultEffect, type FaultEffects, type KafkaFaultContext } from "./effects.ts"
+import { describeTimeout, isLongTransaction } from "./members.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 
 /** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
@@ -87,10 +89,20 @@ const onCluster =
 
 const expiryEffect =
   (kind: string, message: string, ms: number): FaultEffect =>
-  ({ cluster, clock, supervisor }) =>
-    cluster.expire((one) => one.kind === kind) > 0
-      ? { message, lanes: supervisor.living.map(({ name }) => name), act: () => clock.sleep(ms) }
-      : `no ${kind} was open`
+  ({ cluster, clock, supervisor, setup }) => {
+    const isChosen = (one: RunningTimeout): boolean =>
+      one.kind === kind && (!isLongTransaction(one) || setup.requested.includes("expire-transaction"))
+    const running = cluster.timeouts().filter((one) => one.kind === kind)
+    if (running[0] === undefined) return `no ${kind} was open`
+    const skipped = running.find(isChosen)
+    if (skipped === undefined) return `the ${describeTimeout(running[0])} is skipped only if --fault names this fault`
+    cluster.expire(isChosen)
+    return {
+      message: `${message}, as after the ${describeTimeout(skipped)}`,
+      lanes: supervisor.living.map(({ name }) => name),
+      act: () => clock.sleep(ms),
+    }
+  }
 
 function electAlone(faultContext: KafkaFaultContext): void {
   const { cluster, broker } = faultContext

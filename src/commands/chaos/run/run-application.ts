@@ -127,7 +127,7 @@ async function waitForEnd(
   const { input, output } = journal.events
   for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
     injector.tick(tickSeconds)
-    members.expireAbsent()
+    for (const note of members.expireAbsent()) journal.add("note", note)
     traffic.readCommits()
     topics.read()
     if (journal.now < judgeAt) continue

@@ -28,7 +28,7 @@ export const brokersOf = ({ brokers }: KafkaClusterState): readonly { readonly i
 
 /** The names of the partitions that exist, such as `orders-0`. Topics that are being deleted are left out. */
 export const partitionsOf = (state: KafkaClusterState): readonly string[] =>
-  storedPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))
+  readPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))
 
 /** The leader in the committed metadata, or null. That broker may be down, or may not know yet. */
 export const leaderOf = (state: KafkaClusterState, partition: string): number | null =>
@@ -64,9 +64,18 @@ export function acknowledgedRecords(state: KafkaClusterState, partition: string)
     .map(({ offset, value }) => ({ offset, value }))
 }
 
+/** Throws for a model without Kafka, because a property about its partitions would always hold. */
+function readPartitions(state: KafkaClusterState): readonly CommittedPartition[] {
+  if ("replicas" in state) return storedPartitions(state)
+  throw new QuorateError(
+    "USAGE",
+    "this model has no Kafka partitions. Check the property on the model kraft or cluster",
+  )
+}
+
 /** Throws for a partition that can never exist, because a property about it would always hold. */
 function findPartition(state: KafkaClusterState, name: string): CommittedPartition | undefined {
-  const stored = storedPartitions(state).find(({ partition }) => partition === name)
+  const stored = readPartitions(state).find(({ partition }) => partition === name)
   if (stored !== undefined || state.replicas[replicaName(1, name as CommittedPartition["partition"])] !== undefined)
     return stored
   throw new QuorateError(

@@ -70,5 +70,6 @@ test.each(["atomic", "zab", "server"] as const)("the votes and sessions of ZooKe
   const leader = votesOf(state).find(({ isLeader }) => isLeader)
   expect(votesOf(state).map(({ votedFor }) => votedFor)).toEqual(Array(3).fill(leader?.id))
   const [entry] = votesOf(state).flatMap(({ id }) => quorumLogOf(state, id).slice(-1))
+  expect(() => partitionsOf(state as never)).toThrow("no Kafka partitions")
   expect(sessionsOf(state)).toEqual([{ id: entry?.position, owner: "client1", ephemerals: [] }])
 })

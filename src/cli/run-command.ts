@@ -79,7 +79,7 @@ function suggestNextStep(
   command: string | undefined,
   program: string,
 ): readonly string[] {
-  if (message.includes(`\n  ${program} `)) return []
+  if (message.includes(`\n  ${program} `) || (code === "BAD_TRACE" && message.includes(" --module "))) return []
   if (["merge", "survive", "judge", "test", "serve", "chaos"].includes(command ?? ""))
     return [`See ${program} help ${command}`]
   switch (code) {
@@ -93,7 +93,7 @@ function suggestNextStep(
     case "BAD_TRACE":
       return [`Fix it and try again. For the properties, the actions and their fields: ${program} list MODEL`]
     case "BAD_MODEL":
-      return ["Fix it and try again. docs/guides/proposals.md describes what a module must export"]
+      return ["Fix it and try again. For examples, see properties.md and proposals.md in Quorate's docs/guides"]
     case "UNKNOWN_RULE":
       return [`To see what exists: ${program} rules`]
     default:

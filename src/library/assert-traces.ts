@@ -78,8 +78,9 @@ function checkOptions<S extends object>(options: AssertTracesOptions<S>): void {
 }
 
 function listTraceFiles(folder: string): readonly string[] {
-  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-    throw new QuorateError("FILE", `${folder}: there is no such folder`)
+  const stats = statSync(folder, { throwIfNoEntry: false })
+  if (stats?.isFile()) return [folder]
+  if (!stats?.isDirectory()) throw new QuorateError("FILE", `${folder}: there is no such folder`)
   // `check --trace-dir` saves the known bugs of the release under `known`.
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => !name.startsWith(`known${sep}`))

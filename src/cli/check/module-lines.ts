@@ -56,6 +56,8 @@ export function describeCause(checked: CheckResult, violation: Violation): reado
 /** Why a check whose replaced rules changed nothing is undecided. */
 export function describeIdleRules({ idleRules, scenario }: CheckResult): string {
   const needs = idleRules.flatMap((name) => {
+    if (scenario.system.extension?.usage[name]?.calls)
+      return [` ${name} was called, and always agreed with the original.`]
     const need = scenario.system.replaceableRules?.[name]?.needs
     return need === undefined ? [] : [` ${name} needs ${need}.`]
   })

@@ -115,12 +115,15 @@ function buildModel(extension: AppliedExtension, config: unknown, names: readonl
   return { ...model, symmetry: { none: "your own properties and rules may treat some servers differently" } }
 }
 
-function checkNames({ base, rules, properties }: AppliedExtension, config: unknown): void {
+function checkNames({ base, rules, properties, source }: AppliedExtension, config: unknown): void {
   const valid = Object.keys(base.replaceableRules ?? {})
   const unknown = Object.keys(rules).find((name) => !valid.includes(name))
   if (unknown !== undefined) {
     const hint = valid.length === 0 ? "; it has none that can be replaced" : `; it has ${valid.join(", ")}`
-    throw new QuorateError("BAD_MODEL", `rule ${unknown}: the model ${base.name} has no such rule${hint}`)
+    throw new QuorateError(
+      "BAD_MODEL",
+      `${source ? `${source.file} replaces the ` : ""}rule ${unknown}: the model ${base.name} has no such rule${hint}`,
+    )
   }
   if (properties.length === 0) return
   const taken = propertiesByName(base, config).find(({ name }) => properties.some((own) => own.name === name))

@@ -1,5 +1,4 @@
-import type { RunningTimeout } from "../../../serve/index.ts"
-import type { Undo } from "../../../serve/index.ts"
+import type { RunningTimeout, Undo } from "../../../serve/index.ts"
 import { formatList } from "../../../support/text.ts"
 import { compact, compactedTopics } from "./compaction.ts"
 import type { KafkaRunContext } from "./context.ts"

@@ -50,7 +50,7 @@ async function createContext(
   }
 }
 
-async function runInContext(
+async function executePlan(
   context: KafkaRunContext,
   { plan, onStep, onStall }: PlanRunRequest<FinishedKafkaRun>,
 ): Promise<FinishedKafkaRun> {
@@ -84,7 +84,7 @@ export function runKafkaPlan(given: KafkaRunSetup, order: PlanRunRequest<Finishe
   const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * order.index }
   const journal = new KafkaRunJournal(setup)
   return withRunContext({ setup, journal }, order, async (base) =>
-    runInContext(await createContext(base, { ...setup, ...base.setup }, journal), order),
+    executePlan(await createContext(base, { ...setup, ...base.setup }, journal), order),
   )
 }
 

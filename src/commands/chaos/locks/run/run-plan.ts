@@ -38,7 +38,7 @@ export const shortenLimits = (limits: LockTimeLimits): LockTimeLimits => ({
   overlap: Math.min(limits.overlap, 2 * Math.max(limits.session, limits.turn)),
 })
 
-async function runInContext(
+async function executePlan(
   context: LockRunContext,
   { plan, onStep, onStall }: PlanRunRequest<LockRun>,
 ): Promise<LockRun> {
@@ -93,6 +93,6 @@ export function runLockPlan(setup: LockSetup, order: PlanRunRequest<LockRun>): P
     const ensemble = await startEnsemble({ servers: setup.zookeeper, set: chooseSettings(setup) })
     base.defer(() => Promise.all([base.clock.stop(), ensemble.stop()]))
     const placeholders = { ...base.placeholders, zookeeper: ensemble.connectString }
-    return runInContext({ ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits }, order)
+    return executePlan({ ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits }, order)
   })
 }

@@ -80,7 +80,7 @@ test.each([
   ["rules: { acknowledge(input) { input.isr.pop(); return 'wait' } }", /rule acknowledge: it changed its argument/],
   ["rules: { acknowledge() {} }", /rule acknowledge: it returned undefined/],
   ["rules: { async acknowledge() { throw 1 } }", /rule acknowledge: it returned a promise/],
-  ["rules: { acknowledge: () => true }", /rule acknowledge returned true/],
+  ["rules: { acknowledge: () => true }", /rule acknowledge: it returned true/],
   ["rules: { acknowledge: () => (calls++ % 2 ? 'wait' : 'reject') }", /rule acknowledge: .* for the same input/],
   ["rules: { acknowlege: () => 'wait' }", /rule acknowlege: the model kraft has no such rule; it has .*acknowledge/],
   ["rules: { acknowledge: 2 }", /rule acknowledge is 2/],

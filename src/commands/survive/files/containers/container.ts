@@ -30,6 +30,8 @@ export interface ContainerServer {
   readonly dataFolders: readonly string[]
   /** Whether the files show these paths, so that no script can have changed them. */
   readonly isDataSure: boolean
+  /** The paths of the files from which it may take its id. Undefined if the input does not show them. */
+  readonly idFiles?: readonly string[] | undefined
   /** The topics that the image creates at its start. */
   readonly topics: readonly ConfiguredTopic[]
   readonly notes: readonly InputNote[]
@@ -41,7 +43,7 @@ export function readContainer(container: Container): ContainerServer | undefined
   const start = findStart(reader)
   const kind = start && detectServerKind(reader, start)
   if (start === undefined || kind === undefined) return undefined
-  const { drafts, followed, isPlain } =
+  const { drafts, followed, isPlain, path } =
     "words" in start ? readDirectSettings(reader, start) : readImageSettings(reader, start, kind)
   const dynamic = kind === "zookeeper" ? [...readDynamicSettings(reader, drafts), ...readMountedId(reader, drafts)] : []
   const last = new Map([...drafts, ...dynamic].map((draft) => [draft.name, draft]))
@@ -84,6 +86,7 @@ export function readContainer(container: Container): ContainerServer | undefined
     ...(value !== undefined && { version: { name: "image", value, ...reader.place } }),
     dataFolders: [folders?.split(",") ?? [], settled("dataLogDir") ?? []].flat().map((folder) => folder.trim()),
     isDataSure,
+    idFiles: kind === "broker" ? listServerFiles(reader, path) : listMyIdFiles(folders),
     topics: kind === "broker" ? readCreatedTopics(reader) : [],
     notes: notesOf(kind, reader.notes),
   }
@@ -96,6 +99,15 @@ function readImageSettings(reader: ContainerReader, start: ServerStart, kind: Co
   const lines = start.by === "program" ? reader.onlyFile() : undefined
   return { drafts: lines ? [...parseDrafts(lines), ...drafts.filter(({ suppliedBy }) => !suppliedBy)] : drafts }
 }
+
+/** The files that Kafka reads. There are none if its image makes the configuration from variables alone. */
+function listServerFiles({ searched, image }: ContainerReader, argument?: string): readonly string[] | undefined {
+  if (argument === undefined) return image.family === "unknown" && searched.size === 0 ? undefined : [...searched]
+  return /^\/[^$]*$/.test(argument) ? [argument, ...searched] : undefined
+}
+
+const listMyIdFiles = (dataDir?: string): readonly string[] | undefined =>
+  dataDir === undefined ? undefined : [`${dataDir}/myid`]
 
 /** A setting with a known value. A list of addresses is kept if only hosts or ports in it are unknown. */
 function keepKnown(reader: ContainerReader, { isUnknown, edit, ...setting }: DraftSetting): readonly InputSetting[] {

@@ -17,6 +17,8 @@ export interface StartSettings {
   readonly followed?: ReadonlySet<ShellCommand>
   /** Whether the command shows all settings, so that no script of an image can change them. */
   readonly isPlain?: boolean
+  /** The configuration file that the command names. */
+  readonly path?: string
 }
 
 /** The settings of `kafka-server-start.sh FILE --override name=value`, or of `zookeeper-server-start.sh FILE`. */
@@ -52,6 +54,7 @@ export function readDirectSettings(reader: ContainerReader, start: Direct): Star
   return {
     drafts: [...filed.filter(({ edit }) => !edit), ...variables, ...written, ...ids, ...overrides],
     followed: edits.followed,
+    path,
     isPlain: !isUnknown && !isConfigured && reader.missing.length + reader.notes.length === 0,
   }
 }

@@ -6,7 +6,11 @@ import { listWrittenIds, withOrdinal } from "./ordinal.ts"
 function readId(code: string, first?: string): number {
   const variables = first === undefined ? [] : [{ name: "FIRST", value: first, file: "", line: 1 }]
   const script = `N=\${HOSTNAME##*-}\n${code}\nID=$((N + $FIRST))\necho "$ID" > /data/myid`
-  return Number(listWrittenIds(withOrdinal(script, "my-zk-2", variables)).join())
+  return Number(
+    listWrittenIds(withOrdinal(script, "my-zk-2", variables))
+      .map(({ id }) => id)
+      .join(),
+  )
 }
 
 test.each([

@@ -133,15 +133,26 @@ const withoutDetours = (script: string): string =>
     .replaceAll(/^[ \t]*(?:export )?\w+_ID=.{1,200}(?:meta\.properties|\/myid).*$/gm, ":")
     .replaceAll(/\b(ZOO\w{0,10}_SERVERS)=`echo \$\1 \| sed [^`]{1,200}`/g, "$1=$$$1")
 
-/** The different ids that a script writes into a file, after `withOrdinal`. An id that is not a number is unknown. */
-export function listWrittenIds(script: string): readonly string[] {
-  const code = script.replaceAll(/^[ \t]*#.*/gm, "")
-  // In a `sed` command, the new id follows the old one.
-  const ofKafka = code
-    .split(/[\n;]/)
-    .flatMap((line) => [...line.matchAll(/\b(?:broker|node)\\?\.id(?:=|" ")(\d+)\b/g)].at(-1)?.[1] ?? [])
-  const ofZooKeeper = [...code.matchAll(/(?:\becho (?:-n )?"?([\w${}]{1,80})"? ?)?(?:>>?|\| tee) ?\S{0,200}myid/g)]
-    .map(([, id = "unknown"]) => id)
-    .filter((id) => !/^\$\{?ZOO(KEEPER)?_(SERVER|MY)_ID/.test(id))
-  return [...new Set([...ofKafka, ...ofZooKeeper])]
+/** An id that a script writes into a file. An id that is not a number is unknown. */
+interface WrittenId {
+  readonly id: string
+  /** Undefined unless the script shows the absolute path of the file. */
+  readonly path: string | undefined
 }
+
+/** The ids that a script writes into files, after `withOrdinal`. */
+export function listWrittenIds(script: string): readonly WrittenId[] {
+  const code = script.replaceAll(/^[ \t]*#.*/gm, "")
+  const ofKafka = code.split(/[\n;]|&&/).flatMap((line) => {
+    // In a `sed` command, the new id follows the old one.
+    const id = [...line.matchAll(/\b(?:broker|node)\\?\.id(?:=|" ")(\d+)\b/g)].at(-1)?.[1]
+    return id === undefined ? [] : { id, path: findRedirection(line) }
+  })
+  const ofZooKeeper = [...code.matchAll(/(?:\becho (?:-n )?"?([\w${}]{1,80})"? ?)?(?:>>?|\| tee) ?\S{0,200}myid/g)]
+    .map(([text, id = "unknown"]) => ({ id, path: findRedirection(text) }))
+    .filter(({ id }) => !/^\$\{?ZOO(KEEPER)?_(SERVER|MY)_ID/.test(id))
+  return [...ofKafka, ...ofZooKeeper]
+}
+
+const findRedirection = (text: string): string | undefined =>
+  /(?:>|\| tee(?: -a)?) ?["']?(\/(?!dev\/)[\w./-]{1,200})["']?\s*$/.exec(text)?.[1]

@@ -1,10 +1,8 @@
 import { type ContainerServer, readContainer } from "../containers/container.ts"
-import { listUnexported } from "../containers/control-flow.ts"
 import { newInputError } from "../input-error.ts"
 import { gapOf, type InputNote, isRelevant, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, type ResourceInventory, titleOf } from "./inventory.ts"
-import { listWrittenIds, splitCommands, withOrdinal } from "./ordinal.ts"
 import { numbersFrom, parseId, parseNumber, unlessNull } from "./parts.ts"
 import { Pod } from "./pod.ts"
 
@@ -62,44 +60,6 @@ const ofSampleImage = (script: string): ContainerServer | undefined =>
   /\bstart-zookeeper\b|\bzkGenConfig\.sh/.test(script)
     ? { kind: "zookeeper", settings: [], dataFolders: [], isDataSure: false, topics: [], notes: [] }
     : undefined
-
-/** The ids of the pods, if the first two show that they count up with the pods' numbers. */
-export function inferIds(server: WorkloadServer, inventory: ResourceInventory): readonly number[] | undefined {
-  const { resource, spec, container, pods } = server
-  const idOf = (name: string): number | undefined => {
-    const pod = new Pod(resource, spec, name, inventory)
-    const read = pod.container(container)
-    const computing = read.variables.find((one) => /^(KAFKA_)?(BROKER|NODE)_ID_COMMAND$/.test(one.name))
-    const computed =
-      computing && [`$(${computing.value})`, computing.value].map((text) => withOrdinal(text, name, read.variables))
-    const script = [...pod.initContainers, container].map((part) => pod.scriptOf(part)).join("\n")
-    const written = listWrittenIds(script)
-    if (written.length > 0) return parseOnlyId(written)
-    const unexported = listUnexported(splitCommands(script), read.variables)
-    const assigned = [
-      ...script.matchAll(/\b(?:KAFKA_(?:CFG_)?(?:BROKER|NODE)|ZOO(?:KEEPER)?_(?:SERVER|MY))_ID="?([^\s";&]*)/g),
-    ].filter(([text]) => !unexported.some((variable) => text.startsWith(`${variable}=`)))
-    const given = read.variables.filter((one) => assigned.some(([text]) => text.startsWith(`${one.name}=`)))
-    const candidates = [
-      computed?.map((text) => /^(?:echo )?(\d+)$/.exec(text)?.[1]).find((one) => one !== undefined),
-      ...["node.id", "broker.id", "myid"].map(
-        (id) => readContainer(read)?.settings.find((one) => one.name === id)?.value,
-      ),
-      // Charts set the variable under a condition, which only chooses between its names.
-      parseOnlyId([...assigned.map(([, id = ""]) => id), ...given.map(({ value }) => value)]),
-    ]
-    const found = candidates.find((one) => /^\d+$/.test(String(one)))
-    return found === undefined ? undefined : Number(found)
-  }
-  const [first, second] = pods.slice(0, 2).map(idOf)
-  return first !== undefined && (pods.length === 1 || second === first + 1)
-    ? numbersFrom(first, pods.length)
-    : undefined
-}
-
-/** The id on which all branches of a script agree. */
-const parseOnlyId = ([first = "", ...others]: readonly string[]): number | undefined =>
-  /^\d+$/.test(first) && others.every((id) => id === first) ? Number(first) : undefined
 
 /** Notes for the settings that init containers write in a way that is not followed. */
 export function noteUnappliedEdits({ pod }: WorkloadServer): readonly InputNote[] {

@@ -73,6 +73,42 @@ test("an id under a condition is found, and other edits keep their note", () => 
   expect(read.notes?.map(({ says }) => says.includes("min.insync.replicas"))).toEqual([true])
 })
 
+describe("an id counts only if it reaches the server", () => {
+  const ordinal = "$((#{HOSTNAME##*-} + 1))".replace("#{", "${")
+  const idsAfter = (script, server, volumeMounts) =>
+    readResources(set(server, { initContainers: [{ command: ["sh", "-c", script], volumeMounts }] })).processes[0].ids
+
+  test.each([
+    `export KAFKA_NODE_ID=${ordinal}`,
+    `echo "export KAFKA_NODE_ID=${ordinal}" > ${data.mountPath}/env`,
+    `echo "node.id=${ordinal}" > ${data.mountPath}/server.properties`,
+  ])("not with Confluent's image, after an init container runs %s", (script) => {
+    expect(idsAfter(script, {}, [data])).toBeUndefined()
+  })
+
+  test.each([
+    ["/mnt/myid", "data", [1, 2, 3]],
+    ["$FOLDER/myid", "data", [1, 2, 3]],
+    ["/mnt/zookeeper/myid", "data", undefined],
+    ["/tmp/myid", "data", undefined],
+    ["/mnt/myid", "other", undefined],
+    ["$FOLDER/myid", "other", undefined],
+  ])("ZooKeeper, if an init container writes %s with the volume %s", (path, name, ids) => {
+    const ZOO_SERVERS = [0, 1, 2].map((pod) => `server.${pod + 1}=kafka-${pod}.all:2888:3888;2181`).join(" ")
+    const server = {
+      image: "zookeeper:3.9",
+      env: env({ ZOO_SERVERS }),
+      volumeMounts: [{ ...data, mountPath: "/data" }],
+    }
+    expect(idsAfter(`echo ${ordinal} > ${path}`, server, [{ name, mountPath: "/mnt" }])).toEqual(ids)
+  })
+
+  test("not from a file that the server's own command writes in vain", () => {
+    const read = readResources(set(running(`echo "node.id=${ordinal}" >> /etc/kafka/kafka.properties`)))
+    expect(read.processes[0].ids).toBeUndefined()
+  })
+})
+
 test("pods with different settings are read one by one", () => {
   const index = { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
   const read = readResources(

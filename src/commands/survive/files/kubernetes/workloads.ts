@@ -8,9 +8,10 @@ import {
   locationOf,
 } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
+import { inferIds } from "./ids.ts"
 import { type KubernetesResource, labelOf, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
 import { addressesOf } from "./network.ts"
-import { inferIds, isId, noteUnappliedEdits, readServers, type WorkloadServer } from "./server.ts"
+import { isId, noteUnappliedEdits, readServers, type WorkloadServer } from "./server.ts"
 import { assignZones } from "./zones.ts"
 
 /** The kinds of resources that have pods. */

@@ -75,8 +75,9 @@ test("an id under a condition is found, and other edits keep their note", () => 
 
 describe("an id counts only if it reaches the server", () => {
   const ordinal = "$((#{HOSTNAME##*-} + 1))".replace("#{", "${")
-  const idsAfter = (script, server, volumeMounts) =>
-    readResources(set(server, { initContainers: [{ command: ["sh", "-c", script], volumeMounts }] })).processes[0].ids
+  const idsAfter = (script: string, server: object, volumeMounts: readonly object[]) =>
+    readResources(set(server, { initContainers: [{ command: ["sh", "-c", script], volumeMounts }] })).processes?.[0]
+      ?.ids
 
   test.each([
     `export KAFKA_NODE_ID=${ordinal}`,
@@ -105,7 +106,7 @@ describe("an id counts only if it reaches the server", () => {
 
   test("not from a file that the server's own command writes in vain", () => {
     const read = readResources(set(running(`echo "node.id=${ordinal}" >> /etc/kafka/kafka.properties`)))
-    expect(read.processes[0].ids).toBeUndefined()
+    expect(read.processes?.map(({ ids }) => ids)).toEqual([undefined])
   })
 })
 

@@ -21,6 +21,8 @@ const { values } = parseArgs({
   options: { rounds: { type: "string" }, only: { type: "string", multiple: true }, write: { type: "boolean" } },
 })
 const rounds = Math.max(3, Number(values.rounds ?? 3))
+/** A checker that needs longer runs only once. It is so much slower than the others that its variation does not matter. */
+const repeatedSecondsMax = 60
 const isWanted = (...names: readonly string[]) => (values.only ?? [""]).some((part) => names.join(" ").includes(part))
 
 const say = (line: string): void => {
@@ -44,6 +46,7 @@ try {
   for (let round = 1; round <= rounds; round += 1) {
     for (const { one, runs } of ourRuns) runs.push(await runOurs(one, dist))
     for (const { search, runs } of others) {
+      if (runs.some(({ seconds }) => seconds > repeatedSecondsMax)) continue
       const outcome = search.run()
       if ("failed" in outcome) say(`${search.tool}, ${search.variant}, ${search.workload}: ${outcome.failed}`)
       else runs.push(outcome)
@@ -56,7 +59,9 @@ try {
   )
   const text = [...table(rows), "", machine, "", ...missing].join("\n").trimEnd()
   if (rows.length > 0)
-    report("measured", text, values.write, (old) => (values.only === undefined ? text : withRowsOf(old, text)))
+    report("measured", text, values.write, (old) =>
+      values.only === undefined ? text : withRowsOf(old, table(rows), machine),
+    )
   if (isWanted("start-up")) report("start-up", [...startTable(dist, rounds), "", machine].join("\n"), values.write)
   if (isWanted("adapter")) report("adapter", [...adapterTable(dist, rounds), "", machine].join("\n"), values.write)
   if (isWanted("survive"))

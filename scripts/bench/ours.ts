@@ -76,6 +76,12 @@ const longRuns = onOneAndTwo(
   "random, ",
 )
 const smallKraft = ["check", "scripts/bench/smallest-kraft.yaml"]
+const longSearch = onOneAndTwo("a small KRaft cluster, two cuts", [
+  ...smallKraft,
+  ...set({ "budgets.cuts": 2 }),
+  "--max-states",
+  "2m",
+])
 const lateSearch = ["check", "smallest", ...set({ late: 1 }), "--max-states", "400000"]
 
 const random = (workload: string, args: readonly string[]): readonly OurCase[] => [
@@ -142,12 +148,8 @@ export const ours: readonly OurCase[] = [
   },
   ...onOneAndTwo("the smallest cluster, a late channel", lateSearch),
   { name: "1 thread, safety and liveness", workload: "a small KRaft cluster", args: [...smallKraft, ...oneThread] },
-  ...onOneAndTwo("a small KRaft cluster, two cuts", [
-    ...smallKraft,
-    ...set({ "budgets.cuts": 2 }),
-    "--max-states",
-    "2m",
-  ]),
+  ...longSearch,
+  ...longSearch.slice(0, 1).map(twice),
   { name: "1 thread", workload: "the exhaustive parts of check kraft", args: [], script: "sweeps.js" },
   ...random("KIP-320 3,2,2,2", kipRuns),
   ...random("the cluster with ZooKeeper", ["check", ...usual("usual-faults")]),

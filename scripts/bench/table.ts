@@ -65,13 +65,17 @@ function line(row: BenchmarkRow, rows: readonly BenchmarkRow[]): readonly string
 
 const workloadOf = (line: string): string | undefined => /^\| (.*?) \|/.exec(line)?.[1]
 
-/** A table with the rows that another one has for the same workloads. Rows of new workloads come last. */
-export function withRowsOf(old: string, measured: string): string {
-  const rows = measured.split("\n").filter((line) => !["Workload", "---", undefined].includes(workloadOf(line)))
-  const isMeasured = (line: string): boolean => rows.some((row) => workloadOf(row) === workloadOf(line))
-  const lines = old.split("\n")
-  const first = lines.findIndex(isMeasured)
-  const end = lines.findLastIndex((line) => line.startsWith("|")) + 1
-  const at = first === -1 ? end : first
-  return [...lines.slice(0, at), ...rows, ...lines.slice(at).filter((line) => !isMeasured(line))].join("\n")
+/**
+ * Replaces the old rows of the workloads in a new table. Times of different machines cannot be compared, so each machine has a
+ * table of its own, which ends with the line that names it.
+ */
+export function withRowsOf(old: string, [head = "", rule = "", ...rows]: readonly string[], machine: string): string {
+  const measured = new Set(rows.map(workloadOf))
+  const tables = new Map([[machine, rows]])
+  for (const [, body = "", oldMachine = ""] of old.matchAll(/((?:^\|.*\n)+)\n(Measured on .*)/gm)) {
+    const oldRows = body.trimEnd().split("\n").slice(2)
+    const kept = oldRows.filter((row) => !measured.has(workloadOf(row)))
+    if (kept.length > 0) tables.set(oldMachine, [...kept, ...(tables.get(oldMachine) ?? [])])
+  }
+  return [...tables].map(([name, body]) => [head, rule, ...body, "", name].join("\n")).join("\n\n")
 }

@@ -88,11 +88,11 @@ describe("an id counts only if it reaches the server", () => {
   })
 
   test.each([
-    ["/mnt/myid", "data", [1, 2, 3]],
+    ["/init/myid", "data", [1, 2, 3]],
     ["$FOLDER/myid", "data", [1, 2, 3]],
-    ["/mnt/zookeeper/myid", "data", undefined],
-    ["/tmp/myid", "data", undefined],
-    ["/mnt/myid", "other", undefined],
+    ["/init/zookeeper/myid", "data", undefined],
+    ["/etc/myid", "data", undefined],
+    ["/init/myid", "other", undefined],
     ["$FOLDER/myid", "other", undefined],
   ])("ZooKeeper, if an init container writes %s with the volume %s", (path, name, ids) => {
     const ZOO_SERVERS = [0, 1, 2].map((pod) => `server.${pod + 1}=kafka-${pod}.all:2888:3888;2181`).join(" ")
@@ -101,7 +101,7 @@ describe("an id counts only if it reaches the server", () => {
       env: env({ ZOO_SERVERS }),
       volumeMounts: [{ ...data, mountPath: "/data" }],
     }
-    expect(idsAfter(`echo ${ordinal} > ${path}`, server, [{ name, mountPath: "/mnt" }])).toEqual(ids)
+    expect(idsAfter(`echo ${ordinal} > ${path}`, server, [{ name, mountPath: "/init" }])).toEqual(ids)
   })
 
   test("not from a file that the server's own command writes in vain", () => {

@@ -7,6 +7,7 @@ import { listWrittenIds, splitCommands, withOrdinal } from "./ordinal.ts"
 import { numbersFrom } from "./parts.ts"
 import { Pod } from "./pod.ts"
 import type { WorkloadServer } from "./server.ts"
+import { pathInVolume } from "./volumes.ts"
 
 /** The ids of the pods, if the first two show that they count up with the pods' numbers. */
 export function inferIds(server: WorkloadServer, inventory: ResourceInventory): readonly number[] | undefined {
@@ -40,7 +41,7 @@ function findId(server: WorkloadServer, podName: string, inventory: ResourceInve
 function reachesServer({ pod, container, contained }: WorkloadServer, writer: YamlPart, path?: string): boolean {
   const locate = (part: YamlPart, file: string) => {
     const mount = pod.volumes.mountAt(part, file)
-    const inner = mount ? posix.join(mount.subPath, posix.relative(mount.path, file)) : file
+    const inner = mount ? pathInVolume(mount, file) : file
     return { storage: mount?.name ?? part, folder: posix.dirname(inner) }
   }
   const reachable = new Set([writer, ...pod.volumes.mountsOf(writer).map(({ name }) => name)])

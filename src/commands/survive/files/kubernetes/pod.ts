@@ -8,7 +8,7 @@ import type { YamlPart } from "../yaml-part.ts"
 import type { KubernetesResource, ResourceInventory } from "./inventory.ts"
 import { withOrdinal } from "./ordinal.ts"
 import { parseBoolean, textsIn } from "./parts.ts"
-import { PodVolumes } from "./volumes.ts"
+import { PodVolumes, pathInVolume } from "./volumes.ts"
 
 const longestValue = 100_000
 
@@ -78,7 +78,7 @@ export class Pod {
         .flatMap((one) => (one.name === mount?.name && one.subPath === "" ? { init, one } : [])),
     )
     if (!mount || !writer || other || /\(\)\s*\{|^\s*function /m.test(this.scriptOf(writer.init))) return undefined
-    const inner = posix.join(writer.one.path, mount.subPath, posix.relative(mount.path, path))
+    const inner = posix.join(writer.one.path, pathInVolume(mount, path))
     const prepared = readPreparedFile(this.container(writer.init), inner)
     for (const name of prepared?.applied ?? []) this.applied.add(name)
     return prepared?.lines

@@ -25,6 +25,10 @@ const ephemeralKinds = new Set([
   "image",
 ])
 
+/** Where a path of a container lies within the volume that is mounted there. */
+export const pathInVolume = (mount: VolumeMount, path: string): string =>
+  posix.join(mount.subPath, posix.relative(mount.path, path))
+
 /** The volumes of a pod, with the files that ConfigMaps and Secrets put in them. */
 export class PodVolumes {
   /** The ConfigMaps and Secrets that were looked into. */
@@ -85,7 +89,7 @@ export class PodVolumes {
   fileAt(container: YamlPart, path: string): YamlPart | undefined {
     const mount = this.mountAt(container, path)
     if (mount === undefined) return undefined
-    const inner = posix.join(mount.subPath, posix.relative(mount.path, path))
+    const inner = pathInVolume(mount, path)
     const own = this.#filesIn(mount.name).get(inner)
     if (own !== undefined || this.#volumes.get(mount.name)?.at("emptyDir") === undefined) return own
     const name = posix.basename(inner)

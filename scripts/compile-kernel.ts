@@ -22,7 +22,8 @@ export function compileKernel(): string {
   try {
     const output = join(directory, "kernel.wasm")
     execFileSync(process.execPath, [compiler, "assembly/index.ts", "--outFile", output, ...flags], { cwd: folder })
-    const about = "/** The folder `assembly` as WebAssembly, in base 64. `npm run kernel` writes this file. */"
+    const about =
+      "/** The folder `assembly` as WebAssembly, in base 64. `npm run generate -- kernel` writes this file. */"
     return `${about}\nexport const binary: string =\n  "${readFileSync(output, "base64")}"\n`
   } finally {
     rmSync(directory, { recursive: true })

@@ -7,7 +7,7 @@ import { historyLine } from "../src/oracle/history/judge-history.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { generateLibraryTypes } from "./library-types/sources.ts"
 
-/** Writes the JSON Schemas, and the generated types of the library: `npm run schema`. */
+/** Writes the JSON Schemas, and the generated types of the library: `npm run generate -- schema`. */
 for (const [name, schema] of Object.entries(buildJsonSchemas(systems, traceSchema, historyLine())))
   writeFileSync(join(packageRoot, schemaFolder(name), name), formatSchema(schema))
 for (const [path, text] of generateLibraryTypes()) writeFileSync(join(packageRoot, path), text)

@@ -23,7 +23,7 @@ export function headlineFigures(): string {
   ].join("\n")
 }
 
-/** The last row of the table of `npm run bench:blind`. */
+/** The last row of the table of `npm run bench -- blind`. */
 function foundBlindly() {
   const row = /^\| All \| (\d+) \|[^|]*\| \d+ \((\d+ %)\) \|/m.exec(benchmarks())
   if (row === null) throw new Error("BENCHMARKS.md has no row for all bugs with 5 and 30 s")
@@ -31,7 +31,7 @@ function foundBlindly() {
   return { bugs, in30 }
 }
 
-/** The same for `npm run bench:mutants`. */
+/** The same for `npm run bench -- mutants`. */
 function foundMutants() {
   const row = /^\| All \| (\d+) \| \d+ \| (\d+) \| (\d+ \(\d+ %\)) \|$/m.exec(benchmarks())
   if (row === null) throw new Error("BENCHMARKS.md has no row for all mutants")

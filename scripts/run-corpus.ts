@@ -11,9 +11,9 @@ import { packageRoot } from "../src/support/package-root.ts"
 import type { CorpusWorkerResult } from "./corpus-worker.ts"
 
 /**
- * Examines the corpus, and keeps the figures and the traces: `npm run corpus`. With ids, `npm run corpus -- KIP-101`, only those
- * bugs, and the figures of the others stay. With a number, `npm run corpus -- 4`, that many processes take part, on which
- * nothing depends but the time it takes. A trace stays as long as its steps are a shortest way to its bug.
+ * Examines the corpus, and keeps the figures and the traces: `npm run generate -- corpus`. With ids, such as `corpus KIP-101`, it
+ * examines only those bugs, and the figures of the others stay. With a number, such as `corpus 4`, that many processes take part,
+ * which changes only the time. A trace stays as long as its steps are a shortest way to its bug.
  */
 const given = process.argv.slice(2)
 const all = readBugs(join(packageRoot, "spec/bugs"))

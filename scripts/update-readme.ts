@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { packageRoot } from "../src/support/package-root.ts"
 import { counterexample, quickBlocks, type ReadmeBlock, searchBlocks, withBlock } from "./readme-blocks.ts"
 
-/** Rewrites the generated parts of the pages: `npm run readme`, or `npm run readme -- tables` for the quick ones only. */
+/** Rewrites the generated parts of the pages: `npm run generate -- readme`. With `tables`, only the quick ones. */
 const picture = counterexample()
 writeFileSync(join(packageRoot, picture.path), picture.text)
 write(quickBlocks())

@@ -1,4 +1,4 @@
-// Adds the exports, flags and JSON fields of a checkout to those that must stay: npm run interfaces [-- FOLDER]
+// Adds the exports, flags and JSON fields of a checkout to those that must stay: npm run generate -- interfaces [FOLDER]
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { packageRoot } from "../src/support/package-root.ts"

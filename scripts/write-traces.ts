@@ -13,8 +13,8 @@ import { QuorateError } from "../src/support/errors.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
 /**
- * `npm run traces` writes the traces that are missing in `traces/`. `npm run traces -- NAME…` also writes those of a model, a property,
- * a file, a bug or all `bugs` again. A bug keeps its steps if they still lead to it. No file is deleted.
+ * `npm run generate -- traces` writes the traces that are missing in `traces/`. With names, it also writes those of a model, a
+ * property, a file, a bug or all `bugs` again. A bug keeps its steps if they still lead to it. No file is deleted.
  */
 try {
   const bugs = readBugs(join(packageRoot, "spec/bugs"))

@@ -12,7 +12,7 @@ test("every defect of a current release says what real servers did with it", () 
   expect(defects.length).toBeGreaterThan(30)
   expect(
     defects.filter(({ real }) => real === undefined).map(({ id }) => id),
-    "npm run obstacles",
+    "npm run generate -- obstacles",
   ).toEqual([])
 })
 
@@ -34,5 +34,5 @@ const answeredByReplay = defects.filter(({ real }) => !(real?.is === "reproduced
 test.runIf(isThorough).each(answeredByReplay)("$id says what replay --real decides without servers", (bug) => {
   const { real } = bug
   const said = real?.is === "cannot be staged" ? { because: real.because } : { release: real?.release }
-  expect(said, "npm run obstacles").toEqual(planReproduction(bug))
+  expect(said, "npm run generate -- obstacles").toEqual(planReproduction(bug))
 })

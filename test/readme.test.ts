@@ -38,7 +38,7 @@ describe("the README", () => {
     expect(readme.split("\n").slice(0, 20).join("\n")).toMatch(/npm ci && npm start .*\nnpm test /)
   })
 
-  test("shows the counterexample as the command draws it (npm run readme)", () => {
+  test("shows the counterexample as the command draws it (npm run generate -- readme)", () => {
     const { path, text } = counterexample()
     expect(linksOf(readme)).toContain(path)
     expect(read(path)).toBe(text)
@@ -93,6 +93,9 @@ test.each(["docs/guides/scenarios.md", "docs/guides/consumer-groups.md"])("%s ha
   expect(quorate(packageRoot, ["check", file, "--runs", "5"], {}, undefined, systems)).toMatchObject({ code: 0 })
 })
 
-test.each(quickBlocks())("$page shows what is generated: $name (npm run readme)", ({ page, name, text }) => {
-  expect(blockIn(read(page), name)).toBe(text)
-})
+test.each(quickBlocks())(
+  "$page shows what is generated: $name (npm run generate -- readme)",
+  ({ page, name, text }) => {
+    expect(blockIn(read(page), name)).toBe(text)
+  },
+)

@@ -15,7 +15,7 @@ const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
 
 test("there is a trace for every wrong model and for every bug, and no other", () => {
   const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
-  expect(plan, "npm run traces").toEqual({ mutants: [], bugs: [], orphans: [] })
+  expect(plan, "npm run generate -- traces").toEqual({ mutants: [], bugs: [], orphans: [] })
 })
 
 test("the steps of each begin on the first screen", () => {

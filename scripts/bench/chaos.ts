@@ -13,7 +13,7 @@ import { formatChaosReport } from "../../src/commands/chaos/report-text.ts"
 import type { ChaosReport, FaultPlan, ShrunkFailure } from "../../src/commands/chaos/types.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
-/* `npm run bench:chaos -- mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr.
+/* `npm run bench -- chaos mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr.
  * `--save FOLDER` keeps the plan of each failure, and `real --save FOLDER` replays those on real Kafka. */
 const {
   values,

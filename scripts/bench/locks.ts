@@ -6,7 +6,7 @@ import { formatChaosReport } from "../../src/commands/chaos/report-text.ts"
 import { formatCount } from "../../src/support/text.ts"
 
 /*
- * `npm run bench:locks -- [--fixed] [--real] [--seed N]… [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on
+ * `npm run bench -- locks [--fixed] [--real] [--seed N]… [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on
  * stderr. `--real` replays each failure on real ZooKeeper, and adds a column with the result.
  */
 const { values, positionals: names } = parseArgs({

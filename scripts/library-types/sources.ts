@@ -20,7 +20,11 @@ const choiceTypeNames: Readonly<Record<string, string>> = {
 export function generateLibraryTypes(): ReadonlyMap<string, string> {
   const sources = new Map<string, string>()
   function add(file: string, name: string, about: string, members: readonly string[]): void {
-    const lines = [`/** ${about} Written by \`npm run schema\`. */`, ...block(`export interface ${name}`, members), ""]
+    const lines = [
+      `/** ${about} Written by \`npm run generate -- schema\`. */`,
+      ...block(`export interface ${name}`, members),
+      "",
+    ]
     sources.set(`src/library/generated/${file}.ts`, lines.join("\n"))
   }
   add("scenarios", "BundledScenarios", "The model of each bundled scenario.", listScenarioNames().map(scenarioMember))

@@ -34,6 +34,6 @@ export function testShare(number: 1 | 2 | 3 | 4): void {
   })
 }
 
-/** These tests look for a bug with its quickest seed only. `npm run corpus` tries all ten, and records their median. */
+/** These tests look for a bug with its quickest seed only. `npm run generate -- corpus` tries all ten, and records their median. */
 const costHere = (figures: BugFigures): number =>
   estimateCost({ ...figures, random: { ...figures.random, medianRuns: (figures.random.quickest?.runs ?? 0) / 10 } })

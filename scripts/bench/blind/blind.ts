@@ -16,7 +16,7 @@ import { examineAll } from "./examine-all.ts"
 import { partsTable } from "./parts-table.ts"
 
 /**
- * Measures how many bugs of the catalogue `check` finds from their rule choices alone: `npm run bench:blind`. BENCHMARKS.md has
+ * Measures how many bugs of the catalogue `check` finds from their rule choices alone: `npm run bench -- blind`. BENCHMARKS.md has
  * the method and the options.
  */
 const { values, positionals: named } = parseArgs({

@@ -6,7 +6,7 @@ import { machine, report } from "../report.ts"
 import { generalScenarios } from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
 
-/** Measures how many choices with the label `wrong` a check with default options finds: `npm run bench:wrong`. */
+/** Measures how many choices with the label `wrong` a check with default options finds: `npm run bench -- wrong`. */
 const { values, positionals: named } = parseArgs({
   allowPositionals: true,
   options: {

@@ -11,7 +11,7 @@ import { allMutants, scenariosOf } from "./sample.ts"
 import { type MutantVerdict, scoreTable, survivorList } from "./tables.ts"
 import type { MutantControl, MutantEffect, MutantResult, MutantSearch } from "./worker.ts"
 
-/** Measures the mutation score of `check`: `npm run bench:mutants`. BENCHMARKS.md has the method and the options. */
+/** Measures the mutation score of `check`: `npm run bench -- mutants`. BENCHMARKS.md has the method and the options. */
 const { values } = parseArgs({
   options: {
     seed: { type: "string", default: "1" },

@@ -14,7 +14,7 @@ export function readRecordedFigures(root: string, bugs: readonly Bug[]): readonl
   return bugs.map(({ id }) => {
     const figures = all.find((one) => one.id === id)
     if (figures !== undefined) return figures
-    throw new QuorateError("FILE", `${file}: expected the figures of ${id}; run the corpus: npm run corpus`)
+    throw new QuorateError("FILE", `${file}: expected the figures of ${id}; run the corpus: npm run generate -- corpus`)
   })
 }
 

@@ -6,7 +6,7 @@ export interface GlossaryEntry {
   readonly says: string
 }
 
-/** Terms that have no usual name. `npm run readme` writes them to docs/reference/glossary.md. */
+/** Terms that have no usual name. `npm run generate -- readme` writes them to docs/reference/glossary.md. */
 export const glossary: readonly GlossaryEntry[] = [
   {
     term: "scenario",

@@ -9,7 +9,7 @@ import { traceSchema } from "../trace/trace.ts"
 import { buildJsonSchemas, formatSchema, schemaFolder } from "./json-schemas.ts"
 
 test.each(Object.entries(buildJsonSchemas(systems, traceSchema, historyLine())))(
-  "%s is fresh (npm run schema)",
+  "%s is fresh (npm run generate -- schema)",
   (name, schema) => {
     expect(readFileSync(join(packageRoot, schemaFolder(name), name), "utf8")).toBe(formatSchema(schema))
   },

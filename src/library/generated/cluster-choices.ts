@@ -1,4 +1,4 @@
-/** The choice of each action. Written by `npm run schema`. */
+/** The choice of each action. Written by `npm run generate -- schema`. */
 export interface ClusterChoices {
   AbortAbandonedTransaction: { broker: number; id: string }
   AcknowledgeAppend: { call: string }

@@ -1,4 +1,4 @@
-/** The model of each bundled scenario. Written by `npm run schema`. */
+/** The model of each bundled scenario. Written by `npm run generate -- schema`. */
 export interface BundledScenarios {
   "compaction": "compaction"
   "consumer-groups": "consumer-groups"

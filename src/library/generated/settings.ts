@@ -1,4 +1,4 @@
-/** Kafka's and ZooKeeper's keys, by model and section. Written by `npm run schema`. */
+/** Kafka's and ZooKeeper's keys, by model and section. Written by `npm run generate -- schema`. */
 export interface RealSettings {
   "cluster.kafka": {
     "broker.count"?: number

@@ -61,7 +61,7 @@ export default defineConfig({
   test: {
     // By default vitest leaves one core free, which is half of the time on two cores.
     maxWorkers: "100%",
-    globalSetup: "test/compile.ts",
+    globalSetup: ["test/temporary-folder.ts", "test/compile.ts"],
     sequence: { sequencer: LongestFirst },
     projects: [
       { name: "unit", include: [`${folders}/**/*.test.ts`], sequence: { groupOrder: 3 } },

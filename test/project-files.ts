@@ -22,6 +22,13 @@ export function projectFiles(folder = ""): readonly ProjectFile[] {
   })
 }
 
+/** The names of the files in a folder of the project and below it that end with a suffix, sorted. */
+export const listFiles = (folder: string, suffix: string): readonly string[] =>
+  readdirSync(join(packageRoot, folder), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(suffix))
+    .map((name) => name.replaceAll("\\", "/"))
+    .toSorted()
+
 /** Copies the project to a folder, for a test that changes or builds it. The copy uses the packages that are installed here. */
 export function copyProject(folder: string, { hasPackages = true } = {}): void {
   for (const { path } of projectFiles()) cpSync(join(packageRoot, path), join(folder, path))

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync } from "node:fs"
+import { copyFileSync, mkdtempSync, readFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
@@ -15,6 +15,7 @@ import { historyInFile } from "../src/oracle/history/read/history-file.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { partAt } from "../src/support/validate.ts"
 import { readDocument } from "../src/support/yaml/document.ts"
+import { listFiles } from "./project-files.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "./toy-io.ts"
 
 /** Small files that version 0.1.0 wrote, as it wrote them. Never write them again: they stand for the files of users. */
@@ -72,12 +73,15 @@ describe("what version 0.1.0 wrote still opens", () => {
 })
 
 describe("what commit 80a3377b wrote still opens", () => {
-  test.each(readdirSync(released("80a3377b")))("the trace %s violates its property with its last step", (name) => {
-    const trace = readTrace(released(`80a3377b/${name}`), systems)
-    expect(judgeTrace(trace)).toMatchObject({ kind: "violated", step: trace.data.steps.length })
-    expect(trace.config).toMatchObject(partAt(readDocument(trace.file).data, ["config"]) as object)
-    expect(trace.notes).toEqual([])
-  })
+  test.each(listFiles("test/released/80a3377b", ".yaml"))(
+    "the trace %s violates its property with its last step",
+    (name) => {
+      const trace = readTrace(released(`80a3377b/${name}`), systems)
+      expect(judgeTrace(trace)).toMatchObject({ kind: "violated", step: trace.data.steps.length })
+      expect(trace.config).toMatchObject(partAt(readDocument(trace.file).data, ["config"]) as object)
+      expect(trace.notes).toEqual([])
+    },
+  )
 })
 
 test.each([

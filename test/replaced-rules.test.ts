@@ -1,4 +1,3 @@
-import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
@@ -20,6 +19,7 @@ import { blameRules } from "../src/model/blame-rules.ts"
 import type { Rules } from "../src/model/rules.ts"
 import { invariant } from "../src/support/errors.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { listFiles } from "./project-files.ts"
 import { isThorough, sample, some } from "./thorough.ts"
 
 const systemNamed = (name: string) => systems.find((one) => one.name === name) as System
@@ -35,7 +35,7 @@ function describeRun(model: Model<object>, steps: readonly Step[]) {
 
 test("rules that call the original change no run, whichever old behaviour it has", () => {
   const folder = join(packageRoot, "traces/bugs")
-  const traces = sample(some(readdirSync(folder))).map((file) => readTrace(join(folder, file), systems))
+  const traces = sample(some(listFiles("traces/bugs", ".yaml"))).map((file) => readTrace(join(folder, file), systems))
   let calls = 0
   function passThrough(input: unknown, original: (input: unknown) => unknown): unknown {
     calls += 1

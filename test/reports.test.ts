@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../properties/systems.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { listFiles } from "./project-files.ts"
 import { isThorough } from "./thorough.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 
@@ -24,7 +25,7 @@ const quick = [
   "restarted-too-soon",
   "two-servers",
 ]
-const files = isThorough ? readdirSync(folder) : quick.map((name) => `${name}.yaml`)
+const files = isThorough ? listFiles("spec/reports", ".yaml") : quick.map((name) => `${name}.yaml`)
 
 /** Each report, with each of its outcomes. A file with steps is a trace, and is replayed. */
 const outcomes = files.flatMap((file) => {

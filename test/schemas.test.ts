@@ -4,12 +4,14 @@ import { Ajv } from "ajv"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { packageRoot } from "../src/support/package-root.ts"
+import { listFiles } from "./project-files.ts"
 import { sample } from "./thorough.ts"
 
 /** A validator of its own, as editors have one. */
 const ajv = new Ajv({ allErrors: true, strictTypes: false })
 const folder = join(packageRoot, "spec/schema")
-for (const name of readdirSync(folder)) ajv.addSchema(JSON.parse(readFileSync(join(folder, name), "utf8")), name)
+for (const name of listFiles("spec/schema", ".json"))
+  ajv.addSchema(JSON.parse(readFileSync(join(folder, name), "utf8")), name)
 
 /** What is wrong with a text, each with its place. That a branch was taken (`if`) is no mistake of its own. */
 function mistakes(schema: string, text: string): readonly string[] {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { propertyMutants } from "../properties/mutants/index.ts"
@@ -8,10 +8,11 @@ import { readBugs } from "../src/formats/spec/bugs.ts"
 import { judgeTrace } from "../src/formats/trace/judge.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { listFiles } from "./project-files.ts"
 import { sample } from "./thorough.ts"
 
 const folder = join(packageRoot, "traces")
-const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
+const files = listFiles("traces", ".yaml")
 
 test("there is a trace for every wrong model and for every bug, and no other", () => {
   const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })

@@ -1,10 +1,9 @@
-import { readdirSync } from "node:fs"
-import { basename, join } from "node:path"
+import { basename } from "node:path"
 import { expect, test } from "vitest"
 import { combined, compose, interpretOne, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
+import { listFiles } from "../../../test/project-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
-import { packageRoot } from "../../support/package-root.ts"
 import { computeRows } from "./rows.ts"
 
 /** A row as letters, in the order of the columns: writes, reads, new topics, records kept, groups, transactions. `-` stops. */
@@ -58,7 +57,7 @@ function tableOf(release: string, table: Table): Table {
   return compareVersions(release, "4.1") >= 0 ? { ...table, "without waiting for the ISR": "-rnk--" } : table
 }
 
-const profiles = readdirSync(join(packageRoot, "spec/profiles")).map((file) => basename(file, ".yaml"))
+const profiles = listFiles("spec/profiles", ".yaml").map((file) => basename(file, ".yaml"))
 const releases = profiles.flatMap((name) => /^kafka-(.*)/.exec(name)?.[1] ?? [])
 
 const cases = Object.entries(shapes).flatMap(([shape, { files, given, table }]) =>

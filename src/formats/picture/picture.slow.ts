@@ -1,7 +1,7 @@
-import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { listFiles } from "../../../test/project-files.ts"
 import { sample } from "../../../test/thorough.ts"
 import { sameData } from "../../engine/data.ts"
 import { action, type Model, replay } from "../../engine/index.ts"
@@ -10,7 +10,7 @@ import { readTrace } from "../trace/read.ts"
 import { drawDiagram } from "./picture.ts"
 
 const folder = join(packageRoot, "traces")
-const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
+const files = listFiles("traces", ".yaml")
 /** Some traces of every kind. */
 const some = sample(files)
 

@@ -1,7 +1,7 @@
-import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { listFiles } from "../../../test/project-files.ts"
 import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "./read.ts"
@@ -20,9 +20,7 @@ function storyIn(name: string): TraceTimeline {
 const story = (name: string, width: number): readonly string[] =>
   formatTimeline(storyIn(name), { width, emphasis, isBroken: true })
 
-const files = readdirSync(join(packageRoot, "traces"), { recursive: true, encoding: "utf8" }).filter((file) =>
-  file.endsWith(".yaml"),
-)
+const files = listFiles("traces", ".yaml")
 
 describe("the story of a trace", () => {
   test("names what happened in words of Kafka, with the log of each broker", () => {

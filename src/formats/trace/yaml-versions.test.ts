@@ -1,7 +1,7 @@
-import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
+import { listFiles } from "../../../test/project-files.ts"
 import { sample } from "../../../test/thorough.ts"
 import { readText } from "../../support/file.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -47,7 +47,7 @@ test("a trace has only characters that every reader accepts", () => {
 
 test("so do the traces that come with the package", () => {
   const folder = join(packageRoot, "traces")
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
+  const files = listFiles("traces", ".yaml")
   const texts = sample(files).map((file) => [file, readText(join(folder, file))] as const)
   const differing = texts.filter(
     ([, text]) => JSON.stringify(parse(text, { version: "1.1" })) !== JSON.stringify(parse(text)),

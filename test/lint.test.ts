@@ -19,9 +19,9 @@ interface Lint {
 }
 
 function lint(folder: string, ...options: readonly string[]): Lint {
-  const biome = join(packageRoot, "node_modules/.bin/biome")
-  const args = ["lint", "--reporter=json", "--max-diagnostics=none", ...options, "."]
-  const { stdout } = spawnSync(biome, args, { cwd: folder, encoding: "utf8", maxBuffer: 2 ** 26 })
+  const biome = join(packageRoot, "node_modules/@biomejs/biome/bin/biome")
+  const args = [biome, "lint", "--reporter=json", "--max-diagnostics=none", ...options, "."]
+  const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8", maxBuffer: 2 ** 26 })
   return JSON.parse(stdout) as Lint
 }
 

@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
+import spawn from "cross-spawn"
 import { expect, test } from "vitest"
 import { packageRoot } from "../src/support/package-root.ts"
 
@@ -23,8 +23,8 @@ const namesWhere = (isWanted: (locked: Locked) => boolean): readonly string[] =>
 /** The locked packages whose `engines` refuse one of these versions of Node, as npm reads them. */
 function refusing(...versions: readonly string[]): readonly string[] {
   const query = versions.map((version) => `:attr(engines, [node]):not(:semver(${version}, :attr(engines, [node])))`)
-  const found = execFileSync("npm", ["query", "--package-lock-only", query.join(", ")], { cwd: packageRoot })
-  return JSON.parse(found.toString()).map(({ name }: { readonly name: string }) => name)
+  const { stdout } = spawn.sync("npm", ["query", "--package-lock-only", query.join(", ")], { cwd: packageRoot })
+  return JSON.parse(stdout.toString()).map(({ name }: { readonly name: string }) => name)
 }
 
 test("every package admits Node 20.19, 22.13 and 24", () => {

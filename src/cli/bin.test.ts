@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process"
 import { describe, expect, test } from "vitest"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
-import { isThorough } from "../../test/thorough.ts"
+import { posixTest } from "../../test/posix.ts"
 import { type CommandResult, fileIn, toyRoot } from "../../test/toy-io.ts"
 import { packageRoot } from "../support/package-root.ts"
 
@@ -44,18 +44,15 @@ test("the program prints results to stdout, errors to stderr, and gives the exit
   })
 })
 
-test.runIf(isThorough)(
-  "Ctrl-C while the engine is busy gives the report so far, as one document, and exit code 130",
-  async () => {
-    const file = fileIn(toyRoot(), "long.yaml", "model: zookeeper\nabout: Longer than anybody waits.\n")
-    // The note about workers is the first that is printed, just before the first run.
-    const result = await run(["check", file, "--runs", "10000000", "--workers", "2", "--verbose", "--json"], {
-      signal: "SIGINT",
-    })
-    expect(result.code).toBe(130)
-    expect(JSON.parse(result.out)).toMatchObject({ model: "zookeeper", bounds: expect.any(Array) })
-  },
-)
+posixTest("Ctrl-C while the engine is busy gives the report so far, as one document, and exit code 130", async () => {
+  const file = fileIn(toyRoot(), "long.yaml", "model: zookeeper\nabout: Longer than anybody waits.\n")
+  // The note about workers is the first that is printed, just before the first run.
+  const result = await run(["check", file, "--runs", "10000000", "--workers", "2", "--verbose", "--json"], {
+    signal: "SIGINT",
+  })
+  expect(result.code).toBe(130)
+  expect(JSON.parse(result.out)).toMatchObject({ model: "zookeeper", bounds: expect.any(Array) })
+})
 
 describe("a bug is no verdict", () => {
   const later = [

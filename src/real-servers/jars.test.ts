@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { posixTest } from "../../test/posix.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { cacheFolder, ensureJars } from "./jars.ts"
 import { checkMachine } from "./java.ts"
@@ -26,7 +27,7 @@ function install(programs: { readonly java?: string; readonly mvn?: string }): v
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
 }
 
-test.each([
+posixTest.each([
   [{}, /^java was not found.*apt-get install/],
   [{ java: "echo 'openjdk 11.0.2 2019-01-15'" }, /not Java 17 or later.*apt-get install/],
   [{ java: "exit 1" }, /not Java 17 or later/],
@@ -37,7 +38,7 @@ test.each([
   await expect(ensureJars("kafka-4.4.0", () => expect.unreachable())).rejects.toThrow(message)
 })
 
-test("a download is announced, checks checksums, replaces an empty folder, and happens once", async () => {
+posixTest("a download is announced, checks checksums, replaces an empty folder, and happens once", async () => {
   install({ java: java17, mvn: 'case "$*" in *--strict-checksums*) : > ../jars/kafka_2.13.jar; esac' })
   mkdirSync(join(folder, "cache/kafka-4.4.0"), { recursive: true })
   const said: string[] = []
@@ -50,7 +51,7 @@ test("a download is announced, checks checksums, replaces an empty folder, and h
   expect(said).toEqual([expect.stringContaining("Downloading kafka-4.4.0")])
 })
 
-test("a failed download gives Maven's reason, and leaves nothing in the cache", async () => {
+posixTest("a failed download gives Maven's reason, and leaves nothing in the cache", async () => {
   install({ java: java17, mvn: "echo '[ERROR] Could not find artifact'; exit 1" })
 
   await expect(ensureJars("kafka-4.4.9", () => {})).rejects.toThrow(
@@ -59,7 +60,7 @@ test("a failed download gives Maven's reason, and leaves nothing in the cache", 
   expect(readdirSync(join(folder, "cache"))).toEqual([])
 })
 
-test("a cache that cannot be written names the way out", async () => {
+posixTest("a cache that cannot be written names the way out", async () => {
   install({ java: java17, mvn: "" })
   writeFileSync(join(folder, "cache"), "")
 
@@ -78,7 +79,7 @@ test("only a checkout keeps the jars in its own folder", () => {
   expect(cacheFolder({ XDG_CACHE_HOME: folder }, installed)).toBe(join(folder, "quorate"))
 })
 
-test("JAVA_HOME wins over the path, and Windows is refused", () => {
+posixTest("JAVA_HOME wins over the path, and Windows is refused", () => {
   install({ java: java17 })
   expect(() => checkMachine("win32")).toThrow("Use WSL")
   vi.stubEnv("JAVA_HOME", join(folder, "home"))

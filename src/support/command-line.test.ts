@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { describe, expect, test } from "vitest"
+import { posixTest } from "../../test/posix.ts"
 import { formatCommandLine, quoteForShell } from "./command-line.ts"
 
 const words = [
@@ -18,7 +19,7 @@ const words = [
   "",
 ]
 
-test("sh reads the printed words as they were", () => {
+posixTest("sh reads the printed words as they were", () => {
   const line = formatCommandLine("quorate", ...words)
   const printed = execFileSync("sh", ["-c", `quorate() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" })
   expect(printed.split("\0").slice(0, -1)).toEqual(words)

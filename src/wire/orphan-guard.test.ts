@@ -3,10 +3,11 @@ import { once } from "node:events"
 import { existsSync, mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { expect, test } from "vitest"
+import { expect } from "vitest"
+import { posixTest } from "../../test/posix.ts"
 import { startOrphanGuard } from "./orphan-guard.ts"
 
-test("the guard kills only the processes and groups of its last list, and removes the folder", async () => {
+posixTest("the guard kills only the processes and groups of its last list, and removes the folder", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorate guard-"))
   const start = () => spawn("sleep", ["600"], { detached: true })
   const group = start()

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process"
 import { mkdirSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { isWindows } from "../../../test/posix.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import type { Checkpoint } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -25,7 +26,7 @@ const printed = (out: string, title: string): string =>
     ?.slice(title.length)
     .trim() ?? ""
 
-describe("a search that ends by a limit prints the command that continues it", () => {
+describe.skipIf(isWindows)("a search that ends by a limit prints the command that continues it", () => {
   const folder = join(root, "Käthe's $earch es")
   mkdirSync(folder)
   const scenario = fileIn(folder, "two jugs.yaml", "model: jugs\nabout: Two jugs.\nconfig: { target: 9 }\n")

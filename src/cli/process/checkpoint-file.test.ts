@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process"
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { posixTest } from "../../../test/posix.ts"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { twoPhase } from "../../../test/toys/two-phase.ts"
 import { exhaustive } from "../../engine/index.ts"
@@ -99,7 +100,7 @@ test("a file that cannot be written is refused before the search starts", () => 
   )
 })
 
-test("a link stays a link", () => {
+posixTest("a link stays a link", () => {
   const { folder, path, open } = place()
   mkdirSync(join(folder, "big"))
   const target = fileIn(folder, "big/real.search", "old")

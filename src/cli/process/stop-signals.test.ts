@@ -1,4 +1,5 @@
-import { expect, test } from "vitest"
+import { expect } from "vitest"
+import { posixTest } from "../../../test/posix.ts"
 import { inShell, program } from "../../../test/processes.ts"
 
 /** A program that gets two signals, so many milliseconds apart by its own clock. If it survives the second, its exit code is 3. */
@@ -20,7 +21,7 @@ const signalled = (first: NodeJS.Signals, later: NodeJS.Signals, after: number) 
     ),
   )
 
-test.each([
+posixTest.each([
   // As under npm.
   { first: "SIGINT", later: "SIGINT", after: 1, code: 3 },
   { first: "SIGINT", later: "SIGINT", after: 600, code: 130 },

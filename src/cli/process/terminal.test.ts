@@ -1,5 +1,6 @@
+import { execFileSync } from "node:child_process"
 import { expect, test } from "vitest"
-import { inShell, program } from "../../../test/processes.ts"
+import { program } from "../../../test/processes.ts"
 
 test("results are as wide as stdout, whose terminal may be narrow, resized, or without a known width", () => {
   const lines = [
@@ -14,5 +15,6 @@ test("results are as wide as stdout, whose terminal may be narrow, resized, or w
     "stdout.emit('resize')",
     "console.log(JSON.stringify([...widths, shared[0]]))",
   ]
-  expect(JSON.parse(inShell("sh", '"$@"', program(...lines)).out)).toEqual([120, 30, 80, 140, 72])
+  const [node = "", ...args] = program(...lines)
+  expect(JSON.parse(execFileSync(node, args, { encoding: "utf8" }))).toEqual([120, 30, 80, 140, 72])
 })

@@ -1,4 +1,5 @@
-import { expect, onTestFinished, test, vi } from "vitest"
+import { expect, onTestFinished, vi } from "vitest"
+import { posixTest } from "../../../test/posix.ts"
 import { runFaultPlan } from "./library.ts"
 
 /** The error for a shell script that cannot be tested. */
@@ -8,12 +9,12 @@ const errorOf = (script: string, options: object = {}): Promise<string> =>
     (error: Error) => error.message,
   )
 
-test("a crash at the start gets advice about addresses only below a connection error", async () => {
+posixTest("a crash at the start gets advice about addresses only below a connection error", async () => {
   expect(await errorOf("echo Error: Cannot find module; exit 1")).not.toContain("--env")
   expect(await errorOf("echo Error: connect ECONNREFUSED; exit 1")).toMatch(/ECONNREFUSED\n.*--env NAME/s)
 })
 
-test("a removed API version is named, with a release that has it", async () => {
+posixTest("a removed API version is named, with a release that has it", async () => {
   const createTopics1 = "00000013 0013 0001 00000001 ffff 00000000 000003e8 00".replaceAll(" ", "")
   const code = `net.connect(process.argv[1], "127.0.0.1").on("data", () => process.exit(7)).write("${createTopics1}", "hex")`
   const script = '"$RUNTIME" -e "$CODE" {broker-port}'
@@ -22,20 +23,20 @@ test("a removed API version is named, with a release that has it", async () => {
   expect(await errorOf(script, { env, kafka: "3.9" })).toContain("exit code 7")
 })
 
-test("an echoed secret is masked, also where its line is cut", async () => {
+posixTest("an echoed secret is masked, also where its line is cut", async () => {
   const env = { API_TOKEN: "made-up".repeat(100) }
   const script = "echo error: $API_TOKEN; exit 1"
   expect(await errorOf(script, { env })).toContain("error: ***")
   expect(await errorOf("true", { env, beforeRun: script })).toContain("error: ***")
 })
 
-test("--before-run gets the extra ports of the first instance", async () => {
+posixTest("--before-run gets the extra ports of the first instance", async () => {
   const beforeRun = "echo {port2} {port3} > {dir}/ports"
   const message = await errorOf("echo error: {port2} {port3} $(cat {dir}/ports); exit 1", { beforeRun })
   expect(message).toMatch(/error: (\d+) (?!\1)(\d+) \1 \2/)
 })
 
-test("an inherited address is warned of once", async () => {
+posixTest("an inherited address is warned of once", async () => {
   vi.stubEnv("ConnectionStrings__kafka", "127.0.0.1:9092")
   const warn = vi.spyOn(process, "emitWarning").mockReturnValue()
   onTestFinished(() => void vi.unstubAllEnvs().restoreAllMocks())

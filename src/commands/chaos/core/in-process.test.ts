@@ -1,20 +1,24 @@
 import { readFileSync } from "node:fs"
-import { expect, test } from "vitest"
+import { expect } from "vitest"
+import { posixTest } from "../../../../test/posix.ts"
 import { temporaryFile } from "../../../../test/temporary-file.ts"
 import { until } from "../../../../test/time.ts"
 import { startGroup } from "../../../wire/process-group.ts"
 import { startProcess } from "./in-process.ts"
 
-test.each(["", "12:00 INFO ", "INFO {traceId=7} ", '{"level":30} {} '])("a report may follow %j", async (prefix) => {
-  const reports: unknown[] = []
-  await new Promise((ended, refuse) => {
-    const host = { env: process.env, ended, refuse, print: refuse, silence: () => () => {} }
-    startProcess(["echo", `${prefix}{"quorate":"processed","id":"a"}`], host, (data) => reports.push(data))
-  })
-  expect(reports).toEqual([{ quorate: "processed", id: "a" }])
-})
+posixTest.each(["", "12:00 INFO ", "INFO {traceId=7} ", '{"level":30} {} '])(
+  "a report may follow %j",
+  async (prefix) => {
+    const reports: unknown[] = []
+    await new Promise((ended, refuse) => {
+      const host = { env: process.env, ended, refuse, print: refuse, silence: () => () => {} }
+      startProcess(["echo", `${prefix}{"quorate":"processed","id":"a"}`], host, (data) => reports.push(data))
+    })
+    expect(reports).toEqual([{ quorate: "processed", id: "a" }])
+  },
+)
 
-test("an application behind a shell finishes its shutdown, although it logs to a file", async () => {
+posixTest("an application behind a shell finishes its shutdown, although it logs to a file", async () => {
   const log = temporaryFile("app.log", "")
   const code = `process.on("SIGTERM", () => setTimeout(() => { console.log("flushed"); process.exit() }, 300))
     setTimeout(() => {}, 60_000)

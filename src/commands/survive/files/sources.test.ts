@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, truncateSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
+import { isWindows } from "../../../../test/posix.ts"
 import { program } from "../../../../test/processes.ts"
 import { fileIn } from "../../../../test/toy-io.ts"
 import { readSources } from "./sources.ts"
@@ -31,7 +32,7 @@ test("a missing file and a binary one are refused", () => {
   expect(() => readSources([fileIn(root, "a.gz", Buffer.from([31, 139, 8, 0]))])).toThrow("found a binary file")
 })
 
-describe.skipIf(process.platform === "win32")("links and pipes", () => {
+describe.skipIf(isWindows)("links and pipes", () => {
   const makePipe = (path: string) => execFileSync("sh", ["-c", 'mkfifo "$0"', path])
 
   test("a folder gives each text once", () => {

@@ -46,7 +46,7 @@ function unknownAction<S extends object>({ actions }: Model<S>, { action }: Step
   const names = actions.map(({ name }) => name)
   return {
     kind: "unknown-action",
-    why: `no action is called ${action}; the nearest: ${listNearest(action, names).join(", ")}`,
+    why: `this configuration has no action ${action}; the nearest: ${listNearest(action, names).join(", ")}`,
   }
 }
 

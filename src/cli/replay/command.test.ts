@@ -92,3 +92,9 @@ test("a trace written by hand runs with the rules of its profile, for the contro
   expect(out).toContain("controller 1 is elected")
   expect(replayBug(file, "--set", "kafka.profile=kafka-3.3").out).toBe(out)
 })
+
+test("a fix may remove an action of the trace, whose step is then skipped", () => {
+  const words = ["replay", "KAFKA-13207", "--set", "kafka.lateTruncation=dropped"]
+  const { code, out, err } = quorate(packageRoot, words, { width: 1_000 }, toyDemonstration, systems)
+  expect([code, out], err).toEqual([0, expect.stringContaining("TruncateDiverged")])
+})

@@ -60,7 +60,9 @@ export function buildTrace(
   const { model, properties } = buildModelAndProperties(system, config, document, "BAD_TRACE")
   checkRequiredModule(document, data, system, properties)
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
-  const problems = findUnknownActions(document, model, data)
+  // An override can remove an action, as a fix does with the step of a bug. Such a step is skipped, like any other impossible one.
+  const listRecordedActions = () => (overrides.length === 0 ? [] : system.model(recorded).actions)
+  const problems = findUnknownActions(document, model, data, listRecordedActions)
   if (property === undefined) problems.push(unknownProperty(document, properties, data.property))
   if (property === undefined || problems.length > 0) throw inputError("BAD_TRACE", document.file, problems)
   const idle = notesOnNoEffect(system, config, model, isChosen)
@@ -84,7 +86,12 @@ function unknownProperty(document: SpecDocument, properties: readonly Property<o
   return { ...document.place(["property"]), says }
 }
 
-function findUnknownActions(document: SpecDocument, model: Model<object>, data: TraceData): InputProblem[] {
+function findUnknownActions(
+  document: SpecDocument,
+  model: Model<object>,
+  data: TraceData,
+  listRecordedActions: () => Model<object>["actions"],
+): InputProblem[] {
   const names = model.actions.map(({ name }) => name)
   const problem = (part: "steps" | "healing", index: number, action: string): InputProblem => {
     const says = `expected an action of the model, found ${action}${formatSuggestion(action, names)}`
@@ -95,5 +102,9 @@ function findUnknownActions(document: SpecDocument, model: Model<object>, data: 
       .filter(([, { action }]) => !names.includes(action))
       .map(([index, { action }]) => [part, index, action] as const),
   )
-  return unknown.slice(0, unknownActionsMax).map((one) => problem(...one))
+  const recorded = unknown.length === 0 ? [] : listRecordedActions().map(({ name }) => name)
+  return unknown
+    .filter(([, , action]) => !recorded.includes(action))
+    .slice(0, unknownActionsMax)
+    .map((one) => problem(...one))
 }

@@ -1,18 +1,10 @@
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 import { compiledImports } from "./test/compile.ts"
-import { projectFiles } from "./test/project-files.ts"
-
-const folders = "{src,properties,conformance,examples,test}"
-
-/** Tests of which `npm test` runs a part, and the slow suite all. */
-const runInPart = projectFiles()
-  .filter(({ path, text }) => path.endsWith(".test.ts") && text.includes('/thorough.ts"'))
-  .map(({ path }) => path)
+import { type Suite, suites } from "./test/suites.ts"
 
 /** These take minutes. If one of them started last, the other cores would wait for it. */
-const longest =
-  /\/(shrinking|matrix|node-versions|scenarios|adding-a-choice|package)\.slow\.ts$|\.(corpus|engines)\.ts$/
+const longest = /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|package|job-pool)\.(slow|release)\.ts$/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -37,23 +29,28 @@ const toolFlags = {
   GOGC: "400",
 }
 
-/** Each file starts servers, which need all cores. */
-const realServers = { globalSetup: "conformance/servers/class-archives.ts", maxWorkers: 1, sequence: { groupOrder: 2 } }
+/** More would make the waiting tests miss their time limits on two cores. */
+const workerCounts = { one: 1, several: 2 }
 
-/** A pinned release keeps its bugs, so the gate runs only enough findings to test their tools: on the quorum, groups and replication. */
-const findingsInGate = ["removed-controller", "stale-offset", "unnoticed-truncation"]
-
-const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration => ({
+const toProject = (
+  { name, include, filesAtOnce, globalSetup }: Suite,
+  index: number,
+): TestProjectInlineConfiguration => ({
   plugins: [compiledImports()],
   test: {
+    name,
+    include: [...include],
+    exclude: ["**/node_modules/**", ...suites.slice(0, index).flatMap((earlier) => earlier.include)],
+    ...(globalSetup && { globalSetup }),
+    // If one run has several suites, each that has time limits runs alone.
+    ...(filesAtOnce && { maxWorkers: workerCounts[filesAtOnce], sequence: { groupOrder: index } }),
     server: { deps: { external: [/\/\.compiled\//] } },
     execArgv: v8Flags,
     // Files share what they import. A test that changes something global puts it back.
     isolate: false,
     testTimeout: hangs,
     hookTimeout: hangs,
-    ...test,
-    env: { ...toolFlags, ...test?.env },
+    env: toolFlags,
   },
 })
 
@@ -63,19 +60,6 @@ export default defineConfig({
     maxWorkers: "100%",
     globalSetup: ["test/temporary-folder.ts", "test/compile.ts"],
     sequence: { sequencer: LongestFirst },
-    projects: [
-      { name: "unit", include: [`${folders}/**/*.test.ts`], sequence: { groupOrder: 3 } },
-      { name: "slow", include: [`${folders}/**/*.slow.ts`, ...runInPart], env: { QUORATE_TESTS: "thorough" } },
-      { name: "corpus", include: [`${folders}/**/*.corpus.ts`] },
-      { name: "engines", include: ["test/engines/*.engines.ts"] },
-      { name: "browser", include: ["src/page/**/*.browser.ts"], sequence: { groupOrder: 1 } },
-      {
-        ...realServers,
-        name: "real",
-        include: ["conformance/**/*.real.ts"],
-        exclude: [`conformance/findings/**/!(${findingsInGate.join("|")}).real.ts`],
-      },
-      { ...realServers, name: "findings", include: ["conformance/findings/**/*.real.ts"] },
-    ].map(suite),
+    projects: suites.map(toProject),
   },
 })

@@ -13,7 +13,7 @@ const root = dirname(compiledFolder)
 const folders = ["src", "properties", "conformance", "examples", "scripts", "test"]
 const library = "src/index.ts"
 
-const isTestFile = (path: string): boolean => /\.(test|slow|corpus|engines|browser|real)\.ts$/.test(path)
+const isTestFile = (path: string): boolean => /\.(test|slow|browser|real|release)\.ts$/.test(path)
 
 const filesIn = (folder: string, suffix: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: "utf8" })

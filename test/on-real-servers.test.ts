@@ -2,9 +2,8 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
-import { listCurrentBugs, planReproduction } from "../scripts/obstacles.ts"
+import { listCurrentBugs } from "../scripts/obstacles.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import { isThorough } from "./thorough.ts"
 
 const defects = listCurrentBugs()
 
@@ -27,12 +26,4 @@ test("a defect that was reproduced names its own command", () => {
     if (id in groupScripts || findings.includes(`"${script}":`)) commands.push(`npm run finding -- ${script}`)
     if (real?.is === "reproduced") expect(commands).toContain(real.by)
   }
-})
-
-const answeredByReplay = defects.filter(({ real }) => !(real?.is === "reproduced" && real.by.startsWith("npm")))
-
-test.runIf(isThorough).each(answeredByReplay)("$id says what replay --real decides without servers", (bug) => {
-  const { real } = bug
-  const said = real?.is === "cannot be staged" ? { because: real.because } : { release: real?.release }
-  expect(said, "npm run generate -- obstacles").toEqual(planReproduction(bug))
 })

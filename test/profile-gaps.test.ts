@@ -5,13 +5,12 @@ import { readBugs } from "../src/formats/spec/bugs.ts"
 import { ruleChoices } from "../src/formats/spec/choices.ts"
 import { readProfiles } from "../src/formats/spec/profiles.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import { isThorough } from "./thorough.ts"
 import { quorate, toyDemonstration } from "./toy-io.ts"
 
 const printed = (name: string): string =>
   quorate(packageRoot, ["profiles", name], {}, toyDemonstration, systems).out.replace(/\s+/g, " ")
 
-test.runIf(isThorough)("profiles NAME says where the profile or the default forgives more than the release", () => {
+test("profiles NAME says where the profile or the default forgives more than the release", () => {
   const text = printed("kafka-3.9")
   expect(text).toContain("(kafka.topicExpansion=writtenWithoutId)")
   expect(text).toContain("kafka.unsentRequests=kept (KAFKA-12315). The default is cleared.")
@@ -19,7 +18,7 @@ test.runIf(isThorough)("profiles NAME says where the profile or the default forg
   expect(text).not.toContain("(KIP-996). The default")
 })
 
-test.runIf(isThorough)("the profile of 0.10 says that its controller had several threads", () => {
+test("the profile of 0.10 says that its controller had several threads", () => {
   expect(printed("kafka-0.10")).toMatch(/Not in this profile:.* KAFKA-5028 until 0.11.0.0: Several threads/)
 })
 

@@ -36,4 +36,4 @@ export function copyProject(folder: string, { hasPackages = true } = {}): void {
 }
 
 /** Whether a file is a test, or something that only tests use. */
-export const isTest = ({ path }: ProjectFile): boolean => /\.(test|slow)\.ts$|^test\//.test(path)
+export const isTest = ({ path }: ProjectFile): boolean => /\.(test|slow|release)\.ts$|^test\//.test(path)

@@ -10,6 +10,7 @@ import { checkStrategies } from "../src/formats/spec/scenario-schema.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { deadLinks, linksOf, quoted, tableRows } from "./markdown.ts"
 import { projectFiles } from "./project-files.ts"
+import { suites } from "./suites.ts"
 import { fileIn, quorate, toyRoot } from "./toy-io.ts"
 
 const read = (path: string): string => readFileSync(join(packageRoot, path), "utf8")
@@ -78,6 +79,11 @@ test("spec/README.md explains every folder, and every key of a bug", () => {
   const folders = readdirSync(join(packageRoot, "spec")).filter((name) => !name.includes("."))
   const names = [...folders.map((name) => `${name}/`), ...Object.keys(bugSchema.shape)]
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+})
+
+test("CONTRIBUTING.md says what each suite of the release tests covers", () => {
+  const found = tableRows(read("CONTRIBUTING.md"), "Suite").flatMap(([name]) => quoted(name))
+  expect(found).toEqual(suites.filter(({ tier }) => tier === "release").map(({ name }) => name))
 })
 
 test("docs/reference/exit-codes.md has the exit code of every verdict", () => {

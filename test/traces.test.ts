@@ -9,7 +9,6 @@ import { judgeTrace } from "../src/formats/trace/judge.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { listFiles } from "./project-files.ts"
-import { sample } from "./thorough.ts"
 
 const folder = join(packageRoot, "traces")
 const files = listFiles("traces", ".yaml")
@@ -22,14 +21,6 @@ test("there is a trace for every wrong model and for every bug, and no other", (
 test("the steps of each begin on the first screen", () => {
   const start = (file: string) => readFileSync(join(folder, file), "utf8").split("\n", 40)
   expect(files.filter((file) => !start(file).some((line) => line.startsWith("steps:")))).toEqual([])
-})
-
-test("every trace in traces/ still tells its story", () => {
-  for (const file of sample(files)) {
-    const trace = readTrace(join(folder, file), systems)
-    const told = trace.property.kind === "sometimes" ? "reached" : "violated"
-    expect([file, judgeTrace(trace).kind]).toEqual([file, told])
-  }
 })
 
 test("a follower's new process counts for an acknowledgement, while the client still reaches the old one", () => {

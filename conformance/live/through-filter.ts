@@ -21,16 +21,21 @@ export interface Caught {
   readonly divergence: Divergence | undefined
 }
 
+/** The features whose runs find a mutant. Undefined stands for all. */
+export function featuresOf({ rule, features }: ServerMutant): TestOptions["features"] {
+  const own = kafkaModel.features.find(({ rules }) => rule in rules)
+  return features ?? (own && [own.name])
+}
+
 /** Tests a mutant until its rule fails. */
 export async function catchWrongServer(
   broker: Address,
   server: ServerMutant,
   options: TestOptions = {},
 ): Promise<Caught> {
-  const own = kafkaModel.features.find(({ rules }) => server.rule in rules)
   let isFound = false
   const report = await testThrough(broker, server.hooks(), {
-    features: server.features ?? (own && [own.name]),
+    features: featuresOf(server),
     runs: 100,
     timeout: 4,
     onProgress: ({ found }) => {

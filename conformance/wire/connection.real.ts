@@ -1,19 +1,23 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
 import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
 import { listen } from "../../src/wire/listen.ts"
 
+/** The other suites keep all cores busy, so a response may take long. */
+const timeoutMs = 60_000
+
 describe("a real broker", () => {
-  let cluster: RealKafkaCluster
+  let broker: KafkaConnection
   beforeAll(async () => {
-    const settings = { "min.insync.replicas": 1 }
-    cluster = await RealKafkaCluster.start({ release: "kafka-4.4.0", brokers: [1], controllers: [1], settings })
-    await cluster.ask(1, "CreateTopics", { topics: [{ name: "t", numPartitions: 1, replicationFactor: 1 }] })
+    broker = await KafkaConnection.open(inject("sharedBroker"), { timeout: timeoutMs })
+    await broker.call("CreateTopics", { topics: [{ name: "t", numPartitions: 1, replicationFactor: 1 }], timeoutMs })
   })
-  afterAll(() => cluster?.close())
+  afterAll(async () => {
+    await broker.call("DeleteTopics", { topics: [{ name: "t" }], timeoutMs })
+    broker.close()
+  })
 
   test.each([4, 5, 6, 7, 8, 9, 10, 11, 12])(
     "a batch that is written in version %i is read in it",
@@ -21,12 +25,13 @@ describe("a real broker", () => {
       const values = [`first of ${maxVersion}`, `second of ${maxVersion}`]
       const topicData = [{ name: "t", partitionData: [{ index: 0, records: writeBatch(values) }] }]
       const fetchOffset = await waitFor("an acknowledgement", async () => {
-        const written = await cluster.ask(1, "Produce", { acks: -1, timeoutMs: 2000, topicData }, { maxVersion })
-        const answer = written && only(only(written.responses).partitionResponses)
+        const written = await broker.call("Produce", { acks: -1, timeoutMs: 2000, topicData }, { maxVersion })
+        const answer = typeof written === "string" ? undefined : only(only(written.responses).partitionResponses)
         return answer?.errorCode === 0 && answer.baseOffset
       })
       const topics = [{ topic: "t", partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1000 }] }]
-      const fetched = await waitFor("a response", () => cluster.ask(1, "Fetch", { topics }, { maxVersion }))
+      const fetched = await broker.call("Fetch", { topics }, { maxVersion })
+      if (typeof fetched === "string") throw new Error(`Fetch got no response: ${fetched}`)
       const { records, logStartOffset } = only(only(fetched.responses).partitions)
       expect(readRecords(records).slice(0, 2)).toEqual(values.map((value, index) => [fetchOffset + index, value, 0]))
       expect(logStartOffset).toBe(maxVersion < 5 ? -1 : 0)

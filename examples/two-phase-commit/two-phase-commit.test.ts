@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { atomic, committed, everybodyKnows, twoPhaseCommit } from "./two-phase-commit.ts"
 
 test("nobody commits what another one aborts", () => {
-  assertModel(twoPhaseCommit("untilVote"), [atomic, everybodyKnows], { numRuns: 500 })
+  assertModel(twoPhaseCommit("untilVote"), [atomic, everybodyKnows], { seed: 1, numRuns: 500 })
 })
 
 test("the properties hold in every reachable state, and a commit is possible", () => {

@@ -1,48 +1,42 @@
-import { describe, expect, test } from "vitest"
-import { exhaustive, explore } from "../../src/engine/index.ts"
+import { expect, test } from "vitest"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
-import { isThorough } from "../../test/thorough.ts"
+import { expectFixed } from "../../test/control.ts"
 import { systems } from "../systems.ts"
 import { createMutantCheck, findMutant, propertyMutants } from "./index.ts"
 
-/** Enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
-const find = { runs: 20_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
+/** For each model, properties whose mutants random runs find quickly. The other tiers search for all mutants. */
+const quick: Readonly<Record<string, readonly string[]>> = {
+  cluster: ["epochs-never-fall", "consumers-read-what-stays"],
+  kraft: ["leaders-wait-for-eligible-replicas", "roles-change-as-allowed"],
+  zookeeper: ["no-split-brain-in-zookeeper"],
+  transactions: ["commits-survive"],
+  "consumer-groups": ["one-holder"],
+  "exactly-once": ["every-input-gets-an-output"],
+  compaction: ["markers-outlive-their-records"],
+  "kafka/published/kafka-truncate-to-high-watermark": ["StrongIsr"],
+  "kafka/published/kip-101": ["StrongIsr"],
+  "kafka/published/kip-279": ["StrongIsr"],
+  "kafka/published/kip-320-first-try": ["StrongIsr"],
+  "kafka/published/async-isr": ["ValidHighWatermark"],
+  "zookeeper/published": ["ShouldNotBeTriggered"],
+  "kraft/published/quorum": ["NoIllegalState"],
+  "kraft/published/kip-966": ["LeaderCandidateCompletenessProperty"],
+  "kafka/published/transactions": ["TCsHaveDifferentEpochs"],
+}
 
-/** The properties whose mutants `npm test` searches: one or two of each system, which random runs break quickly. */
-const quick = [
-  "no-split-brain-in-zookeeper",
-  "epochs-never-fall",
-  "consumers-read-what-stays",
-  "StrongIsr",
-  "ShouldNotBeTriggered",
-  "NoIllegalState",
-  "leaders-wait-for-eligible-replicas",
-  "roles-change-as-allowed",
-  "MetadataLogMatchingProperty",
-]
-const chosen = propertyMutants.filter(({ property, isRare }) => quick.includes(property) && !isRare)
+const chosen = propertyMutants.filter(({ system, property, isRare }) => quick[system]?.includes(property) && !isRare)
 
-test("each of the chosen properties has a mutant", () => {
-  expect(new Set(chosen.map(({ property }) => property))).toEqual(new Set(quick))
+test("each model has a short search", () => {
+  const searched = chosen.flatMap(({ system, rightSystem }) => [system, rightSystem ?? system])
+  expect(new Set(searched)).toEqual(new Set(systems.map(({ name }) => name)))
 })
 
-// The slow suite finds and shrinks the violations of all mutants, in `shrinking.slow.ts`.
-describe.skipIf(isThorough).each(chosen)("$property, where $wrong", (mutant) => {
-  test("is broken", () => {
-    const { model, property } = createMutantCheck(mutant, "wrong")
-    const { verdict, violation } = explore(model, [property], find)
-    expect([verdict, violation?.property]).toEqual(["violated", mutant.property])
-  })
-})
-
-/** All except LeaderInIsr, which is false from the start in every published model. */
-const withRightModel = (isThorough ? propertyMutants : chosen).filter(({ rightSystem }) => rightSystem !== null)
-
-test.each(withRightModel)("$property holds without the bug that $wrong", (mutant) => {
-  const { model, property } = createMutantCheck(mutant, "right")
-  const { verdict, steps } = explore(model, [property], { ...find, runs: 100 })
-  // Some bugs show in the initial state already, so their scenarios need no step: a search checks those.
-  expect(steps > 0 ? verdict : exhaustive(model, [property]).verdict).toBe(steps > 0 ? "passed" : "holds")
+test.each(chosen)("$system violates $property where $wrong, and not without that bug", (mutant) => {
+  const check = (side: "wrong" | "right") => {
+    const { model, property } = createMutantCheck(mutant, side)
+    return { model, properties: [property] }
+  }
+  expect(expectFixed(check("wrong"), check("right"), { depth: 80, healEvery: 1 }).property).toBe(mutant.property)
 })
 
 /** Properties that an entry of `spec/bugs` or `spec/reports` breaks, in place of a mutant. */

@@ -1,10 +1,8 @@
-import fc from "fast-check"
 import { expect, test } from "vitest"
 import { exhaustive, isNotice } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
 import { scenarioWith, smallConfigs } from "../../test/small-configs.ts"
-import { isThorough } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
 
 test.each(systems.filter(({ name }) => name in smallConfigs))("every goal of $name has a need", (system) => {
@@ -18,7 +16,7 @@ test.each(systems.filter(({ name }) => name in smallConfigs))("every goal of $na
 function searched(model: string, config: object) {
   const scenario = scenarioWith(model, config)
   const goals = scenario.allProperties.filter((one) => one.kind === "sometimes" && !isNotice(one))
-  const { bounds, properties } = exhaustive(scenario.model, goals, { maxStates: isThorough ? 1_000 : 300 })
+  const { bounds, properties } = exhaustive(scenario.model, goals, { maxStates: 1_000 })
   return (bounds.length > 0 ? [] : properties).map(({ name, verdict }) => ({
     name,
     config,
@@ -26,18 +24,6 @@ function searched(model: string, config: object) {
     isReached: verdict === "reached",
   }))
 }
-
-test.runIf(isThorough).each(Object.entries(smallConfigs))(
-  "%s asks only for goals that a search reaches, and for most of those",
-  (model, configs) => {
-    const numRuns = model === "zookeeper" ? 120 : 40
-    const goals = fc.sample(configs, { seed: 7, numRuns, unbiased: true }).flatMap((one) => searched(model, one))
-    expect(goals.filter(({ isAsked, isReached }) => isAsked && !isReached)).toEqual([])
-    const reached = goals.filter(({ isReached }) => isReached)
-    expect(reached.length).toBeGreaterThan(30)
-    expect(reached.filter(({ isAsked }) => isAsked).length / reached.length).toBeGreaterThan(0.5)
-  },
-)
 
 test.each([{ serverCrashes: 1 }, { serverCrashes: 2 }, { cuts: 1 }, { cuts: 2 }])(
   "three servers with %j are asked for exactly the goals that a search reaches",

@@ -74,6 +74,7 @@ test.each([
     what: "a late commit that ends the next transaction",
     broken: "only-committed-is-visible",
     transactions: { producers: [older] },
+    fix: { producers: [{}] },
     budgets: { transactionsBegun: 2, lateRequests: 1 },
     blamed: "only-committed-is-visible",
   },
@@ -82,6 +83,7 @@ test.each([
     broken: "one-outcome",
     ...twoRecords,
     transactions: { ...twoRecords.transactions, version: "KIP-98", timeoutEpoch: "kept" },
+    fix: { timeoutEpoch: undefined },
     budgets: { transactionsBegun: 1, transactionTimeouts: 1 },
     blamed: "acknowledged-records-survive",
   },
@@ -89,6 +91,7 @@ test.each([
     what: "a late record that nobody verifies",
     broken: "transactions-end",
     transactions: { producers: [older], verification: "disabled" },
+    fix: { verification: undefined },
     budgets: { transactionsBegun: 1, failedSends: 1 },
     blamed: "transactions-end",
   },
@@ -101,24 +104,34 @@ test.each([
       inputs: 1,
       pendingOffsets: "ignored",
     },
+    fix: { pendingOffsets: undefined },
     budgets: { rebalances: 1 },
     blamed: "processed-once",
   },
-])("the judge rejects what clients see of $what", ({ what: _, broken, blamed, transactions, ...rest }) => {
-  const { model, config, properties } = scenarioWith("transactions", {
-    kafka: { partitions: 1 },
-    transactions: { recordsPerTransaction: 1, ...transactions },
-    prompt: allPrompt,
-    ...rest,
-  })
-  const steps =
-    exhaustive(
-      model,
-      properties.filter(({ name }) => name === broken),
-    ).violation?.steps ?? []
-  const events = buildTransactionHistory(oneLogTransactions(config as never), model as never, steps)
-  expect(
-    judgeHistory(historyOf(events)).violation?.promise,
-    events.map((event) => JSON.stringify(event)).join("\n"),
-  ).toMatchObject({ name: blamed })
-})
+])(
+  "the judge rejects what clients see of $what, but not of its steps with the fix",
+  ({ what: _, broken, blamed, fix, transactions, ...rest }) => {
+    const withRules = (rules: object) =>
+      scenarioWith("transactions", {
+        kafka: { partitions: 1 },
+        transactions: { recordsPerTransaction: 1, ...rules },
+        prompt: allPrompt,
+        ...rest,
+      })
+    const { model, config, properties } = withRules({ ...transactions })
+    const steps =
+      exhaustive(
+        model,
+        properties.filter(({ name }) => name === broken),
+      ).violation?.steps ?? []
+    const events = buildTransactionHistory(oneLogTransactions(config as never), model as never, steps)
+    expect(
+      judgeHistory(historyOf(events)).violation?.promise,
+      events.map((event) => JSON.stringify(event)).join("\n"),
+    ).toMatchObject({ name: blamed })
+
+    const fixed = withRules({ ...transactions, ...allFixes, ...fix })
+    const control = buildTransactionHistory(oneLogTransactions(fixed.config as never), fixed.model as never, steps)
+    expect(judgeHistory(historyOf(control)).violation).toBeUndefined()
+  },
+)

@@ -18,7 +18,10 @@ test.each([
   ["transactions.pendingOffsets", "ignored", "transactions"],
   ["group.commitCheck", "none", "classic-groups"],
   ["group.heldPartitions", "assigned", "consumer-groups"],
-])("it finds the wrong rule %s=%s", async (rule, value, feature) => {
-  const { cluster } = await served({ topics: {}, set: { [rule]: value } })
-  expect((await testServer(cluster.url, { features: [feature], runs: 40, timeout: 120 })).verdict).toBe("violated")
+])("it finds the wrong rule %s=%s, and the same runs pass without it", async (rule, value, feature) => {
+  async function verdictWith(set: Record<string, string>) {
+    const { cluster } = await served({ topics: {}, set })
+    return (await testServer(cluster.url, { features: [feature], runs: 40, timeout: 120 })).verdict
+  }
+  expect([await verdictWith({ [rule]: value }), await verdictWith({})]).toEqual(["violated", "passed"])
 })

@@ -15,7 +15,7 @@ const importsIn = (path: string, text: string) =>
 
 const imports = ["src", "properties", "examples"]
   .flatMap((folder) => projectFiles(folder))
-  .filter(({ path }) => /(?<!\.(test|slow|browser))\.tsx?$|^examples.*\.ts$/.test(path))
+  .filter(({ path }) => /(?<!\.(test|slow|browser|release))\.tsx?$|^examples.*\.ts$/.test(path))
   .flatMap(({ path, text }) => importsIn(path, text))
 
 const isIn = (path: string, name: string) => path.startsWith(name) && "/.:".includes(path.charAt(name.length))

@@ -1,7 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -24,20 +23,6 @@ test("the exit code is settled by a violation, unless files are still to be writ
   expect(settledBy()).toEqual([])
   expect(settledBy("--set", "target=5")).toEqual([1, 1])
   expect(settledBy("--set", "target=5", "--trace-dir", join(root, "found"))).toEqual([])
-})
-
-test.runIf(isThorough)("random runs that passed name the search that proves it, where there are few states", () => {
-  const passed = (file: string, ...more: readonly string[]) =>
-    quorate(packageRoot, ["check", file, "--runs", "60", ...more], {}, toyDemonstration, systems).out
-  const few = passed(
-    join(packageRoot, "spec/reports/broker-gone-for-good.yaml"),
-    "--engine",
-    "random",
-    "--property",
-    "partitions-are-led",
-  )
-  expect(few).toMatch(/^Prove it: .*--engine exhaustive --property partitions-are-led$/m)
-  expect(passed("default", "--property", "epochs-never-fall")).not.toContain("Prove it")
 })
 
 test("actions whose budget is 0 are not counted as uncovered", () => {

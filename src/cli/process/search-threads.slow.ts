@@ -3,7 +3,6 @@ import { join } from "node:path"
 import { expect, onTestFinished, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
-import { isThorough } from "../../../test/thorough.ts"
 import { until } from "../../../test/time.ts"
 import { type CommandResult, fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import { readFailure } from "../../engine/exhaustive/parts/shared-barrier.ts"
@@ -62,14 +61,14 @@ function search(fate: string, more: readonly string[], interruptAt?: string): Pr
   return new Promise((done) => child.on("close", (code) => done({ code: code ?? -1, out, err })))
 }
 
-test.runIf(isThorough).each([
+test.each([
   ["fails while it starts", "quorate has a bug: no luck today\n"],
   ["ends later", "quorate has a bug: a search thread exited unexpectedly, with exit code 7\n"],
 ])("a search ends with the reason if another thread %s", async (fate, message) => {
   expect(await search(fate, [])).toMatchObject({ code: 70, err: expect.stringContaining(message) })
 })
 
-test.runIf(isThorough)("a search is undecided if another thread needs too much memory", async () => {
+test("a search is undecided if another thread needs too much memory", async () => {
   const { code, out, err } = await search("needs too much memory", ["--json"])
   expect([code, JSON.parse(out)]).toEqual([
     2,
@@ -78,14 +77,14 @@ test.runIf(isThorough)("a search is undecided if another thread needs too much m
   expect(err).toContain("fewer --workers need less")
 })
 
-test.runIf(isThorough)("--budget and Ctrl-C end a search that waits for a thread", async () => {
+test("--budget and Ctrl-C end a search that waits for a thread", async () => {
   const late = await search("never starts", ["--budget", "1ms"])
   expect(late).toMatchObject({ code: 2, out: expect.stringContaining("The time limit of --budget was reached.") })
   const interrupted = await search("never starts", ["--json"], "it hangs")
   expect([interrupted.code, JSON.parse(interrupted.out)]).toMatchObject([130, { verdict: "undecided" }])
 })
 
-test.runIf(isThorough)("after a thread has failed, the next search gets a new one", async () => {
+test("after a thread has failed, the next search gets a new one", async () => {
   const threads = newSearchThreads(1)
   onTestFinished(() => threads.end())
   const { model, system, config } = readScenario(join(packageRoot, "spec/scenarios/published/kip-101.yaml"), systems)
@@ -123,7 +122,7 @@ function randomRuns(words: readonly string[], threads?: SearchThreads): object {
   return { ...JSON.parse(out), code, seconds: 0 }
 }
 
-test.runIf(isThorough)("random runs on two threads give the report of one", () => {
+test("random runs on two threads give the report of one", () => {
   const threads = newSearchThreads(1)
   onTestFinished(() => threads.end())
   const few = ["--engine", "random", "--runs", "30"]
@@ -141,7 +140,7 @@ test.runIf(isThorough)("random runs on two threads give the report of one", () =
 
 const atRandom = ["--engine", "random", "--property", "none", "--json"]
 
-test.runIf(isThorough)("random runs go on without a thread that has failed, until Ctrl-C", async () => {
+test("random runs go on without a thread that has failed, until Ctrl-C", async () => {
   const note = "note: a thread has failed, and the others take over its runs: no luck today"
   const { code, out, err } = await search(
     "fails while it starts",
@@ -151,7 +150,7 @@ test.runIf(isThorough)("random runs go on without a thread that has failed, unti
   expect([code, JSON.parse(out).verdict, err]).toEqual([130, "undecided", expect.stringContaining(note)])
 })
 
-test.runIf(isThorough)("random runs do not wait for a thread that hangs", async () => {
+test("random runs do not wait for a thread that hangs", async () => {
   const { code, out } = await search("never starts", [...atRandom, "--runs", "200"])
   expect([code, JSON.parse(out).runs]).toEqual([0, 200])
 })

@@ -1,14 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { compose, described, kraftNodes, threeReplicas } from "../../../test/operator-files.ts"
 import { anyBroker, minimum, survive, three } from "../../../test/survive-command.ts"
-import { isThorough } from "../../../test/thorough.ts"
 
 describe("the real cluster", () => {
   const inRacks = (roles: readonly string[]) =>
     compose(kraftNodes(roles, (id) => ({ ...threeReplicas, KAFKA_BROKER_RACK: "aaabc"[id - 1] ?? "bc"[id % 2] ?? "" })))
   const brokers = ["broker", "broker", "broker", "broker", "broker"]
 
-  test.runIf(isThorough)("a partition with all copies in one rack is named", () => {
+  test("a partition with all copies in one rack is named", () => {
     const files = {
       a: inRacks([...brokers, "controller", "controller", "controller"]),
       b: described("orders", "", "1,2,3", "3,4,5"),
@@ -19,7 +18,7 @@ describe("the real cluster", () => {
     expect(code).toBe(1)
   })
 
-  test.runIf(isThorough)("controllers that are all in one rack fail with it", () => {
+  test("controllers that are all in one rack fail with it", () => {
     const codes = ["a rack", "rack a", "rack b"].map(
       (rack) => survive(inRacks([...three, "broker", "broker"]), "--require", rack).code,
     )
@@ -35,7 +34,7 @@ describe("the real cluster", () => {
     )
   })
 
-  test.runIf(isThorough)("a combined node that is down leaves no vote to spare", () => {
+  test("a combined node that is down leaves no vote to spare", () => {
     const files = { a: compose(kraftNodes(three, () => ({}))), b: described("orders", "", "1,2,3/1,2") }
     expect(survive(files, "--require", "broker 2").code).toBe(1)
     expect(survive({ b: files.b }, "--require", "broker 2", "--controllers", "3").code).toBe(0)
@@ -44,7 +43,7 @@ describe("the real cluster", () => {
   const listed = (...ids: readonly number[]) =>
     ids.map((id) => `n${id}:9092 (id: ${id} rack: r${id}) -> (\n)\n`).join("")
 
-  test.runIf(isThorough)("a broker that a tool's list leaves out is down, and needs no rack", () => {
+  test("a broker that a tool's list leaves out is down, and needs no rack", () => {
     const nodes = compose(kraftNodes(three, () => ({ KAFKA_DEFAULT_REPLICATION_FACTOR: 3 })))
     const gate = (requires: string, ...ids: readonly number[]) =>
       survive({ a: nodes, b: listed(...ids) }, "--require", requires).code
@@ -74,7 +73,7 @@ describe("the real cluster", () => {
     expect(survive(topics, "--require", "2 brokers").code).toBe(1)
   })
 
-  test.runIf(isThorough)("topics at risk come worst first", () => {
+  test("topics at risk come worst first", () => {
     const topics = [
       described("thin", minimum, "1,2,3/1,2"),
       described("safe", minimum, "1,2,3"),

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { combined, compose, interpretOne, kraftNodes } from "../../../test/operator-files.ts"
-import { isThorough } from "../../../test/thorough.ts"
 import type { ClusterOverrides } from "./interpret/cluster-overrides.ts"
 import { type LossKind, searchLosses } from "./losses.ts"
 import { computeRows, type FailureRow } from "./rows.ts"
@@ -60,7 +59,7 @@ describe.each([
     expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: true, copies: 1, keepsRecords: true })
   })
 
-  test.runIf(isThorough)("unclean election: a broker that lacks the record leads, after five events", () => {
+  test("unclean election: a broker that lacks the record leads, after five events", () => {
     expect(eventsFor(cluster, "failures", 3)).toBeUndefined()
     expect(eventsFor({ ...cluster, uncleanElection: true }, "failures", 5)).toEqual([
       "broker 1 fails",
@@ -94,30 +93,24 @@ test("without a majority of the controllers it is the same", () => {
   expect(outcomeIn(rows, "and then 1 broker")).toMatchObject({ writes: false, reads: false, keepsRecords: true })
 })
 
-test.runIf(isThorough)(
-  "controllers that run on brokers fail with them, so that two failures stop even min.insync.replicas=1",
-  () => {
-    const nodes = compose(kraftNodes([combined, combined, combined], () => ({})))
-    const rows = rowsFor({ replicationFactor: 3, minInsyncReplicas: 1 }, nodes)
-    expect(outcomeIn(rows, "1 broker")).toMatchObject({ writes: true, newTopics: true })
-    expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: false, newTopics: false, keepsRecords: true })
-  },
-)
+test("controllers that run on brokers fail with them, so that two failures stop even min.insync.replicas=1", () => {
+  const nodes = compose(kraftNodes([combined, combined, combined], () => ({})))
+  const rows = rowsFor({ replicationFactor: 3, minInsyncReplicas: 1 }, nodes)
+  expect(outcomeIn(rows, "1 broker")).toMatchObject({ writes: true, newTopics: true })
+  expect(outcomeIn(rows, "2 brokers")).toMatchObject({ writes: false, newTopics: false, keepsRecords: true })
+})
 
 test("two brokers can be restarted in turn, although a client before Kafka 4 never returns to its bootstrap servers", () => {
   const rows = rowsFor({ ...kraft, kafka: "3.9", brokers: 2, minInsyncReplicas: 1 })
   expect(outcomeIn(rows, "rolling restart")).toMatchObject({ writes: true, reads: true })
 })
 
-test.runIf(isThorough)(
-  "min.insync.replicas above the copies stops writes for good before Kafka 3.7, but not reads",
-  () => {
-    const healthy = (kafka: string) =>
-      outcomeIn(rowsFor({ ...kraft, kafka, replicationFactor: 1, minInsyncReplicas: 2 }), "nothing")
-    expect(healthy("3.6")).toMatchObject({ writes: false, reads: true })
-    expect(healthy("3.7")).toBeUndefined()
-  },
-)
+test("min.insync.replicas above the copies stops writes for good before Kafka 3.7, but not reads", () => {
+  const healthy = (kafka: string) =>
+    outcomeIn(rowsFor({ ...kraft, kafka, replicationFactor: 1, minInsyncReplicas: 2 }), "nothing")
+  expect(healthy("3.6")).toMatchObject({ writes: false, reads: true })
+  expect(healthy("3.7")).toBeUndefined()
+})
 
 test("a single copy is out of reach while its broker is down, and comes back with it", () => {
   const cluster = { ...usualCluster, replicationFactor: 1, minInsyncReplicas: 1 }
@@ -130,18 +123,15 @@ test("with KRaft, a lost disk loses a single copy too, although its broker leads
   expect(eventsFor({ ...kraft, replicationFactor: 1, minInsyncReplicas: 1 }, "lostDisk", 3)).toHaveLength(3)
 })
 
-test.runIf(isThorough)(
-  "the rules are those of the version: KRaft ignored unclean election until 3.9, and records survive a lost disk from 4.3 on",
-  () => {
-    const losses = (kafka: string) => {
-      const cluster = { ...kraft, uncleanElection: true, kafka }
-      return [
-        eventsFor(cluster, "failures", 5)?.length,
-        eventsFor({ ...cluster, uncleanElection: false }, "lostDisk", 5)?.length,
-      ]
-    }
-    expect(losses("kafka-3.8")).toEqual([undefined, 5])
-    expect(losses("kafka-4.1")).toEqual([5, 5])
-    expect(losses("kafka-4.3")).toEqual([5, undefined])
-  },
-)
+test("the rules are those of the version: KRaft ignored unclean election until 3.9, and records survive a lost disk from 4.3 on", () => {
+  const losses = (kafka: string) => {
+    const cluster = { ...kraft, uncleanElection: true, kafka }
+    return [
+      eventsFor(cluster, "failures", 5)?.length,
+      eventsFor({ ...cluster, uncleanElection: false }, "lostDisk", 5)?.length,
+    ]
+  }
+  expect(losses("kafka-3.8")).toEqual([undefined, 5])
+  expect(losses("kafka-4.1")).toEqual([5, 5])
+  expect(losses("kafka-4.3")).toEqual([5, undefined])
+})

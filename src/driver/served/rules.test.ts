@@ -1,7 +1,5 @@
-import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, newServedRun, randomEvents } from "../../../test/served-run.ts"
-import { isThorough } from "../../../test/thorough.ts"
+import { type Events, newServedRun } from "../../../test/served-run.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { ServedRules } from "../../model/served/cluster.ts"
 import { findBuiltInSystem } from "../release.ts"
@@ -24,32 +22,10 @@ test("each choice is listed: in served-choices.txt if a served cluster runs its 
   )
 })
 
-test("the choices without an effect change no run", async () => {
-  const usual = rulesWith()
-  const other = structuredClone(rulesWith())
-  const parts: Record<string, unknown> = { ...other.cluster, group: other.group, compaction: other.cleaner }
-  for (const { id, path, values } of choices)
-    if (withoutEffect.has(id)) Object.assign(parts[`${path[0]}`] as object, { [`${path[1]}`]: values.at(-1) })
-  const outcome = async (rules: ServedRules, events: Events) => {
-    const { seen, open, driver } = await played(rules, events)
-    return [seen, open.state.replicas, driver.quorum]
-  }
-  for (const events of fc.sample(randomEvents, { seed: 1, numRuns: isThorough ? 40 : 1 }))
-    expect(await outcome(other, events)).toEqual(await outcome(usual, events))
-})
-
 test("a rule under which a leader retries forever can be served", async () => {
   const { seen } = await played(rulesWith(["kafka.ineligibleReplicas", "accepted"]), [
     ["cutOff", 3],
     ["write", 1],
   ])
   expect([seen.isRetrying, seen.writes.size]).toEqual([true, 1])
-})
-
-test.runIf(isThorough)("no older or wrong rule of the brokers or controllers reaches a bound", async () => {
-  const all = served.filter(({ id }) => !/^(group|compaction)\.|^kafka\.(autoCreateTopics|uncleanElection)$/.test(id))
-  for (const [seed, { id, values }] of all.entries())
-    for (const value of values.slice(1).filter((one) => one !== "evenAlone"))
-      for (const events of fc.sample(randomEvents, { seed, numRuns: 1 }))
-        await expect(played(rulesWith([id, value]), events), `${id}=${value}`).resolves.toBeDefined()
 })

@@ -2,7 +2,6 @@ import { afterAll, describe, expect, test } from "vitest"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
 import { type MemoryCheckpoint, newMemoryCheckpoint } from "../../../test/memory-checkpoint.ts"
-import { some } from "../../../test/thorough.ts"
 import { everyoneServed, ring } from "../../../test/toys/ring.ts"
 import { action } from "../model.ts"
 import type { ExhaustiveReport } from "../report.ts"
@@ -51,7 +50,7 @@ const limits: Readonly<Record<string, () => ExhaustiveOptions>> = {
   },
 }
 
-describe.each(some([2, 1]))("with %i threads, a search that ends by a limit", (threads) => {
+describe.each([2, 1])("with %i threads, a search that ends by a limit", (threads) => {
   const whole = search(kept, 1)
 
   test.each(Object.entries(limits))("%s saves itself, and gives the whole report when it continues", (_name, limit) => {
@@ -105,7 +104,7 @@ test.each<[string, number, (share: number) => ExhaustiveOptions]>([
 })
 const wholeWide = search(wide, 1)
 
-describe.each(some([2, 1]))("with %i threads, the same search again gives the same report", (threads) => {
+describe.each([2, 1])("with %i threads, the same search again gives the same report", (threads) => {
   test.each<[string, Source, ExhaustiveOptions]>([
     ["a state that breaks a property", broken, {}],
     ["fair runs that break a property", ringOf("forgetful"), {}],

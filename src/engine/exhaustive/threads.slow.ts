@@ -4,7 +4,6 @@ import { alike } from "../../../test/generated/alike-arbitrary.ts"
 import { described } from "../../../test/generated/arbitrary.ts"
 import { startHelpers } from "../../../test/generated/helpers.ts"
 import { from, type Source } from "../../../test/generated/source.ts"
-import { isThorough, runs, some } from "../../../test/thorough.ts"
 import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
 import type { Crew, ExhaustiveOptions } from "./options.ts"
@@ -37,7 +36,7 @@ function resultBy(
 
 function expectSame(source: Source, options: ExhaustiveOptions = {}): Result {
   const alone = resultBy(1, source, options)
-  for (const threads of some([3, 2])) expect(resultBy(threads, source, options)).toEqual(alone)
+  for (const threads of [3, 2]) expect(resultBy(threads, source, options)).toEqual(alone)
   expect(resultBy(2, source, { ...options, kernelBytes: 0 })).toEqual(alone)
   return alone
 }
@@ -57,7 +56,7 @@ test("several threads find the same trace as one", () => {
   expect(expectSame(broken).violation).toMatchObject({ property: "consistent", shortest: true })
 })
 
-test.each(some(["none", "hasty", "restless", "forgetful"] as const))(
+test.each(["none", "hasty", "restless", "forgetful"] as const)(
   "several threads judge a ring the same (fault: %s)",
   (fault) => {
     expectSame(ringOf(fault))
@@ -67,7 +66,7 @@ test.each(some(["none", "hasty", "restless", "forgetful"] as const))(
 
 test("bounds cut off the same states", () => {
   expect(expectSame(kept, { depth: 6 }).bounds).toEqual([{ bound: "depth", limit: 6 }])
-  for (const maxStates of some([1, 2, 5_000, 100])) {
+  for (const maxStates of [1, 2, 5_000, 100]) {
     const { states, bounds } = expectSame(kept, { maxStates })
     expect(states.distinct).toBe(maxStates)
     expect(bounds).toEqual([{ bound: "states", limit: maxStates }])
@@ -98,9 +97,9 @@ test("a search can stop before it has expanded all states of a round", () => {
 })
 
 test("the other threads can join at any level, or never", () => {
-  for (const source of some([broken, ringOf("none"), { of: "counters", upTo: 150, failsAt: 1_000 }] as const)) {
+  for (const source of [broken, ringOf("none"), { of: "counters", upTo: 150, failsAt: 1_000 }] as const) {
     const alone = resultBy(1, source, {})
-    for (const joinsAt of some([30, 300, 100, 1_000, 10 ** 9, 2_000])) {
+    for (const joinsAt of [30, 300, 100, 1_000, 10 ** 9, 2_000]) {
       const crew = { ...(helpers.crew(3, source, {}).crew as Crew), joinsAt }
       expect(from(source, (model, properties) => exhaustive(model, properties, { crew }))).toMatchObject(alone)
     }
@@ -139,27 +138,27 @@ test.each([
   const check = fc.property(described({ properties, statesMax }), fc.boolean(), (model, all) => {
     expectSame({ of: "described", described: model }, { all })
   })
-  fc.assert(check, { seed: 1, numRuns: runs(numRuns) })
+  fc.assert(check, { seed: 1, numRuns: numRuns })
 })
 
-test.runIf(isThorough)("with symmetry, several threads keep the same states", () => {
+test("with symmetry, several threads keep the same states", () => {
   const models = alike(["always", "alwaysNext", "sometimes"])
   const check = fc.property(models, fc.integer({ min: 1, max: 100 }), (model, maxStates) => {
     expectSame({ of: "alike", alike: model }, { symmetry: true })
     expectSame({ of: "alike", alike: model }, { symmetry: true, maxStates })
   })
-  fc.assert(check, { seed: 2, numRuns: runs(30) })
+  fc.assert(check, { seed: 2, numRuns: 30 })
 })
 
 const smallMailboxes = ({ sizes }: SharedMemory) => ({ sizes: { ...sizes, mailboxWords: 200 } })
 const smallFacts = ({ facts }: SharedMemory) => ({ facts: facts.map(() => new SharedArrayBuffer(4_000)) })
 const smallNumbers = () => ({ numbers: new SharedArrayBuffer(400) })
 
-test.runIf(isThorough)("rounds that end early because mailboxes are full change no result", () => {
-  for (const source of some([kept, broken, ringOf("none"), ringOf("hasty")]))
-    for (const options of some([{ maxStates: 700 }, { all: true }, { depth: 5 }, {}])) {
+test("rounds that end early because mailboxes are full change no result", () => {
+  for (const source of [kept, broken, ringOf("none"), ringOf("hasty")])
+    for (const options of [{ maxStates: 700 }, { all: true }, { depth: 5 }, {}]) {
       const alone = resultBy(1, source, options)
-      for (const threads of some([2, 3]))
+      for (const threads of [2, 3])
         for (const loops of [{}, { kernelBytes: 0 }])
           expect(resultBy(threads, source, { ...options, ...loops }, smallMailboxes)).toEqual(alone)
     }

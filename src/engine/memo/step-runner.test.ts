@@ -1,7 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { effects, stagedModelOf } from "../../../test/generated/any-effect.ts"
-import { runs } from "../../../test/thorough.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
 import { action, type Model } from "../model.ts"
 import { inStages } from "../stages.ts"
@@ -12,7 +11,7 @@ test("any stages change a row as they change one draft", () => {
     const { verdict } = exhaustive(stagedModelOf(all), [], { verify: true, depth: 4 })
     expect(["holds", "holds-to-bound"]).toContain(verdict)
   })
-  fc.assert(check, { seed: 1, numRuns: runs(200) })
+  fc.assert(check, { seed: 1, numRuns: 200 })
 })
 
 interface Post {

@@ -6,7 +6,7 @@ import { replay } from "../replay.ts"
 import { assertModel, modelRun } from "./assert-model.ts"
 
 test("a model that satisfies its properties passes", () => {
-  assertModel(ring(3), [oneToken, everyoneServed], { seed: 1, numRuns: 50 })
+  assertModel(ring(3), [oneToken, everyoneServed], { seed: 1 })
 })
 
 test("a failure shows the trace, the property, where it is violated, and how to see it again", () => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest"
-import { some } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { always, type ExploreOptions, explore, type Model, type Property, strategies } from "../index.ts"
 import type { RunTally } from "../report.ts"
@@ -54,7 +53,7 @@ describe.each(["none", "hasty", "forgetful"] as const)("a ring with the fault %s
     { statesSeenMax: 150 },
   ]
 
-  test.each(some(variants))("has the same report on threads and in shards: %o", (variant) => {
+  test.each(variants)("has the same report on threads and in shards: %o", (variant) => {
     const options = { ...small, ...variant }
     const alone = JSON.stringify(explore(model, properties, options))
     for (const loses of [3, 1_000]) {

@@ -1,19 +1,12 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { listFiles } from "../../../test/project-files.ts"
-import { sample } from "../../../test/thorough.ts"
-import { sameData } from "../../engine/data.ts"
-import { action, type Model, replay } from "../../engine/index.ts"
+import { action, type Model } from "../../engine/index.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "../trace/read.ts"
 import { drawDiagram } from "./picture.ts"
 
 const folder = join(packageRoot, "traces")
-const files = listFiles("traces", ".yaml")
-/** Some traces of every kind. */
-const some = sample(files)
-
 const traceIn = (name: string) => readTrace(join(folder, name), systems)
 
 const pictureIn = (name: string) => {
@@ -75,26 +68,6 @@ describe("a picture of a trace", () => {
     expect(steps[1]?.arrows.at(-1)).toMatchObject({ ...route, says: "REQUEST, delayed", late: { end: "sent" } })
     expect(steps.filter(({ waiting }) => waiting?.length).map(({ number }) => number)).toEqual([3, 4, 5, 6, 7, 8, 9])
     expect(steps[9]?.arrows).toMatchObject([{ ...route, says: "REQUEST of step 2", late: { end: "arrived" } }])
-  })
-
-  test("every trace has lanes, and every arrow leads from one of them to another", () => {
-    for (const file of some) {
-      const { lanes, steps } = pictureIn(file)
-      const ends = steps.flatMap(({ arrows }) => arrows.flatMap(({ from, to }) => [from, to]))
-      expect([file, lanes.length > 0, ends.filter((end) => !lanes.includes(end))]).toEqual([file, true, []])
-    }
-  })
-
-  test("the parts of a step come to the same state as the step", () => {
-    for (const file of some.filter((name) => /^(bugs\/K|cluster|kraft)/.test(name))) {
-      const { model, data } = traceIn(file)
-      const { states } = replay(model, data.steps)
-      for (const [index, step] of data.steps.entries()) {
-        const last = model.story?.within?.(states[index] ?? {}, step).at(-1)
-        if (last !== undefined)
-          expect([file, index, sameData(last.after, states[index + 1])]).toEqual([file, index, true])
-      }
-    }
   })
 
   test("a model without a story has no lanes, and shows what each step changed", () => {

@@ -2,7 +2,6 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "./read.ts"
 import { buildTimeline } from "./timeline.ts"
@@ -81,7 +80,7 @@ test.each([
 
 test("the story of every cluster trace uses words, and ends with a sentence", () => {
   const files = readdirSync(join(packageRoot, "traces"), { recursive: true, encoding: "utf8" })
-  for (const file of sample(files.filter((name) => /^(bugs|cluster|kraft).(?!ZOOKEEPER).*\.yaml$/.test(name)))) {
+  for (const file of files.filter((name) => /^(bugs|cluster|kraft).(?!ZOOKEEPER).*\.yaml$/.test(name))) {
     const { model, where, lines, place, reasons } = told(file)
     if (model.name !== "cluster" && model.name !== "kraft") continue
     const texts = [...lines.flatMap(({ says, summary }) => [says, ...Object.values(summary)]), place, ...reasons]

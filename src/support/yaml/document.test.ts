@@ -2,8 +2,6 @@ import { mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { isThorough } from "../../../test/thorough.ts"
-import { cpuSeconds } from "../../../test/time.ts"
 import { fileIn } from "../../../test/toy-io.ts"
 import { QuorateError } from "../errors.ts"
 import { parseText, readDocument } from "./document.ts"
@@ -82,12 +80,6 @@ describe("a bomb is refused before it goes off", () => {
     ["an alias bomb", ["l0: &l0 lol", ...laughs].join("\n"), "f.yaml:2:10: expected a value, found the alias *l0"],
   ])("%s", (_name, text, says) => {
     expect(refused(text)).toContain(says)
-  })
-
-  test.runIf(isThorough)("sixty thousand keys are read in reasonable time", () => {
-    const text = Array.from({ length: 60_000 }, (_, i) => `k${i}: 1`).join("\n")
-    const read = () => expect(Object.keys(parseText(text, "f.yaml").data as object)).toHaveLength(60_000)
-    expect(cpuSeconds(read)).toBeLessThan(20)
   })
 })
 

@@ -2,7 +2,6 @@ import { crc32 } from "node:zlib"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { damageBytes, decodesOrRejects } from "../../../test/damage.ts"
-import { runs } from "../../../test/thorough.ts"
 import { compressions, newBatch, type WireBatch } from "./records/batch.ts"
 import { crc32c } from "./records/crc32c.ts"
 import { frameEntry } from "./records/frame.ts"
@@ -41,7 +40,7 @@ test("batches of each format and compression are read as they were written", () 
   const roundTrip = fc.property(fc.array(batches, { maxLength: 3 }), (all) => {
     expect(readBatches(writeBatches(all))).toEqual(all)
   })
-  fc.assert(roundTrip, { seed: 1, numRuns: runs(800) })
+  fc.assert(roundTrip, { seed: 1, numRuns: 800 })
 })
 
 /** Gives the bytes after the offset and the length of a batch their right CRC. */
@@ -56,7 +55,7 @@ test("damaged batches throw only DecodeError, also with a right CRC", () => {
   const all = fc.oneof(damageBytes(written), damageBytes(written.map((bytes) => bytes.subarray(12))).map(sealed))
   fc.assert(
     fc.property(all, (bytes) => decodesOrRejects(() => readBatches(bytes))),
-    { seed: 1, numRuns: runs(4000) },
+    { seed: 1, numRuns: 4000 },
   )
 })
 

@@ -25,7 +25,7 @@ import type { FailureCauseName } from "./fixes.ts"
 import { failureCauses, suggestFix } from "./fixes.ts"
 import { traceRecord } from "./trace.ts"
 
-/* Failures that look alike. Each cause also has a real program in `conformance/chaos/advice.real.ts`. */
+/* Failures that look alike. Each cause also has a real program in `conformance/chaos/advice.release.ts`. */
 
 const taken = [inputs("a b"), uses("commits", "in"), fetched(0, 2), outputs("a")]
 const rejected = [fault("fail"), refused("Produce", "MESSAGE_TOO_LARGE")]

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
 import { fails, requirePlan, traceOf, type WrittenStep } from "../../../../test/reproduction-traces.ts"
-import { isThorough } from "../../../../test/thorough.ts"
 import { findTrace } from "../../../formats/trace/find-trace.ts"
 import { readTrace, type Trace } from "../../../formats/trace/read.ts"
 import { noKraftBudgets } from "../../../model/kraft/index.ts"
@@ -38,7 +37,7 @@ const slowFollower = (): ReproductionPlan =>
     ["clients", "control"],
   )
 
-test.runIf(isThorough)("the missed epoch is staged by a longer trace, with three pauses and a write that waits", () => {
+test("the missed epoch is staged by a longer trace, with three pauses and a write that waits", () => {
   const { trace, plan } = planOrSubstitute(shipped("missed-epoch")) as { trace: Trace; plan: ReproductionPlan }
   expect(trace.file).toBe("traces/real/missed-epoch.yaml")
   expect(plan.notes[0]).toContain("is used instead of traces/bugs/missed-epoch.yaml")

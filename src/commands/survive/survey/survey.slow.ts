@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { type FakeBroker, fakeBroker, type Handlers, listening, offerOf } from "../../../../test/fake-broker.ts"
-import { isThorough } from "../../../../test/thorough.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../../test/toy-io.ts"
 import { errorCode } from "../../../wire/kafka/errors.ts"
 import { survive } from "../survive.ts"
@@ -87,7 +86,7 @@ test("advertised addresses are used only if that is allowed", async () => {
 })
 
 test("a large cluster is read with their eligible leader replicas, a page at a time", async () => {
-  const partitions = Array.from({ length: isThorough ? 25 : 1 }, (_, index) => partition(index, [1]))
+  const partitions = Array.from({ length: 25 }, (_, index) => partition(index, [1]))
   const topics = Array.from({ length: 2000 }, (_, index) => ({ name: `t${index + 1000}`, partitions }))
   const detailed = partitions.map((one) => ({ ...one, eligibleLeaderReplicas: [2] }))
   const DescribeTopicPartitions: Handlers["DescribeTopicPartitions"] = ({ request: { cursor } }) => {

@@ -1,6 +1,5 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { runs } from "../../../../test/thorough.ts"
 import { decodeText, encodeText, openSharedLog } from "./shared-log.ts"
 
 const logOf = (words: number) => openSharedLog(new Int32Array(new SharedArrayBuffer(words * 4)))
@@ -50,5 +49,5 @@ test("a text can be read again, and the next one follows it", () => {
     }
     expect(at).toBe(log.length())
   })
-  fc.assert(check, { seed: 1, numRuns: runs(200) })
+  fc.assert(check, { seed: 1, numRuns: 200 })
 })

@@ -1,7 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
-import { isThorough } from "../../../../test/thorough.ts"
-import { exhaustive } from "../../../engine/index.ts"
 import { type ZooKeeperBehaviour, zooKeeperBehaviour } from "../behaviour/index.ts"
 import { type ZooKeeperConfig, zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"
@@ -223,10 +221,5 @@ describe("an ensemble", () => {
     const left = run(five, five.initial, crash(5), crash(4), leave(1), leave(2), leave(3))
     const elected = run(five, left, tell(3, 1), tell(3, 2), tell(1, 3), tell(2, 3), conclude(3))
     expect(elected.peers[3]?.state).toBe("leading")
-  })
-
-  test.runIf(isThorough)("has a known number of states in an election after one crash", () => {
-    const { verdict, states: searched } = exhaustive(model(3, { serverCrashes: 1 }), [], { healing: false })
-    expect([verdict, searched.distinct]).toEqual(["holds", 130_474])
   })
 })

@@ -2,7 +2,6 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { described } from "../../../../test/generated/arbitrary.ts"
 import { modelOf } from "../../../../test/generated/described.ts"
-import { isThorough } from "../../../../test/thorough.ts"
 import { action, type Model, type Step } from "../../../engine/model.ts"
 import { enabledSteps, initialState, take } from "../../../engine/walk.ts"
 import { follow } from "./follow.ts"
@@ -123,7 +122,7 @@ function statesBy<S extends object>(model: Model<S>, lines: readonly string[], h
   return now.size
 }
 
-test.runIf(isThorough)("generated models: the verdict is that of a search through all runs", () => {
+test("generated models: the verdict is that of a search through all runs", () => {
   const models = described({ properties: [], statesMax: 60 })
   const check = fc.property(
     models,

@@ -2,7 +2,6 @@ import { gzipSync } from "node:zlib"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { damageBytes, decodesOrRejects } from "../../../../test/damage.ts"
-import { runs } from "../../../../test/thorough.ts"
 import { DecodeBudget } from "../../decode-error.ts"
 import { type Compression, compressions } from "./batch.ts"
 import { littleEndian } from "./blocks.ts"
@@ -38,7 +37,7 @@ test.each(samples)(
     const property = fc.property(damageBytes(fc.constant(right)), (bytes) =>
       decodesOrRejects(() => unpack(compression, bytes)),
     )
-    fc.assert(property, { seed: 1, numRuns: runs(4000) })
+    fc.assert(property, { seed: 1, numRuns: 4000 })
   },
 )
 

@@ -1,0 +1,3 @@
+import { testAgainstKafka } from "./tests.ts"
+
+testAgainstKafka("3.9.1")

@@ -1,0 +1,3 @@
+import { testVectors } from "../vector-replay.ts"
+
+testVectors("kafka")

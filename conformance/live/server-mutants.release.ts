@@ -1,0 +1,3 @@
+import { testServerMutants } from "./server-mutant-tests.ts"
+
+testServerMutants("rest")

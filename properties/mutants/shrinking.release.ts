@@ -1,0 +1,3 @@
+import { testShrinking } from "../../test/shrinking.ts"
+
+testShrinking("rest")

@@ -1,0 +1,3 @@
+import { testRecordings } from "../../../../test/stored-recordings.ts"
+
+testRecordings("rest")

@@ -1,0 +1,3 @@
+import { testAgreement } from "../../../../test/generated/small-kafka/agreement.ts"
+
+testAgreement("sample")

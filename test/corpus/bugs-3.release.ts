@@ -1,0 +1,3 @@
+import { selectShare, testSearches } from "./search.ts"
+
+testSearches(selectShare(3))

@@ -1,0 +1,3 @@
+import { sampledBugs, testSearches } from "./search.ts"
+
+testSearches(sampledBugs)

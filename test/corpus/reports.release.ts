@@ -1,0 +1,3 @@
+import { testReports } from "./reports.ts"
+
+testReports("rest")

@@ -1,0 +1,3 @@
+import { testEnginesOnMutants } from "./mutants.ts"
+
+testEnginesOnMutants("sample")

@@ -1,0 +1,3 @@
+import { testEnginesOnPublished } from "./published.ts"
+
+testEnginesOnPublished("rest")

@@ -1,0 +1,53 @@
+// The tiers of the tests, and the suites of each. CONTRIBUTING.md says what they are for.
+// A test file belongs to the first suite that matches it, and its suffix says the tier. The last suite of a suffix takes all that is left.
+
+export type Tier = "commit" | "gate" | "release"
+
+export interface Suite {
+  /** The name of its project in vitest. */
+  readonly name: string
+  readonly tier: Tier
+  readonly include: readonly string[]
+  /**
+   * Set if its tests start other programs, and have time limits. Such suites run one after another, ahead of all other work.
+   * `one`: each file has the cores to itself. `several`: the files mostly wait, so they run side by side.
+   */
+  readonly filesAtOnce?: "one" | "several"
+  readonly globalSetup?: string
+}
+
+const folders = "{src,properties,conformance,examples,test}"
+
+const realServers = { filesAtOnce: "one", globalSetup: "conformance/servers/class-archives.ts" } as const
+const sharedBroker = { filesAtOnce: "one", globalSetup: "conformance/servers/shared-broker.ts" } as const
+
+const release = (name: string, paths: readonly string[], more: Partial<Suite> = {}): Suite => ({
+  name,
+  tier: "release",
+  include: paths.map((path) => `${path}/*.release.ts`),
+  ...more,
+})
+
+export const suites: readonly Suite[] = [
+  { name: "unit", tier: "commit", include: [`${folders}/**/*.test.ts`] },
+
+  { name: "slow", tier: "gate", include: [`${folders}/**/*.slow.ts`] },
+  {
+    name: "applications",
+    tier: "gate",
+    include: ["conformance/chaos/{launch,locks,properties,services}.real.ts", "conformance/zookeeper/served.real.ts"],
+    filesAtOnce: "several",
+  },
+  { name: "real", tier: "gate", include: [`${folders}/**/*.real.ts`], ...sharedBroker },
+  { name: "browser", tier: "gate", include: [`${folders}/**/*.browser.ts`], filesAtOnce: "several" },
+
+  release("corpus", ["test/corpus/**"]),
+  release("engines", ["{src/engine,test/engines}/**"]),
+  release("properties", ["properties/**"]),
+  release("commands", ["{src,examples}/**"]),
+  release("scenarios", ["test/**"]),
+  release("clients", ["conformance/{chaos,clients}/**"], { filesAtOnce: "one" }),
+  release("failures", ["conformance/{kafka,lockstep,servers,survive}/**"], realServers),
+  release("findings", ["conformance/findings/**"], realServers),
+  release("servers", ["conformance/**"], sharedBroker),
+]

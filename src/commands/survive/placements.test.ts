@@ -40,3 +40,13 @@ test("Kafka spreads new copies over the racks only if it knows them", () => {
   expect(spreads(true)).toEqual(new Set([3]))
   expect(spreads(false)).toEqual(new Set([1, 2, 3]))
 })
+
+test.each([{ uncleanElection: true }, { minInsyncReplicas: 2 }, { replicationFactor: 2 }])(
+  "a topic that differs only in %j shares no group",
+  (difference) => {
+    const topic = { ...internal, name: "a", replicationFactor: 3 }
+    const countGroups = (other: object) =>
+      groupPartitions(inRacks(["a", "b", "c"], topic), [topic, { ...topic, name: "b", ...other }]).length
+    expect([countGroups({}), countGroups(difference)]).toEqual([1, 2])
+  },
+)

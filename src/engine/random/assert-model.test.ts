@@ -2,6 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
+import { alwaysNext } from "../index.ts"
 import { replay } from "../replay.ts"
 import { assertModel, modelRun } from "./assert-model.ts"
 
@@ -94,5 +95,17 @@ test("an example is checked like any run", () => {
   }
   expect(() => assertModel(ring(3, "forgetful"), [everyoneServed], { ...unhealed, numRuns: 1 } as never)).toThrow(
     "Then faults and workload stop",
+  )
+})
+
+test("an example violates an invariant that only its healing breaks", () => {
+  const staysDown = alwaysNext<ReturnType<typeof ring>["initial"]>({
+    name: "stays-down",
+    says: "No node restarts",
+    broken: (_before, _after, { action }) => (action === "Restart" ? {} : null),
+  })
+  const examples = [[{ steps: [{ action: "Crash", choice: "2" }] }]]
+  expect(() => assertModel(ring(3), [staysDown, everyoneServed], { examples, numRuns: 1 } as never)).toThrow(
+    "Property stays-down is violated",
   )
 })

@@ -52,6 +52,16 @@ test("a silent client loses its session, and learns it only when the silence end
   expect((await client(1, holder.handshake)).handshake).toBe("expired")
 })
 
+test("a new leader renews a session only once, however busy the other clients are", async () => {
+  const { ensemble, client } = await servedEnsemble({ set: { tickTime: 20, maxSessionTimeout: 30_000 } })
+  ensemble.crash()
+  const busy = await client(2)
+  const { id } = await client(1, newSessionCredentials(400))
+  ensemble.inject("silence", id)
+  const hasSession = () => busy.call({ f: "set", path: "/", value: "" }).then(() => id in ensemble.status().sessions)
+  await expect.poll(hasSession, { timeout: 10_000 }).toBe(false)
+})
+
 test("a request and an event that waited in a silent link arrive", async () => {
   const { ensemble, client } = await servedEnsemble()
   const quiet = await client()

@@ -139,6 +139,8 @@ describe("a database beside a topic", () => {
 
 describe("other properties", () => {
   const order = checking("order")
+  const merged = [consumed("k=x k=z"), inputs("k=y", "paid")]
+  const merging = specOf({ input: ["in", "paid"], properties: ["order"] }, [merged, outputs("k=x k=z k=y")])
   const once = checking("exactly-once")
   const clean = checking("clean-rebalance")
   const commits = checking("commits-catch-up")
@@ -158,6 +160,13 @@ describe("other properties", () => {
     ["in order, with a duplicate", order, [consumed("k=x k=y"), outputs("k=x k=y k=x")], "passed"],
     ["out of order", order, [consumed("k=x k=y"), outputs("k=y k=x")], "order: in@0 comes after in@1"],
     ["out of order, with two keys", order, [ab, outputs("b a")], "passed"],
+    ["out of order, from two topics", merging, [merged, kill, outputs("k=y k=x k=z")], "passed"],
+    [
+      "out of order, from one of two topics",
+      merging,
+      [merged, kill, outputs("k=z k=x k=y")],
+      "order: in@0 comes after in@1",
+    ],
     ["once", once, [whole, kill], "passed"],
     ["twice", once, [whole, kill, outputs("b")], "exactly-once: b is in out 2 times"],
     ["sent twice, stored twice", sentOnce, [reported("sent", "a a"), outputs("a a")], "passed"],

@@ -2,6 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { heartbeat, join, newCoordinator, profile } from "../../../../test/group-coordinator.ts"
 import { upTo } from "../../up-to.ts"
+import type { ConsumerMember } from "./group.ts"
 import { replayRecord } from "./records.ts"
 import type { AddressedGroupResponse, GroupInput } from "./requests.ts"
 
@@ -181,4 +182,24 @@ test("a group that waits only for a pending member is not empty, so it takes no 
   ask("a", { kind: "LeaveGroup", memberId: "a", instanceId: "s" })
   const commit = { kind: "OffsetCommit", memberId: "", instanceId: null, generation: -1, offsets: {} } as const
   expect(ask("", commit)).toMatchObject([{ error: "UNKNOWN_MEMBER_ID" }])
+})
+
+test("a commit with an older member epoch needs each of its partitions to be held since then", () => {
+  const it = newCoordinator()
+  const member = () => it.groups.g?.group?.members[0] as ConsumerMember
+  const catchUp = () => upTo(3).map(() => it.ask("a", heartbeat("a", member().epoch, Object.keys(member().assigned))))
+  it.ask("a", heartbeat("a", 0))
+  it.ask("b", heartbeat("b", 0))
+  catchUp()
+  const { epoch: generation, assigned } = member()
+  it.ask("b", heartbeat("b", -1))
+  catchUp()
+  const commit = (partitions: object) =>
+    it.ask("a", {
+      ...{ kind: "OffsetCommit", memberId: "a", instanceId: null, generation },
+      offsets: Object.fromEntries(Object.keys(partitions).map((partition) => [partition, 1])),
+    })
+  expect([assigned, member().assigned].map((one) => Object.keys(one).length)).toEqual([1, 2])
+  expect(commit(assigned)).toMatchObject([{ error: "NONE" }])
+  expect(commit(member().assigned)).toMatchObject([{ error: "STALE_MEMBER_EPOCH" }])
 })

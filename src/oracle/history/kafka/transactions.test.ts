@@ -97,6 +97,12 @@ test("the offsets of a transaction are a part of it", () => {
   expect(outcomeOf([sends, unknown, fetched("0a", committed), told(-1, final)])).toBe("one-outcome")
 })
 
+test("a retry cannot bring back the offset of an earlier transaction", () => {
+  const sends = (given: number) => [does("ann", "begin"), does("ann", "send-offsets", offset(given)), commit]
+  const outcomeWith = (last: number) => outcomeOf([sends(2), sends(5), told(last, final)], { retries: true })
+  expect([outcomeWith(5), outcomeWith(2)]).toEqual(["allowed", "acknowledged-offsets-survive"])
+})
+
 test("each input has one visible output", () => {
   const inputs = [wrote("bob", "a", 0), wrote("bob", "b", 1)]
   const processes = (input: number, at: number, end = commit) => [

@@ -1,7 +1,10 @@
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
+import { propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
 import { buildScenarioPair } from "../src/commands/bugs/pair.ts"
+import { planTraces } from "../src/commands/bugs/trace-plan.ts"
 import { readBugs } from "../src/formats/spec/bugs.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { listFiles } from "./project-files.ts"
@@ -9,15 +12,13 @@ import { isFixedWithoutBug, mutantTraces, replayWith } from "./stored-traces.ts"
 
 const files = listFiles("traces", ".yaml").map((name) => `traces/${name}`)
 
-const bugTraces = readBugs(join(packageRoot, "spec/bugs")).flatMap((bug) =>
+const bugs = readBugs(join(packageRoot, "spec/bugs"))
+
+const bugTraces = bugs.flatMap((bug) =>
   [`traces/bugs/${bug.id}.yaml`, `traces/real/${bug.id}.yaml`]
     .filter((file) => files.includes(file))
     .map((file) => ({ bug, file })),
 )
-
-test("each stored trace is replayed below", () => {
-  expect([...bugTraces, ...mutantTraces].map(({ file }) => file).toSorted()).toEqual(files)
-})
 
 test.each(bugTraces)("$file violates its property with its bug, and not with the fix", ({ bug, file }) => {
   const keys = Object.keys({ ...bug.choice, ...bug.mended })
@@ -28,4 +29,18 @@ test.each(bugTraces)("$file violates its property with its bug, and not with the
 test.each(mutantTraces)("$file violates its property with its mutant, and not without", ({ of: mutant, file }) => {
   expect(replayWith(file)).toBe("violated")
   if (mutant.rightSystem !== null) expect(isFixedWithoutBug(mutant, file)).toBe(true)
+})
+
+test("there is a trace for every wrong model and for every bug, and no other", () => {
+  const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs })
+  expect(plan, "npm run generate -- traces").toEqual({ mutants: [], bugs: [], orphans: [] })
+})
+
+test("the steps of each trace begin on the first screen", () => {
+  const start = (file: string) => readFileSync(join(packageRoot, file), "utf8").split("\n", 40)
+  expect(files.filter((file) => !start(file).some((line) => line.startsWith("steps:")))).toEqual([])
+})
+
+test("a follower's new process counts for an acknowledgement, while the client still reaches the old one", () => {
+  expect(replayWith("test/replaced-follower.yaml")).toBe("fixed")
 })

@@ -36,6 +36,15 @@ test("an open transaction has a start time, and takes no plain batch", async () 
   expect((await described())?.transactionStartTimeMs).toBeGreaterThanOrEqual(start)
 })
 
+test("a search by time finds the first record of an open transaction only for read_uncommitted", async () => {
+  const { send, call } = await transactional()
+  await send(0)
+  const topics = [{ name: "orders", partitions: [{ timestamp: 0 }] }]
+  const offsetFor = async (isolationLevel: number) =>
+    (await call(1, "ListOffsets", { isolationLevel, topics }))?.topics[0]?.partitions[0]?.offset
+  expect([await offsetFor(0), await offsetFor(1)]).toEqual([0, -1])
+})
+
 test("with KIP-890, a batch that is too large still begins the transaction", async () => {
   const { send, described } = await transactional({ set: { "message.max.bytes": 1 } })
   expect([await send(0), (await described())?.transactionState]).toEqual(["MESSAGE_TOO_LARGE", "Ongoing"])

@@ -1,6 +1,7 @@
 import { once } from "node:events"
 import { connect } from "node:net"
-import { expect, onTestFinished, test } from "vitest"
+import { expect, onTestFinished } from "vitest"
+import { posixTest } from "../../test/posix.ts"
 import { listen } from "../wire/listen.ts"
 import { routeThroughRelays } from "./kafka-relays.ts"
 import { ClusterPorts } from "./kafka-settings.ts"
@@ -9,7 +10,7 @@ import { ServerProcesses } from "./server-processes.ts"
 
 const lastPort = (listeners: unknown): number => Number(String(listeners).split(":").at(-1))
 
-test("a broker's relay blocks only the caller that is cut and the fetcher that is held", async () => {
+posixTest("a broker's relay blocks only the caller that is cut and the fetcher that is held", async () => {
   const processes = new ServerProcesses()
   onTestFinished(() => processes.close())
   const links = new ServerLinks()

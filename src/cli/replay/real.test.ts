@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { posixTest } from "../../../test/posix.ts"
 import { traceFile, uncleanElection } from "../../../test/reproduction-traces.ts"
 import { type CommandResult, quorateLive } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -25,7 +26,7 @@ test.each([
   expect(await replay(file(), ...words)).toMatchObject({ code: 64, err: expect.stringContaining(says) })
 })
 
-test("without Java, it says what to install", async ({ onTestFinished }) => {
+posixTest("without Java, it says what to install", async ({ onTestFinished }) => {
   vi.stubEnv("PATH", "/nowhere")
   onTestFinished(() => void vi.unstubAllEnvs())
   expect(await replay(file(), "--real")).toMatchObject({

@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { expect, onTestFinished, test, vi } from "vitest"
+import { expect, onTestFinished, vi } from "vitest"
+import { posixTest } from "../../../../test/posix.ts"
 import { temporaryFile } from "../../../../test/temporary-file.ts"
 import { runFaultPlan } from "../library.ts"
 
-test("{dir} stays one word if the temporary folder has a space", async () => {
+posixTest("{dir} stays one word if the temporary folder has a space", async () => {
   const sibling = temporaryFile("my", "")
   const folder = join(dirname(sibling), "my temporary-files")
   mkdirSync(folder)

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { posixTest } from "../../../../../test/posix.ts"
 import { runFaultPlan, testApplication } from "../../library.ts"
 import { createSetup } from "../../options/setup.ts"
 import type { ChaosOptions } from "../../options/types.ts"
@@ -33,7 +34,7 @@ test.each([
   expect(() => choose(options)).toThrow(message)
 })
 
-test("a plan with a fault that only the model has is undecided before anything starts", async () => {
+posixTest("a plan with a fault that only the model has is undecided before anything starts", async () => {
   const plan = [{ kind: "isolate-broker", at: "record", count: 1 }] as const
   const options = { input: "orders", real: true }
   const reason = expect.stringContaining("isolate-broker needs separate controllers")

@@ -41,7 +41,8 @@ export const suites: readonly Suite[] = [
   { name: "real", tier: "gate", include: [`${folders}/**/*.real.ts`], ...sharedBroker },
   { name: "browser", tier: "gate", include: [`${folders}/**/*.browser.ts`], filesAtOnce: "several" },
 
-  release("corpus", ["test/corpus/**"]),
+  { name: "corpus", tier: "release", include: ["test/corpus/bugs-*.release.ts"] },
+  release("versions", ["test/corpus/**"]),
   release("engines", ["{src/engine,test/engines}/**"]),
   release("properties", ["properties/**"]),
   release("commands", ["{src,examples}/**"]),

@@ -72,3 +72,10 @@ test("a stopped search is undecided", () => {
 test("a search that fills its memory is undecided", () => {
   expect(checkRegisters(tangle()).verdict).toBe("undecided")
 })
+
+test("a history that is longer than the memory of a search is decided", () => {
+  const lines = busy({ operations: 400_000 })
+  expect(checkRegisters([...lines, ...writes("old"), ...writes("new"), ...reads("old")]).violation?.line).toBe(
+    lines.length + 7,
+  )
+})

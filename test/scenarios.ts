@@ -37,7 +37,7 @@ export const verdicts: Readonly<Record<string, string>> = {
   "usual-faults-kraft": "passed",
 }
 
-/** Known bugs that the search of a scenario must hit by itself. */
+/** Known bugs that the search of a scenario must find without a given trace. */
 const met: Readonly<Record<string, readonly string[]>> = {
   compaction: ["returning-key"],
   kraft: ["missed-epoch"],

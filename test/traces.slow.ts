@@ -31,7 +31,7 @@ test.each(mutantTraces)("$file violates its property with its mutant, and not wi
   if (mutant.rightSystem !== null) expect(isFixedWithoutBug(mutant, file)).toBe(true)
 })
 
-test("there is a trace for every wrong model and for every bug, and no other", () => {
+test("there is a trace for every mutant and for every bug, and no other", () => {
   const plan = planTraces(packageRoot, { mutants: propertyMutants, bugs })
   expect(plan, "npm run generate -- traces").toEqual({ mutants: [], bugs: [], orphans: [] })
 })

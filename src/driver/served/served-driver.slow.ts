@@ -71,7 +71,7 @@ test("a step in place gives the same state as on a draft", () =>
         expect(sameData(copy(state), copy(expected)), action.name).toBe(true)
       }
     }
-    for (const [event, id] of events.slice(0, undefined)) if (event !== "commit") await perform(event, id)
+    for (const [event, id] of events) if (event !== "commit") await perform(event, id)
   }))
 
 test("an unknown action and a run without an end are errors, and a cycle is no rest", () => {

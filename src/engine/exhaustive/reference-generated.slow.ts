@@ -60,7 +60,7 @@ test.each([
   const check = fc.property(described({ properties, statesMax: 600 }), (model) => {
     expectAgreement(modelOf(model), propertiesOf(model), verify)
   })
-  fc.assert(check, { seed: verify ? 2 : 1, numRuns: numRuns })
+  fc.assert(check, { seed: verify ? 2 : 1, numRuns })
 })
 
 test("with symmetry, the result and the number of states are the same", () => {

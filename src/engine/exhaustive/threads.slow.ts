@@ -138,7 +138,7 @@ test.each([
   const check = fc.property(described({ properties, statesMax }), fc.boolean(), (model, all) => {
     expectSame({ of: "described", described: model }, { all })
   })
-  fc.assert(check, { seed: 1, numRuns: numRuns })
+  fc.assert(check, { seed: 1, numRuns })
 })
 
 test("with symmetry, several threads keep the same states", () => {

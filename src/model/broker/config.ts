@@ -91,6 +91,8 @@ export interface Kafka<B extends BrokerBehaviour = BrokerBehaviour> {
   readonly sendsTopicIds: boolean
   /** Whether a leader can send consumers to a fenced follower. Only KRaft keeps the address of such a broker. */
   readonly namesFencedFollowers: () => boolean
+  /** Whether the controller keeps eligible leader replicas (KIP-966). Absent with ZooKeeper. */
+  readonly hasElr?: (() => boolean) | undefined
   readonly behaviour: B
   readonly replacedRules: Rules
   /** The ids of all brokers, including spare ones. */
@@ -137,9 +139,10 @@ export function createKafka<B extends BrokerBehaviour>(
   {
     sendsTopicIds = false,
     namesFencedFollowers = () => false,
+    hasElr,
     transactions = null,
     replacedRules = {},
-  }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers" | "transactions" | "replacedRules">> = {},
+  }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers" | "hasElr" | "transactions" | "replacedRules">> = {},
 ): Kafka<B> {
   const topicConfigs = { ...config.topics, ...transactions?.internalTopics }
   const topics = Object.keys(topicConfigs).sort()
@@ -152,6 +155,7 @@ export function createKafka<B extends BrokerBehaviour>(
     storedIsr,
     sendsTopicIds,
     namesFencedFollowers,
+    hasElr,
     behaviour: config,
     replacedRules,
     brokers: upTo(config.brokers + config.spareBrokers),

@@ -21,6 +21,14 @@ export interface AcknowledgedRecord extends CommitAfterLoss {
   readonly value: number
 }
 
+/** The latest offset of a partition, as a client has received it. */
+export interface LatestOffset extends CommitAfterLoss {
+  readonly topicId: number
+  readonly offset: number
+  /** The record before that offset, by `recordKey`. Absent where neither an unclean election nor a second process can cost it. */
+  readonly lastRecord?: string
+}
+
 /** A read after a record that the log no longer had, which the client did not notice. */
 export interface UnnoticedRead extends ReadRecord {
   readonly partition: PartitionName
@@ -42,6 +50,20 @@ export interface ReassignmentHistory {
   readonly added: readonly BrokerId[]
 }
 
+/** A fault that can cost a record: a lost disk or unflushed tail, a second process with a broker's id, or an unclean election. */
+export type LossCause = "disk" | "secondBroker" | "uncleanElection"
+
+/** A record of which a fault has taken a copy, or which the winner of an unclean election lacked. */
+export interface AffectedRecord {
+  readonly topicId: number
+  readonly partition: PartitionName
+  readonly offset: number
+  /** Sorted. */
+  readonly causes: readonly LossCause[]
+  /** Only for what transactions write: the entry's leader epoch, its content, and whether a broker has become leader without it. */
+  readonly written?: { readonly epoch: number; readonly content: object; readonly isMissed: boolean }
+}
+
 /** Facts that no process knows. They are recorded for the properties. Guards and choices never read them. */
 export interface KafkaHistory {
   /** Records acknowledged with acks=all, by partition. */
@@ -54,9 +76,7 @@ export interface KafkaHistory {
   readonly lastRead: Readonly<Record<string, ReadRecord>>
   readonly unnoticed: readonly UnnoticedRead[]
   /** The latest offset that a client has last received, by client and partition. */
-  readonly latestOffsets: Readonly<
-    Record<string, CommitAfterLoss & { readonly topicId: number; readonly offset: number }>
-  >
+  readonly latestOffsets: Readonly<Record<string, LatestOffset>>
   /** Acknowledgements with acks=all of records that fewer than `min.insync.replicas` replicas held. */
   readonly thinAcknowledgements: readonly {
     readonly partition: PartitionName
@@ -94,6 +114,17 @@ export interface KafkaHistory {
   readonly rewritten: readonly string[]
   /** Brokers that have lost records in a restart. With KRaft, only until their next registration is committed. */
   readonly lossy: readonly BrokerId[]
+  /** By `recordKey`. Absent until a fault affects a record. */
+  readonly affected?: Readonly<Record<string, AffectedRecord>>
+  /** The leader epoch of the last unclean election that an administrator requested, by topic id and partition. */
+  readonly uncleanEpochs?: Readonly<Record<string, number>>
+  /**
+   * The KRaft brokers that have stopped uncleanly or lost data, in ascending order. Without ELR, also those that stopped cleanly, lagged or
+   * were fenced. Absent where no disk can lose data.
+   */
+  readonly failedBrokers?: readonly BrokerId[]
+  /** The topics whose min.insync.replicas an administrator has changed, sorted. Absent where no disk can lose data. */
+  readonly alteredTopics?: readonly TopicName[]
   readonly reassigned: Readonly<Record<PartitionName, ReassignmentHistory>>
   /** The ids of topics whose deletion is complete. */
   readonly deletedTopicIds: readonly number[]

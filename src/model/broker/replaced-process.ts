@@ -54,7 +54,7 @@ export function replaceProcess<S extends DataPlane>(
   Object.assign(plane.clientChannels, Object.fromEntries(requests))
   if (old.clients.length > 0) plane.replaced?.push(old as Draft<ReplacedProcess>)
 
-  loseData(kafka, plane, withOthersInSync(processes.metadata(draft), broker), broker, () => null)
+  loseData(kafka, plane, withOthersInSync(processes.metadata(draft), broker), broker, () => null, "secondBroker")
   for (const name of Object.keys(old.replicas)) plane.replicas[name] = null
   plane.checkpoints[broker] = {}
   processes.emptyDisk?.(draft, broker)

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
+import { sameData } from "../../engine/data.ts"
 import { original } from "../../engine/draft/index.ts"
-import { replicaName, targetReplicas, topicOf } from "../broker/index.ts"
+import { type BrokerId, type PartitionName, replicaName, targetReplicas, topicOf } from "../broker/index.ts"
 import { committedVersion, newestVersion } from "./metadata-log.ts"
 import type { KraftCluster, MetadataImage, VersionedMetadata } from "./state.ts"
 
@@ -69,8 +70,19 @@ function recordLastLeaders(
   for (const [partition, { leader, isRecovering }] of Object.entries(after.partitions)) {
     if (leader === null || !isRecovering || leader !== before.partitions[partition]?.lastLeader) continue
     const key = `${after.topics[topicOf(partition)]?.topicId}/${partition}`
-    if (history.lostEpochs[`${leader}/${key}`] === undefined) continue
+    if (history.lostEpochs[`${leader}/${key}`] === undefined || keepsEligibleReplica(before, after, partition)) continue
     const end = replicas[replicaName(leader, partition)]?.log.length ?? 0
     history.atRisk[key] = Math.min(history.atRisk[key] ?? end, end)
   }
+}
+
+/** Whether a replica was eligible before a change, and neither its registration nor its topic gives a reason to end that. */
+function keepsEligibleReplica(before: MetadataImage, after: MetadataImage, partition: PartitionName): boolean {
+  const topic = topicOf(partition)
+  const isAsBefore = (broker: BrokerId): boolean =>
+    sameData(before.brokers[broker], after.brokers[broker]) &&
+    after.partitions[partition]?.replicas.includes(broker) === true
+  return (
+    sameData(before.topics[topic], after.topics[topic]) && (before.partitions[partition]?.elr ?? []).some(isAsBefore)
+  )
 }

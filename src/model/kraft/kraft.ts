@@ -21,6 +21,7 @@ export function createKraft(config: KraftClusterConfig, replacedRules: ReplacedR
     kafka: createKafka(behaviour, isrInMetadataLog, {
       sendsTopicIds: true,
       namesFencedFollowers: () => config.kraft.fencedFollower === "named",
+      hasElr: () => config.kraft.eligibleLeaderReplicas === "on",
       transactions: transactionSupport(config),
       replacedRules,
     }),

@@ -62,6 +62,18 @@ export const siteBudgets = (sites: SitesConfig): Readonly<Record<string, number>
     ]),
   )
 
+/** The same sites, which may spend only these budgets. */
+export const withSiteBudgets = (
+  sites: NonNullable<SitesConfig>,
+  budgets: Readonly<Record<string, number>>,
+): SitesConfig =>
+  Object.fromEntries(
+    Object.entries(sites).map(([name, site]) => [
+      name,
+      { ...site, cuts: budgets[cutsOf(name)] ?? 0, failures: budgets[failuresOf(name)] ?? 0 },
+    ]),
+  )
+
 type Choice = { readonly site: string }
 type Link = { readonly from: ProcessName; readonly to: ProcessName }
 

@@ -2,6 +2,7 @@ import { castDraft } from "immer"
 import { type Action, action } from "../../engine/model.ts"
 import { fromDraft } from "./data/tree.ts"
 import { type EnsembleSetup, servingIds } from "./ensemble.ts"
+import { recordLostDisk } from "./fault-history.ts"
 import { levelOf } from "./levels.ts"
 import { listsMember } from "./quorums.ts"
 import { emptyDisk, serverOf } from "./servers.ts"
@@ -38,7 +39,9 @@ export function crashActions(ensemble: EnsembleSetup): readonly Action<ZooKeeper
       choices: eachServer,
       guard: canStart,
       effect: (draft, { server: id }) => {
+        const disk = { ...fromDraft(serverOf(draft, id)) }
         Object.assign(serverOf(draft, id), emptyDisk())
+        recordLostDisk(draft, id, disk)
         const forgotten = { newerSnapshot: null, withoutSnapshot: null, acceptedOnDisk: null }
         if (draft.peers[id] !== undefined) Object.assign(draft.peers[id], forgotten)
         levelOf(draft, id).start(draft, ensemble, id)

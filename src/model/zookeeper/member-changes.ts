@@ -4,6 +4,7 @@ import { listMemberChoices, type MemberList } from "../member-lists.ts"
 import { crash, start } from "./atomic/lifecycle.ts"
 import type { ZooKeeperConfig } from "./config.ts"
 import { type EnsembleSetup, serverIds } from "./ensemble.ts"
+import { recordMemberChange } from "./fault-history.ts"
 import { initialServers } from "./initial.ts"
 import { stoppedServer } from "./new-servers.ts"
 import { emptyDisk, serverOf } from "./servers.ts"
@@ -49,6 +50,7 @@ export const restartWithMembers = (
     effect(draft, { server, members }) {
       crash(draft, server)
       serverOf(draft, server).members = [...members]
+      recordMemberChange(draft)
       start(draft, server)
     },
   })

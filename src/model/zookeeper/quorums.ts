@@ -93,12 +93,25 @@ export function keepsQuorum(
 
 /** Where lists differ, some servers are a quorum if they can elect one of them, and the rest cannot. */
 function outvoteTheRest(servers: VotersById, kind: QuorumShare, some: readonly number[]): boolean {
+  return canElectOne(servers, kind, some) && !canElectOne(servers, "majority", othersThan(servers, some))
+}
+
+/** Whether the lists of members let two sets of servers each elect a leader, without a server in common. */
+export function hasDisjointQuorums(servers: VotersById): boolean {
+  const sets = upTo(ensembleSize(servers)).reduce<number[][]>(
+    (all, id) => all.flatMap((set) => [set, [...set, id]]),
+    [[]],
+  )
+  return sets.some((some) => [some, othersThan(servers, some)].every((set) => canElectOne(servers, "majority", set)))
+}
+
+const othersThan = (servers: VotersById, some: readonly number[]): readonly number[] =>
+  upTo(ensembleSize(servers)).filter((id) => !some.includes(id))
+
+function canElectOne(servers: VotersById, kind: QuorumShare, some: readonly number[]): boolean {
   const canVoteFor = (voter: number, id: number): boolean =>
-    listsMember(servers, voter, voter) && listsMember(servers, voter, id)
-  const isQuorum = (ids: readonly number[], share: QuorumShare): boolean =>
-    ids.some((id) => includesQuorumFor(servers, id, share, (other) => ids.includes(other) && canVoteFor(other, id)))
-  const rest = upTo(ensembleSize(servers)).filter((id) => !some.includes(id))
-  return isQuorum(some, kind) && !isQuorum(rest, "majority")
+    some.includes(voter) && listsMember(servers, voter, voter) && listsMember(servers, voter, id)
+  return some.some((id) => includesQuorumFor(servers, id, kind, (voter) => canVoteFor(voter, id)))
 }
 
 /** Whether a server has another one in its list of members. A server that does not list itself refuses to start. */

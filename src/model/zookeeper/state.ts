@@ -140,6 +140,22 @@ export interface ZooKeeperHistory {
   readonly watchFaults: readonly WatchFault[]
   /** Used only with `grain: zab` and `grain: server`. */
   readonly quorum: QuorumHistory
+  /** Absent until a server loses its disk, or gets another list of members. */
+  readonly zkFaults?: QuorumFaults
+}
+
+/** What lost disks and changed lists of members have cost an ensemble. All lists are in ascending order. */
+export interface QuorumFaults {
+  /** The servers that have lost a disk. */
+  readonly lostDisks: readonly number[]
+  /** The transactions that such a fault has left on less than a quorum. */
+  readonly exposed: readonly Zxid[]
+  /** The committed ones among them that no disk has, that a later leader lacked, or that were committed on less than a quorum. */
+  readonly lost: readonly Zxid[]
+  /** The latest epoch that such a fault has left on less than a quorum, or 0. */
+  readonly forgottenEpoch: number
+  /** Whether this has done harm: a committed transaction is lost or on a minority, an epoch was used again, or two quorums are disjoint. */
+  readonly hasForked: boolean
 }
 
 export interface WatchFault {

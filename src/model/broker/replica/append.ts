@@ -3,6 +3,7 @@ import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"
+import { recordLateAppend } from "../fault-history.ts"
 import type { AcknowledgedRecord } from "../history.ts"
 import type { AcksSetting, ClientMessage, ProduceError } from "../messages.ts"
 import { replicaName } from "../names.ts"
@@ -44,6 +45,7 @@ export function appendAsLeader(
     if (!kafka.isServed) {
       for (const one of new Set(values)) recordOrigin(draft, replica, one)
       recordRewrite(draft, broker, partition, replica)
+      recordLateAppend(draft, partition, replica, offset)
     }
   }
   // The high watermark passes a batch in one step, so its first record stands for all.

@@ -1,6 +1,7 @@
 import type { Draft } from "immer"
 import type { Kafka } from "../config.ts"
 import { epochsWith } from "../decisions/leader-epochs.ts"
+import { recordMissedEntries } from "../fault-history.ts"
 import type { PartitionState } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane } from "../state.ts"
@@ -35,5 +36,6 @@ export function becomeLeader(
     waiting: before?.waiting ?? [],
   }
   replica.fetcher = null
+  if (kafka.transactions !== null && !kafka.isServed) recordMissedEntries(draft, next.partition, replica)
   advanceHighWatermark(kafka, draft, broker, next.partition)
 }

@@ -1,6 +1,8 @@
 import type { Action } from "../../../engine/model.ts"
 import { topicConfig } from "../../broker/config.ts"
+import { recordAlteredTopic, recordUncleanElection } from "../../broker/fault-history.ts"
 import type { PartitionName, TopicName } from "../../broker/index.ts"
+import { topicOf } from "../../broker/names.ts"
 import { partitionsAtMost } from "../../broker/topics-config.ts"
 import { withElection } from "../controller/requested-election.ts"
 import { withSettings } from "../controller/topic-settings.ts"
@@ -50,6 +52,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
         })),
       ),
       (metadata, { topic, minInsyncReplicas }) => withSettings(rules, metadata, topic, { minInsyncReplicas }),
+      (draft, { topic }) => recordAlteredTopic(draft, topic),
     ),
   ]
 }
@@ -78,4 +81,9 @@ export const electUncleanLeader = ({ kafka, rules }: Kraft): Action<KraftCluster
     ["kraft.election", "kraft.requested-election"],
     kafka.partitions.map((partition) => ({ partition })),
     (metadata, { partition }) => withElection(rules, metadata, partition, "unclean"),
+    (draft, { partition }, _, { topics, partitions }) => {
+      const { leader = null, leaderEpoch = 0 } = partitions[partition] ?? {}
+      const { topicId = 0 } = topics[topicOf(partition)] ?? {}
+      if (leader !== null) recordUncleanElection(kafka, draft, { topicId, partition }, { leader, leaderEpoch })
+    },
   )

@@ -1,4 +1,5 @@
 import { type Action, action, type Visible } from "../../../engine/model.ts"
+import { recordFailure } from "../../broker/fault-history.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import { stopBroker } from "../brokers/processes.ts"
@@ -54,6 +55,7 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
     effect(draft, { broker }) {
       const process = draft.brokers[broker]
       if (process) process.shutdown = { attempts: 0, asked: null }
+      recordFailure(kafka, draft, broker, "other")
     },
   })
 

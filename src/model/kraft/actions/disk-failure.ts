@@ -1,6 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { failDiskAction, stopReplica } from "../../broker/actions/brokers/disk-failure.ts"
+import { recordFailure } from "../../broker/fault-history.ts"
 import { type BrokerId, type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { stopBroker } from "../brokers/processes.ts"
@@ -16,6 +17,7 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
   const rule = "kraft.failed-directory"
 
   const failDisk = failDiskAction<KraftCluster>(kafka, rule, (draft, broker, partition) => {
+    recordFailure(kafka, draft, broker, "other")
     if (hasOneDirectory(rules)) stopBroker(kafka, draft, broker, "crashed", "atOnce")
     else stopReplica(draft, broker, partition)
   })

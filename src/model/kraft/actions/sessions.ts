@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
+import { recordFailure } from "../../broker/fault-history.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { carries } from "../../network/channels.ts"
@@ -45,7 +46,7 @@ function canHeartbeatArrive(state: Visible<KraftCluster>, broker: BrokerId): boo
 }
 
 /** The session of a broker ends. */
-function expire({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
+function expire({ kafka, rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const { controller } = draft
   const isLost = (other: BrokerId): boolean => fencesTogether(rules) && !canHeartbeatArrive(draft, other)
   const expired = controller.sessions.filter((other) => other === broker || isLost(other))
@@ -53,5 +54,6 @@ function expire({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId):
   const toFence = expired.filter((other) => canBeFenced(rules, metadata.brokers[other]))
   controller.sessions = controller.sessions.filter((other) => !expired.includes(other))
   for (const other of expired) delete controller.stopping[other]
+  for (const other of toFence) recordFailure(kafka, draft, other, "other")
   if (toFence.length > 0) append(draft, withExpired(rules, metadata, toFence))
 }

@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import { type BrokerLifecycle, stopServing } from "../../broker/actions/brokers/lifecycle.ts"
+import { recordFailure } from "../../broker/fault-history.ts"
 import { type BrokerId, brokerProcess, type Kafka, newBroker } from "../../broker/index.ts"
 import { drop } from "../../network/channels.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
@@ -32,6 +33,7 @@ export function stopBroker(
   how: "cleanly" | "atOnce",
 ): void {
   const stoppedCleanly = how === "cleanly" ? (draft.brokers[broker]?.brokerEpoch ?? null) : null
+  recordFailure(kafka, draft, broker, stoppedCleanly === null ? "unclean" : "other")
   stopServing(kafka, draft, broker, status)
   const { hasNewDisk } = draft.followers[broker] ?? {}
   draft.followers[broker] = { position: null, registering: null, stoppedCleanly, ...(hasNewDisk && { hasNewDisk }) }

@@ -4,6 +4,7 @@ import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { EnsembleSetup } from "../ensemble.ts"
+import { recordCommit } from "../fault-history.ts"
 import { canCommit, isInTouch } from "../leaders.ts"
 import { hasQuorum } from "../quorums.ts"
 import { serverOf } from "../servers.ts"
@@ -67,7 +68,7 @@ function propose(
     server.log = castDraft([...fromDraft(server.log), txn])
   }
   if (!hasQuorum(ensemble, "writeQuorum", draft.servers, leaderId, (id) => holders.includes(id))) return false
-  draft.history.zkCommitted.push(txn.zxid)
+  recordCommit(draft, txn.zxid)
   applyToServer(draft, ensemble.behaviour, leaderId, txn, requester)
   return true
 }

@@ -14,6 +14,7 @@ import {
   listElections,
   serverIds,
 } from "../ensemble.ts"
+import { recordNewLeader } from "../fault-history.ts"
 import { isInTouch, isSupported } from "../leaders.ts"
 import { hasQuorum, keepsQuorum, listsMember, mayLead } from "../quorums.ts"
 import { hasVote, lastLogged } from "../servers.ts"
@@ -61,6 +62,7 @@ export function electLeader(ensemble: EnsembleSetup): Action<ZooKeeperState> {
       const epoch = 1 + Math.max(...voters.map((id) => draft.servers[id]?.acceptedEpoch ?? 0))
       const elected = draft.servers[leader]
       invariant(elected, `no server ${leader}`)
+      recordNewLeader(draft, elected, epoch)
       Object.assign(elected, { role: "leading", leader: null, acceptedEpoch: epoch, currentEpoch: epoch })
       elected.lastProcessed = zxid(epoch, 0)
       for (const id of voters) if (id !== leader) synchronise(draft, behaviour, id, leader)

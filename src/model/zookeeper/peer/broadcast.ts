@@ -3,6 +3,7 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { counterOf } from "../data/zxid.ts"
 import type { EnsembleSetup } from "../ensemble.ts"
+import { recordCommit } from "../fault-history.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
 import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
@@ -73,7 +74,7 @@ function commitNext(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: numb
   if (txn === undefined) return
   peer.outstanding.shift()
   peer.lastCommitted = txn.zxid
-  draft.history.zkCommitted.push(txn.zxid)
+  recordCommit(draft, txn.zxid)
   for (const learner of learnersToForwardTo(draft, leader))
     sendToLearner(
       draft,

@@ -1,5 +1,8 @@
 import type { Draft } from "immer"
+import { current } from "../../../../engine/draft/index.ts"
 import type { Kafka } from "../../config.ts"
+import { recordAffected, recordFailure } from "../../fault-history.ts"
+import type { LossCause } from "../../history.ts"
 import { replicaName } from "../../names.ts"
 import { logEnd, recoverWithoutTail } from "../../replica/log.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../../state.ts"
@@ -18,6 +21,7 @@ export function loseData(
   { brokers, partitions }: StoredMetadata,
   broker: BrokerId,
   damage: (replica: Draft<Replica>) => Draft<Replica> | null,
+  cause: LossCause = "disk",
 ): void {
   for (const partition of kafka.partitions) {
     const name = replicaName(broker, partition)
@@ -33,13 +37,17 @@ export function loseData(
     // If retention has deleted the last record, only an upper bound of its epoch is known.
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
     const values = kafka.behaviour.producer === "retries" && !kafka.isServed && replica.log.map((entry) => entry?.value)
+    const { topicId } = replica
+    const log = [...current(replica.log)]
     const after = damage(replica)
+    recordAffected(draft, { topicId, partition }, log, cause, (offset) => after === null || offset >= logEnd(after))
     if (values) recordLost(draft, values.slice(after ? logEnd(after) : 0))
     draft.replicas[name] = after
     const { atRisk, lostEpochs } = draft.history
     if (isInSync) atRisk[key] = Math.min(atRisk[key] ?? Number.POSITIVE_INFINITY, after ? logEnd(after) : 0)
     lostEpochs[`${broker}/${key}`] = Math.max(lostEpochs[`${broker}/${key}`] ?? -1, lastEpoch)
   }
+  recordFailure(kafka, draft, broker, "unclean")
   if (!draft.history.lossy.includes(broker)) draft.history.lossy.push(broker)
 }
 

@@ -2,6 +2,7 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
 import type { Kafka } from "../../config.ts"
+import { recordFailure } from "../../fault-history.ts"
 import { isUp } from "../../liveness.ts"
 import { brokerProcess, replicaName } from "../../names.ts"
 import { logEnd } from "../../replica/log.ts"
@@ -140,5 +141,6 @@ function removeFromIsr(
 ): void {
   const isr = draft.replicas[replicaName(leader, partition)]?.leadership?.isr ?? []
   const remaining = isr.filter((broker) => !followers.includes(broker))
+  for (const follower of followers) recordFailure(kafka, draft, follower, "other")
   kafka.storedIsr.change(kafka, draft, leader, partition, remaining)
 }

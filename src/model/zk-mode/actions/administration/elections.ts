@@ -1,4 +1,5 @@
 import type { Draft } from "immer"
+import { current } from "../../../../engine/draft/index.ts"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import {
@@ -6,6 +7,7 @@ import {
   offlineElection,
   preferredElection,
 } from "../../../broker/decisions/leader-election.ts"
+import { recordUncleanElection } from "../../../broker/fault-history.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { isEligible, replicasOf, viewForPartition } from "../../controller/context.ts"
@@ -14,6 +16,7 @@ import { startTask } from "../../controller/event-queue.ts"
 import type { StoredPartition, ZkController } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
 import type { ZkKafka } from "../../kafka.ts"
+import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
 import { idleController } from "./serving-controller.ts"
 
@@ -90,6 +93,10 @@ export function elect(
   if (typeof outcome === "string") return outcome
   const stored = controller.states[partition] as StoredPartition
   const next = stateInNewEpoch(kafka, controller, stored, outcome)
+  if (type === "unclean" && next.leader !== null) {
+    const { topicId = 0 } = metadataInZooKeeper(current(draft)).topics[topicOf(partition)] ?? {}
+    recordUncleanElection(kafka, draft, { topicId, partition }, { ...next, leader: next.leader })
+  }
   startTask(kafka, draft, broker, { kind: "writing", transitions: [{ partition, next, expected: stored.version }] })
   return "NONE"
 }

@@ -1,0 +1,111 @@
+// For the properties: records which faults have happened, and which records they have affected.
+//
+// The durability guarantee rests on these facts alone. So no function here reads the ISR, the ELR or the high watermark, with which a
+// faulty rule could earn its own exemption. A fact that no fault of a scenario can need is left out, because it would add states.
+import type { Draft } from "immer"
+import { sameData } from "../../engine/data.ts"
+import { current } from "../../engine/draft/index.ts"
+import { hasBudget } from "../budgets.ts"
+import type { Kafka } from "./config.ts"
+import type { AffectedRecord, LossCause } from "./history.ts"
+import { replicaName } from "./names.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica, TopicName } from "./state.ts"
+
+type Place = Pick<AffectedRecord, "topicId" | "partition">
+
+/** Identifies a record. A retry at the same offset is the same record. Markers and the states of coordinators all have the value 0. */
+export const recordKey = (
+  { topicId, partition }: Place,
+  offset: number,
+  { value, epoch }: { readonly value: number; readonly epoch?: number },
+): string => `${topicId}/${partition}/${offset}/${value}${value === 0 ? `/${epoch}` : ""}`
+
+const sortedWith = <T extends string | number>(list: readonly T[] = [], item: T): T[] =>
+  [...new Set([...list, item])].sort((a, b) => (a < b ? -1 : 1))
+
+/** Whether a run has spent one of these budgets on a record, or still can. */
+const mayAffectRecords = (state: DataPlane, budgets: readonly string[]): boolean =>
+  budgets.some((name) => hasBudget(state, name)) || state.history.affected !== undefined
+
+const mayLoseData = (state: DataPlane): boolean => mayAffectRecords(state, ["lostTails", "lostDisks", "secondBrokers"])
+
+/** Whether a leader can come to lack records although no disk has lost them. */
+export const mayReplaceLog = (state: DataPlane): boolean =>
+  mayAffectRecords(state, ["uncleanElections", "secondBrokers"])
+
+/** Records that a fault has affected the entries of a log for which `isAffected` holds. */
+export function recordAffected(
+  { history }: Draft<DataPlane>,
+  place: Place,
+  log: Replica["log"],
+  cause: LossCause,
+  isAffected: (offset: number) => boolean,
+): void {
+  for (const [offset, entry] of log.entries()) {
+    if (entry === null || !isAffected(offset)) continue
+    const { epoch, content } = entry
+    const key = recordKey(place, offset, entry)
+    history.affected ??= {}
+    const known = history.affected[key]
+    const causes = sortedWith(known?.causes, cause)
+    if (known) known.causes = causes
+    else
+      history.affected[key] = {
+        ...place,
+        offset,
+        causes,
+        ...(content && { written: { epoch, content, isMissed: false } }),
+      }
+  }
+}
+
+/** Records a failure of a KRaft broker. With ELR, only an unclean stop counts, because the broker stays eligible after any other. */
+export function recordFailure(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, how: "unclean" | "other"): void {
+  if (kafka.hasElr === undefined || !mayLoseData(draft) || (how === "other" && kafka.hasElr())) return
+  const { history } = draft
+  if (!history.failedBrokers?.includes(broker)) history.failedBrokers = sortedWith(history.failedBrokers, broker)
+}
+
+export function recordAlteredTopic(draft: Draft<DataPlane>, topic: TopicName): void {
+  if (mayLoseData(draft)) draft.history.alteredTopics = sortedWith(draft.history.alteredTopics, topic)
+}
+
+/** Records an unclean election that an administrator has requested, and the records that its winner lacks at this moment. */
+export function recordUncleanElection(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  place: Place,
+  { leader, leaderEpoch }: { readonly leader: BrokerId; readonly leaderEpoch: number },
+): void {
+  const logOf = (broker: BrokerId): Replica["log"] => {
+    const replica = draft.replicas[replicaName(broker, place.partition)]
+    return replica?.topicId === place.topicId ? current(replica.log) : []
+  }
+  const kept = logOf(leader)
+  for (const log of kafka.brokers.map(logOf))
+    recordAffected(draft, place, log, "uncleanElection", (offset) => !sameData(log[offset], kept[offset]))
+  const { history } = draft
+  history.uncleanEpochs = { ...history.uncleanEpochs, [`${place.topicId}/${place.partition}`]: leaderEpoch }
+}
+
+/** A leader may not know that an unclean election or a second process has replaced it. What it appends from `start` on is affected too. */
+export function recordLateAppend(
+  draft: Draft<DataPlane>,
+  partition: PartitionName,
+  leader: Replica,
+  start: number,
+): void {
+  const { topicId, leaderEpoch } = leader
+  const record = (cause: LossCause): void =>
+    recordAffected(draft, { topicId, partition }, current(leader.log), cause, (offset) => offset >= start)
+  if (leaderEpoch < (draft.history.uncleanEpochs?.[`${topicId}/${partition}`] ?? 0)) record("uncleanElection")
+  if (draft.newestReplicas !== undefined) record("secondBroker")
+}
+
+/** Records which affected entries of transactions a new leader lacks. Coordinators and producers act on their absence from now on. */
+export function recordMissedEntries({ history }: Draft<DataPlane>, partition: PartitionName, leader: Replica): void {
+  for (const { written, offset, ...place } of Object.values(history.affected ?? {})) {
+    const isOwn = place.partition === partition && place.topicId === leader.topicId
+    if (written && isOwn && leader.log[offset]?.epoch !== written.epoch) written.isMissed = true
+  }
+}

@@ -1,0 +1,75 @@
+// For the properties: records what a lost disk, or another list of members, has cost an ensemble.
+//
+// Such a fault costs nothing if a quorum of the disks still has each transaction and the latest epoch. Otherwise it exposes them. The harm
+// comes only when a leader acts on their absence. Quorums are counted as ZooKeeper does, whichever rules a scenario sets or replaces.
+import { current } from "../../engine/draft/index.ts"
+import { epochOf, type Zxid } from "./data/zxid.ts"
+import { hasDisjointQuorums, includesQuorum } from "./quorums.ts"
+import { holds } from "./servers.ts"
+import type { QuorumFaults, ZkServer, ZooKeeperDraft, ZooKeeperState } from "./state.ts"
+
+const noFaults = (): QuorumFaults => ({ lostDisks: [], exposed: [], lost: [], forgottenEpoch: 0, hasForked: false })
+
+const union = (a: readonly number[], b: readonly number[]): number[] => [...new Set([...a, ...b])].sort((x, y) => x - y)
+
+const isOnQuorum = ({ servers }: ZooKeeperState, has: (server: ZkServer) => boolean): boolean =>
+  includesQuorum(servers, "majority", (id) => has(servers[id] as ZkServer))
+
+const isSafe = (state: ZooKeeperState, zxid: Zxid): boolean => isOnQuorum(state, (server) => holds(server, zxid))
+
+function update({ history }: ZooKeeperDraft, change: (known: QuorumFaults) => Partial<QuorumFaults>): void {
+  const known = current(history.zkFaults) ?? noFaults()
+  Object.assign(history, { zkFaults: { ...known, ...change(known) } })
+}
+
+/** Exposes the transactions and the epoch of a disk, as far as no quorum has them now. */
+function expose(draft: ZooKeeperDraft, disk: ZkServer): void {
+  const { zkCompacted, zkCommitted } = draft.history
+  const had = [zkCompacted, ...zkCommitted, ...disk.log.map(({ zxid }) => zxid)].filter((zxid) => holds(disk, zxid))
+  const isRemembered = isOnQuorum(draft, ({ acceptedEpoch }) => acceptedEpoch >= disk.acceptedEpoch)
+  update(draft, ({ exposed, forgottenEpoch }) => ({
+    exposed: union(
+      exposed,
+      had.filter((zxid) => !isSafe(draft, zxid)),
+    ),
+    forgottenEpoch: Math.max(forgottenEpoch, isRemembered ? 0 : disk.acceptedEpoch),
+  }))
+}
+
+/** Call it once the server's disk is empty. `disk` is the server as it was. */
+export function recordLostDisk(draft: ZooKeeperDraft, id: number, disk: ZkServer): void {
+  expose(draft, disk)
+  update(draft, ({ lostDisks }) => ({ lostDisks: union(lostDisks, [id]) }))
+  recordLost(draft, (zxid) => Object.values(draft.servers).every((server) => !holds(server, zxid)))
+}
+
+/** With another list of members, the servers that have a transaction may be no quorum any more. */
+export function recordMemberChange(draft: ZooKeeperDraft): void {
+  for (const server of Object.values(draft.servers)) expose(draft, current(server))
+  if (hasDisjointQuorums(draft.servers)) update(draft, () => ({ hasForked: true }))
+}
+
+/** The exposed transactions that are committed, and for which `isLost` holds, are lost for good. */
+function recordLost(draft: ZooKeeperDraft, isLost: (zxid: Zxid) => boolean): void {
+  const { zkFaults, zkCompacted, zkCommitted } = draft.history
+  const lost =
+    zkFaults?.exposed.filter((zxid) => (zxid <= zkCompacted || zkCommitted.includes(zxid)) && isLost(zxid)) ?? []
+  if (lost.length > 0) update(draft, (known) => ({ lost: union(known.lost, lost), hasForked: true }))
+}
+
+/** Call it when a quorum has accepted a leader's epoch, before that leader synchronises any follower. */
+export function recordNewLeader(draft: ZooKeeperDraft, leader: ZkServer, epoch: number): void {
+  const { zkFaults } = draft.history
+  if (zkFaults === undefined) return
+  if (epoch <= zkFaults.forgottenEpoch) zkFaults.hasForked = true
+  recordLost(draft, (zxid) => !holds(leader, zxid) && !isSafe(draft, zxid))
+}
+
+/** A leader may count the acknowledgement of a lost disk, or of a server that has forgotten its promise to a later leader. */
+export function recordCommit(draft: ZooKeeperDraft, zxid: Zxid): void {
+  const { zkFaults, zkCommitted } = draft.history
+  zkCommitted.push(zxid)
+  if (zkFaults === undefined) return
+  if (epochOf(zxid) < zkFaults.forgottenEpoch) zkFaults.hasForked = true
+  recordLost(draft, (one) => one === zxid && !isSafe(draft, zxid))
+}

@@ -9,15 +9,15 @@ import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, WaitingProduce } from "../state.ts"
 import { findCommitAfterLoss } from "./after-loss.ts"
 import { ignoresMinInsyncReplicas } from "./leader.variants.ts"
-import { buildLeaderInput, hasMinIsr, maximalIsr } from "./leader-input.ts"
+import { buildLeaderInput, maximalIsr } from "./leader-input.ts"
 
 /**
  * A produce request with acks=all waits until the high watermark has passed its record. It succeeds only if the ISR still has
  * enough members (Partition.checkEnoughReplicasReachOffset).
  */
 function decideResponse(behaviour: BrokerBehaviour, input: AcknowledgeInput): AcknowledgeResult {
-  const { offset, highWatermark, isr, minInsyncReplicas } = input
-  if (offset >= highWatermark || !hasMinIsr(behaviour, isr, () => minInsyncReplicas)) return "wait"
+  const { offset, highWatermark, minInsyncReplicas } = input
+  if (offset >= highWatermark) return "wait"
   return ignoresMinInsyncReplicas(behaviour) || input.maximalIsr.length >= minInsyncReplicas ? "acknowledge" : "reject"
 }
 

@@ -71,7 +71,8 @@ export function replicaLogs<S extends DataPlane>(
     const input = { offset, ...buildLeaderInput(kafka, state, broker, partition) }
     const result = applyRule(kafka.replacedRules, "acknowledge", input, (given) => {
       const hasEnough = given.isr.length >= given.minInsyncReplicas || ignoresMinInsyncReplicas(kafka.behaviour)
-      return given.offset < given.highWatermark && hasEnough ? "acknowledge" : "wait"
+      if (given.offset >= given.highWatermark) return "wait"
+      return hasEnough ? "acknowledge" : "reject"
     })
     return result === "acknowledge"
   }

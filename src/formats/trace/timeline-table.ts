@@ -36,6 +36,9 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
   const rows = [timeline.start, ...summaries, timeline.end]
   const { shown, constant } = selectColumns(rows, timeline.subjects)
   const table = layout(lines, rows, shown, style)
+  const omitted = shown.filter((name) => !table.columns.includes(name))
+  const hidden = omitted.filter((name) => !isServer(name)).join(", ")
+  const footer = [constant && `Unchanged: ${constant}`, hidden && `No room for: ${hidden}`].filter(Boolean).join(". ")
   const hasLoop = timeline.loop.length > 0
   const isAboutHealing = timeline.isHealed || hasLoop
   const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>
@@ -49,9 +52,49 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
     ...part(healing, false),
     ...(hasLoop ? ["  These steps repeat forever:", ...part(timeline.loop, style.isBroken)] : []),
     ...(isAboutHealing && !hasLoop ? table.row("", describeEnding(style), timeline.end, style.isBroken) : []),
-    ...(constant === "" ? [] : wrapText(`Unchanged: ${constant}`, style.width, "  ").map(style.emphasis.faint)),
+    ...formatOtherServers(timeline, lines, rows, omitted.filter(isServer), style),
+    ...(footer === "" ? [] : wrapText(footer, style.width, "  ").map(style.emphasis.faint)),
   ]
 }
+
+/** Whether a column is that of a process, such as `server 5`. */
+const isServer = (column: string): boolean => / \d+$/.test(column)
+
+/** Further tables with the servers that did not fit beside the text. They have a row for each step that changes one. */
+function formatOtherServers(
+  { start }: TraceTimeline,
+  lines: readonly TimelineLine[],
+  rows: readonly Summary[],
+  servers: readonly string[],
+  { width, emphasis }: TimelineStyle,
+): readonly string[] {
+  const labelled = [
+    { label: "at the start", summary: start },
+    ...lines.filter(({ says }) => says !== "…").map(({ last, summary }) => ({ label: `after ${last}`, summary })),
+  ]
+  const labelWidth = "  at the start  ".length
+  const groups: string[][] = []
+  for (const server of servers) {
+    const group = groups.at(-1)
+    const needed = [...(group ?? []), server].reduce((sum, name) => sum + measureColumn(rows, name), labelWidth)
+    if (group === undefined || needed > width) groups.push([server])
+    else group.push(server)
+  }
+  return groups.flatMap((group) => {
+    const cells = (summary: Summary): string =>
+      group.map((name) => (summary[name] ?? "").padEnd(measureColumn(rows, name))).join("")
+    const row = (label: string, summary: Summary): string =>
+      `${`  ${label}`.padEnd(labelWidth)}${cells(summary)}`.trimEnd()
+    const changed = labelled.filter(
+      ({ summary }, index) => index === 0 || cells(summary) !== cells(labelled[index - 1]?.summary ?? {}),
+    )
+    const head = row("", Object.fromEntries(group.map((name) => [name, name])))
+    return [emphasis.faint(head), ...changed.map(({ label, summary }) => row(label, summary))]
+  })
+}
+
+const measureColumn = (rows: readonly Summary[], name: string): number =>
+  Math.max(name.length, ...rows.map((row) => (row[name] ?? "").length)) + 2
 
 /** Where the property is violated, and why. */
 export const formatWhereAndWhy = (
@@ -94,6 +137,7 @@ function selectColumns(
 }
 
 interface Table {
+  readonly columns: readonly string[]
   readonly head: readonly string[]
   readonly row: (number: string, says: string, summary: Summary, isBreaking: boolean) => readonly string[]
   readonly line: (line: TimelineLine, isBreaking: boolean) => readonly string[]
@@ -106,7 +150,7 @@ function layout(
   shown: readonly string[],
   { width, emphasis }: TimelineStyle,
 ): Table {
-  const widthOf = (name: string): number => Math.max(name.length, ...rows.map((row) => (row[name] ?? "").length)) + 2
+  const widthOf = (name: string): number => measureColumn(rows, name)
   const numbers = Math.max(...lines.map((line) => formatStepRange(line).length), 0) + 2
   const columns: string[] = []
   const wordy = Math.ceil(lines.reduce((sum, { says }) => sum + says.length, 0) / linesWanted)
@@ -133,6 +177,7 @@ function layout(
   const goesOn = (line: TimelineLine): boolean => lines[lines.indexOf(line) - 1]?.last === line.last
   const heads = Object.fromEntries(columns.map((name) => [name, name]))
   return {
+    columns,
     head: columns.length === 0 ? [] : row("", "", heads, false).map(emphasis.faint),
     row,
     line: (line, isBreaking) => row(goesOn(line) ? "" : formatStepRange(line), line.says, line.summary, isBreaking),

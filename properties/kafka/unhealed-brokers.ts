@@ -94,7 +94,10 @@ function findOutOfSyncReplica(state: KafkaClusterState, stored: CommittedPartiti
   const removed = isr.find((broker) => !replicaOf(state, stored, leader)?.replicas.includes(broker))
   if (removed !== undefined) return { what: "an ISR outside the replicas", partition, broker: removed, isr, replicas }
   const behind = replicas.find((broker) => up.includes(broker) && !isInSync(state, stored, leader, broker))
-  return behind === undefined ? null : { what: "a living replica out of sync", partition, broker: behind, leader, isr }
+  if (behind === undefined) return null
+  const hasCaughtUp = isInSync(state, { ...stored, isr: [behind] }, leader, behind)
+  const what = hasCaughtUp ? "a replica outside the ISR" : "a living replica out of sync"
+  return { what, partition, broker: behind, leader, isr }
 }
 
 /** The reassignment of a partition that is still running, as the location of a violation. */

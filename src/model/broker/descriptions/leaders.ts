@@ -70,6 +70,10 @@ function describeCommits(
       lacking.some((id) => leadership.pending?.isr.includes(id)),
       `commits ${records} without ${formatBrokerIds(lacking)}, although it has requested the ISR ${leadership.pending?.isr}`,
     ],
+    [
+      lacking.some((id) => leadership.isr.includes(id)),
+      `commits ${records} without ${formatBrokerIds(lacking)}, although its ISR is ${leadership.isr}`,
+    ],
     [lacking.length > 0, `commits ${records} without ${formatBrokerIds(lacking)}, which it does not count as in sync`],
     [behind.length > 0, `commits ${records}, counting a fetch of ${formatBrokerIds(behind)} from an earlier epoch`],
     [true, `commits ${records}`],

@@ -77,7 +77,7 @@ describe("a leader that requests a new ISR", () => {
     const lost = run(model, stored, ["CutLink", { ...link, inFlight: "dropped" }], ["HealLink", link])
     const rest = runUntil(model, lost, { healing: true })
     expect(pending(rest)).toEqual({ isr: [2, 1] })
-    expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 3 })
+    expect(clusterHeals.broken(rest)).toMatchObject({ what: "a replica outside the ISR", broker: 3 })
   })
 
   test("finds the controller that has been elected in the meantime", () => {
@@ -114,7 +114,7 @@ describe("a controller that has lost the response to its write", () => {
     const { model, rest } = again({})
     expect(pending(rest)).toEqual({ isr: [2, 1] })
     expect(leadersKnowTheirIsr.broken(rest)).toMatchObject({ leader: 2, known: [2, 1, 3], isr: [2, 1] })
-    expect(clusterHeals.broken(rest)).toMatchObject({ what: "a living replica out of sync", broker: 3 })
+    expect(clusterHeals.broken(rest)).toMatchObject({ what: "a replica outside the ISR", broker: 3 })
     const without1 = runUntil(model, run(model, rest, ["CrashBroker", { broker: 1 }]))
     expect(storedState(without1, "orders-0")).toMatchObject({ leader: 2, leaderEpoch: 1 })
     const healed = runUntil(model, without1, { healing: true })

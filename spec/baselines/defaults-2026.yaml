@@ -205,6 +205,7 @@
     diskReports: { was: ownStep, now: withControl }
     kraft.lastLeaderNoted: { was: whenLeaderless, now: whenLeaderless }
     kraft.elrOnNewDisk: { was: kept, now: kept }
+    kraft.observerPreVote: { was: refused, now: refused }
     kraft.lastOtherVoter: { was: unchecked, now: unchecked }
     kraft.endAtElection: { was: missed, now: missed }
     kraft.lastLeaderOnMinIsrChange: { was: kept, now: cleared }

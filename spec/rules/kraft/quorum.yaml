@@ -422,6 +422,24 @@
   choice: kraft.observerElection
   status: modelled
 
+- id: kraft.observer-pre-vote
+  says: >-
+    A controller that is not a voter in its own log has no fetch timeout, so it rejects pre-votes even after its leader is gone.
+  details: >-
+    The others may need its vote, because their logs have the record that adds it. Under `granted` it gives up a leader
+    from which it cannot fetch.
+  source:
+    repo: apache/kafka
+    commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
+    path: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java
+    lines: [3060, 3084]
+  also: [KIP-853, KIP-996]
+  reference: RQ11, RR11
+  choice: kraft.observerPreVote
+  unnoticed:
+    granted: This is the safer rule, and no release has it.
+  status: modelled
+
 - id: kraft.election-state
   says: >-
     A controller keeps its epoch, its vote and the leader on disk, and writes them before it acts on them.

@@ -25,7 +25,7 @@ export const withoutEffect = new Set([
   ...qualifyKeys("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
   ...qualifyKeys("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
   ...qualifyKeys("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
-  "kraft.addVoterAnswer",
+  ...qualifyKeys("kraft", "addVoterAnswer observerPreVote"),
   ...qualifyKeys("compaction", "partialIndex replicas gaps epochStarts deletedEpochs nextOffset emptyMarkers"),
   ...qualifyKeys(
     "kafka",

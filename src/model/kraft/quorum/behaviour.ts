@@ -82,6 +82,10 @@ export const quorumBehaviour = {
     { waits: "current", stands: "wrong" },
     "What a controller does if it is not a voter, has voted for a candidate, and learns of no leader. `waits`: it continues waiting. `stands`: it stands for election, where Kafka then stops it (KAFKA-17067). Only with `grain: voters`.",
   ),
+  observerPreVote: choice(
+    { refused: "current", granted: "unreleased" },
+    "How a controller that is not a voter in its own log responds to a pre-vote, once it cannot fetch from its leader any more. `granted`: as if it had no leader. `refused`: it rejects the pre-vote, because it has no fetch timeout, as in all releases since 4.0. Only with `grain: voters`.",
+  ),
   lateRemoval: choice(
     { leadsOn: "current", resigns: "unreleased" },
     "What a leader does if its own removal from the voters is committed after the request for it has timed out. `resigns`: it resigns. `leadsOn`: it continues leading, as in all releases. Only with `grain: voters`.",

@@ -16,7 +16,13 @@ interface Exchange {
 export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const voters: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
   const pairs: readonly Exchange[] = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to })))
-  const cites = ["kraft.vote", "kraft.pre-vote", "kraft.removed-voter", "kraft.observer-election"]
+  const cites = [
+    "kraft.vote",
+    "kraft.pre-vote",
+    "kraft.removed-voter",
+    "kraft.observer-election",
+    "kraft.observer-pre-vote",
+  ]
 
   const standForElection = action<KraftCluster, VoterChoice>("StandForElection", {
     kind: "protocol",

@@ -6,7 +6,7 @@ import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { becomeFollower, becomeLeader, changeVoter, enterEpoch } from "./leadership.ts"
 import { isElectionQuorum } from "./quorums.ts"
-import { skipsPreVote, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
+import { skipsPreVote, timesOutAsObserver, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
 import {
   controllerName,
   isAsUpToDate,
@@ -38,6 +38,7 @@ function decideVote(kraft: Kraft, input: KraftVoteInput): boolean {
 const hasUpToDateLog = (input: KraftVoteInput): boolean => isAsUpToDate(input.candidateLastRecord, input.lastRecord)
 
 function buildVoteInput(
+  kraft: Kraft,
   state: KraftQuorumState,
   voter: VoterId,
   candidate: VoterId,
@@ -55,14 +56,14 @@ function buildVoteInput(
     role,
     votedFor,
     leader,
-    hasFetchedFromLeader: role === "follower" && hasFetched,
+    hasFetchedFromLeader: role === "follower" && hasFetched && !timesOutAsObserver(kraft, state, voter),
     lastRecord: { epoch: own.epoch ?? 0, offset: own.offset },
     candidateLastRecord: { epoch: other.epoch ?? 0, offset: other.offset },
   }
 }
 
 const grants = (kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterId, isPreVote: boolean): boolean =>
-  applyRule(kraft.rules.replaced, "kraftVote", buildVoteInput(state, to, from, isPreVote), (given) =>
+  applyRule(kraft.rules.replaced, "kraftVote", buildVoteInput(kraft, state, to, from, isPreVote), (given) =>
     decideVote(kraft, given),
   )
 
@@ -70,7 +71,7 @@ const grants = (kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterI
 export function wouldSupport(kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterId): boolean {
   const { replaced } = kraft.rules
   if (!replaced?.kraftVote) return isAsUpToDate(lastVersionOf(state, from), lastVersionOf(state, to))
-  const now = buildVoteInput(state, to, from, true)
+  const now = buildVoteInput(kraft, state, to, from, true)
   const epoch = Math.max(now.epoch, voterIn(state, from).epoch)
   const preVote: KraftVoteInput = {
     ...now,

@@ -1,7 +1,7 @@
 import type { Kraft } from "../kraft.ts"
 import { committedVersion } from "../metadata-log.ts"
 import { listedKey, ownKey } from "./directories.ts"
-import type { KraftQuorumState, Voter, VoterId } from "./voters.ts"
+import { areConnected, type KraftQuorumState, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** A mutant: the first candidate that asks gets the vote, even if it lacks committed records. */
 export const votesForAnyLog = ({ rules }: Kraft): boolean => rules.votes === "forAnyLog"
@@ -27,4 +27,12 @@ export function standsUntilRemoved({ rules }: Kraft, state: KraftQuorumState, id
   if (rules.removedVoter !== "stands") return false
   const committed = committedVersion(state)
   return committed.voters?.includes(id) === true && listedKey(committed, id) === ownKey(state, id)
+}
+
+/** A fix that no release has: an observer gives up a leader from which it cannot fetch, as a voter does at its fetch timeout. */
+export function timesOutAsObserver({ rules }: Kraft, state: KraftQuorumState, id: VoterId): boolean {
+  if (votersOf(state, id).includes(id) || rules.observerPreVote !== "granted") return false
+  const { leader, epoch } = voterIn(state, id)
+  if (leader === null || !areConnected(state, id, leader)) return true
+  return voterIn(state, leader).role !== "leader" || voterIn(state, leader).epoch !== epoch
 }

@@ -30,6 +30,7 @@ import { skippedMarker } from "./skipped-marker.ts"
 import { staleElrIndex } from "./stale-elr-index.ts"
 import { staleOffset } from "./stale-offset.ts"
 import { tornTransaction } from "./torn-transaction.ts"
+import { unawareVoter } from "./unaware-voter.ts"
 import { unlistedPartition } from "./unlisted-partition.ts"
 import { unnoticedTruncation } from "./unnoticed-truncation.ts"
 
@@ -39,6 +40,7 @@ const findings: Readonly<Record<string, AnyFinding>> = {
   "missed-epoch": missedEpoch,
   "removed-replica": removedReplica,
   "removed-controller": removedController,
+  "unaware-voter": unawareVoter,
   "early-answer": earlyAnswer,
   "stale-elr-index": newLockOutFinding(staleElrIndex),
   "removed-last-leader": newLockOutFinding(removedLastLeader),

@@ -1,4 +1,4 @@
-import { type ApiDefinitions, array, bool, int8, int16, int32, string, structs, uuid } from "../fields.ts"
+import { type ApiDefinitions, array, bool, int8, int16, int32, string, structs, uint16, uuid } from "../fields.ts"
 import { error, text, timeoutMs } from "./common.ts"
 
 /** Requests that change settings, leaders and the quorum. */
@@ -79,6 +79,20 @@ export const adminApis = {
         }),
       }),
     },
+  },
+  AddRaftVoter: {
+    key: 80,
+    versions: [0, 1],
+    flexibleSince: 0,
+    request: {
+      clusterId: text,
+      timeoutMs,
+      voterId: int32,
+      voterDirectoryId: uuid,
+      listeners: structs({ name: string, host: string, port: uint16 }),
+      ackWhenCommitted: bool.since(1),
+    },
+    response: { throttleTimeMs: int32, ...error },
   },
   RemoveRaftVoter: {
     key: 81,

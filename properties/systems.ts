@@ -19,16 +19,20 @@ import { oneLogCluster, oneLogTransactions } from "../src/model/transactions/one
 import { oneLogSweep } from "../src/model/transactions/one-log/sweep.ts"
 import { transactionsAsOption } from "../src/model/transactions/replicated/config.ts"
 import { cluster, clusterConfig, clusterTransactions } from "../src/model/zk-mode/index.ts"
-import { zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
+import { type ZooKeeperConfig, zooKeeper, zooKeeperConfig } from "../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
 import { administrationProperties } from "./administration/index.ts"
 import { compactionSystem } from "./compaction/system.ts"
 import { exactlyOnceSystem } from "./exactly-once/system.ts"
+import { ensembleExemptions, exemptAfterFork, exemptAfterLostMajority } from "./exemptions/quorums.ts"
+import { recordExemptions } from "./exemptions/records.ts"
 import { groupProperties } from "./groups/index.ts"
+import { createLossJudge, withDurability } from "./kafka/durability.ts"
 import { createConditionalProperties } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"
 import { acks1Notices, createNotices } from "./kafka/lost-records.ts"
 import { kraftClusterProperties } from "./kraft/index.ts"
+import { majoritiesElectALeader } from "./kraft/quorum/durability.ts"
 import { consumerGroupPreconditions } from "./preconditions/consumer-groups.ts"
 import {
   clusterPreconditions,
@@ -46,11 +50,16 @@ import { replaceableClusterRules, replaceableKraftRules, replaceableZooKeeperRul
 import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
+import { writeLostWithDisk } from "./zookeeper/durability.ts"
 import { createZooKeeperProperties } from "./zookeeper/index.ts"
 import { notGuaranteed } from "./zookeeper/not-guaranteed.ts"
 
 const withAcks1 = <C extends { readonly kafka: { readonly acks: readonly string[] } }>(config: C): C =>
   config.kafka.acks.includes("1") ? { ...config, kafka: { ...config.kafka, remembersAcks1: true } } : config
+
+/** Only these faults add to the history, so other saved searches of an ensemble stay valid. */
+const hasQuorumFaults = (config: ZooKeeperConfig | undefined): boolean =>
+  Boolean(config?.budgets.serverDiskLosses || config?.budgets.memberChanges)
 
 const javaClients = "Clients are assumed to be correct, like Java's."
 
@@ -70,8 +79,9 @@ export const systems: readonly System[] = [
     newerFeatures,
     model: cluster,
     replaceableRules: replaceableClusterRules,
+    exemptions: { ...recordExemptions, serverDiskLosses: exemptAfterFork(["high-watermark-never-falls"]) },
     assumes: javaClients,
-    revision: () => 8,
+    revision: () => 9,
     notes: listTimingNotes,
     watched: withAcks1,
     watchedNotices: acks1Notices,
@@ -85,11 +95,11 @@ export const systems: readonly System[] = [
     ...splitByPreconditions(
       (config, rules) => [
         ...createZooKeeperProperties(config.zookeeper, rules),
-        ...kafkaProperties,
+        ...withDurability(config, kafkaProperties),
         ...createNotices(config),
         ...createConditionalProperties(config, (probing) => cluster(probing, rules)),
         ...administrationProperties,
-        ...transactionsOnReplicas(clusterTransactions(config, rules)),
+        ...transactionsOnReplicas(clusterTransactions(config, rules), createLossJudge(config)),
       ],
       clusterPreconditions,
     ),
@@ -108,9 +118,10 @@ export const systems: readonly System[] = [
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
     replaceableRules: replaceableKraftRules,
+    exemptions: { ...recordExemptions, controllerDiskLosses: exemptAfterLostMajority },
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
-    revision: () => 8,
+    revision: () => 9,
     quorum: planQuorumSearch,
     notes: listTimingNotes,
     watched: withAcks1,
@@ -125,8 +136,9 @@ export const systems: readonly System[] = [
     ...splitByPreconditions(
       (config, rules) => [
         ...kraftClusterProperties(config),
+        ...(config.kraft.grain === "voters" ? [majoritiesElectALeader] : []),
         ...createConditionalProperties(config, (probing) => kraftCluster(probing, rules)),
-        ...transactionsOnReplicas(kraftTransactions(config, rules)),
+        ...transactionsOnReplicas(kraftTransactions(config, rules), createLossJudge(config)),
       ],
       kraftPreconditions,
     ),
@@ -140,7 +152,10 @@ export const systems: readonly System[] = [
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
     replaceableRules: replaceableZooKeeperRules,
-    revision: (config) => (config?.zookeeper.grain === "server" ? 4 : config?.zookeeper.grain === "zab" ? 1 : 0),
+    exemptions: ensembleExemptions,
+    revision: (config) =>
+      (config?.zookeeper.grain === "server" ? 4 : config?.zookeeper.grain === "zab" ? 1 : 0) +
+      (hasQuorumFaults(config) ? 1 : 0),
     storedTraces: ensembleFitting,
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
     // Elections in one step leave room for several leaders in a row.
@@ -149,7 +164,7 @@ export const systems: readonly System[] = [
         ? { work: { timeouts: 2 }, about: "with timeouts, and elections in one step" }
         : undefined,
     ...splitByPreconditions(
-      ({ zookeeper }, rules) => [...createZooKeeperProperties(zookeeper, rules), ...notGuaranteed],
+      ({ zookeeper }, rules) => [...createZooKeeperProperties(zookeeper, rules), ...notGuaranteed, writeLostWithDisk],
       zooKeeperPreconditions,
     ),
   }),

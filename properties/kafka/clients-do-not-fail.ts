@@ -1,5 +1,5 @@
 import { type Always, always } from "../../src/engine/index.ts"
-import type { KafkaClusterState } from "./stored-partitions.ts"
+import { hasLostMetadata, type KafkaClusterState } from "./stored-partitions.ts"
 
 /** Kafka allows a client to report errors to its application, so this property is checked only on request. */
 export const clientsDoNotFail: Always<KafkaClusterState> = always({
@@ -15,3 +15,16 @@ export const clientsDoNotFail: Always<KafkaClusterState> = always({
     return null
   },
 })
+
+/** Whether a send has failed in a partition where a fault has cost a record, and with it the sequence number of its producer. */
+export function failsAfterLoss(state: KafkaClusterState): boolean {
+  const failures = Object.values(state.clients).flatMap(({ failure }) => failure ?? [])
+  if (failures.length === 0) return false
+  const affected = Object.values(state.history.affected ?? {})
+  return (
+    hasLostMetadata(state) ||
+    failures.every(
+      ({ partition, error }) => error !== "NullPointerException" && affected.some((one) => one.partition === partition),
+    )
+  )
+}

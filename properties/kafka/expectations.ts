@@ -2,6 +2,7 @@ import type { Model, Property } from "../../src/engine/index.ts"
 import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
 import { clientsDoNotFail } from "./clients-do-not-fail.ts"
 import { consumersSkipNothing } from "./consumers-skip-nothing.ts"
+import { acknowledgedRecordsAreDurable } from "./durability.ts"
 import { leadersKnowMinInsyncReplicas } from "./leaders-know-min-insync-replicas.ts"
 import { orderlyStopsHandOver } from "./orderly-stops-hand-over.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
@@ -22,6 +23,7 @@ export const createConditionalProperties = <C extends AnyClusterConfig, S extend
   config: C,
   model: (config: C) => Model<S>,
 ): readonly Property<S>[] => [
+  acknowledgedRecordsAreDurable(config),
   ...propertiesWhileFaultsStay(config.kafka, (consumer) => model(withProbeClients(config, consumer))),
   consumersSkipNothing,
   recordsKeepTheirOrder,

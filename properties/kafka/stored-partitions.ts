@@ -11,6 +11,7 @@ import {
 import { type KraftCluster, metadataInLog } from "../../src/model/kraft/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { metadataInZooKeeper } from "../../src/model/zk-mode/index.ts"
+import { hasForked } from "../zookeeper/committed.ts"
 
 export type { CommittedPartition } from "../../src/model/broker/index.ts"
 
@@ -23,6 +24,9 @@ export const isKraft = (state: KafkaClusterState): state is KraftCluster => "met
 /** The committed metadata: the brokers that may lead, the topics, and each partition's leader, epoch, replicas and ISR. */
 export const storedMetadata = (state: KafkaClusterState): StoredMetadata =>
   isKraft(state) ? metadataInLog(state) : metadataInZooKeeper(state)
+
+/** Whether lost disks have made ZooKeeper lose or fork its history. Leader epochs and topic ids can repeat from then on. */
+export const hasLostMetadata = (state: KafkaClusterState): boolean => !isKraft(state) && hasForked(state)
 
 /** Whether a step has certainly left the metadata as it was. This is quick to tell. */
 export const hasSameMetadata = (before: KafkaClusterState, after: KafkaClusterState): boolean =>

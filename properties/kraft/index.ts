@@ -1,5 +1,6 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { KraftCluster, KraftClusterConfig } from "../../src/model/kraft/index.ts"
+import { withDurability } from "../kafka/durability.ts"
 import { brokerProperties } from "../kafka/index.ts"
 import { createNotices } from "../kafka/lost-records.ts"
 import { answeredIsCommitted } from "./answered-is-committed.ts"
@@ -25,7 +26,7 @@ export const kraftClusterProperties = (config: KraftClusterConfig): readonly Pro
   brokersWaitForNoLaterMetadata,
   registrationsLast,
   ...clusterHealsParts,
-  ...brokerProperties,
+  ...withDurability<KraftCluster>(config, brokerProperties),
   ...quorumProperties(config.kraft.grain),
   ...kraftGoals,
   ...createNotices(config),

@@ -42,6 +42,18 @@ export const kraftClusterMutants: readonly PropertyMutant[] = [
     set: { "kraft.elrOnMinIsrChange": "kept" },
   },
   {
+    property: "acknowledged-records-are-durable",
+    system: "kraft",
+    wrong: "a broker that has lost its unflushed records stays eligible",
+    config: smallConfig(
+      2,
+      2,
+      { records: 1, controlledShutdowns: 1, brokerCrashes: 1, lostTails: 1 },
+      { prompt: ["clients", "control", "fetches", "checkpoints"] },
+    ),
+    set: { "kraft.uncleanStop": "unnoticed" },
+  },
+  {
     property: "eligible-replicas-are-apart",
     system: "kraft",
     wrong: "a replica that a reassignment removes stays eligible",

@@ -54,6 +54,13 @@ export const kraftQuorumMutants: readonly PropertyMutant[] = [
     set: { "kraft.votes": "forAnyLog" },
   },
   {
+    property: "committed-metadata-is-durable",
+    system: "kraft",
+    wrong: "the only voter commits a record before it is on disk",
+    config: quorum({ controllers: 1 }, { controllerCrashes: 1, controllerTailLosses: 1, topicsDeleted: 1 }),
+    set: { "kraft.soleVoterFlush": "afterCommit" },
+  },
+  {
     property: "quorum-epochs-never-fall",
     system: "kraft",
     wrong: "a controller forgets its epoch when it restarts",

@@ -37,6 +37,13 @@ export const zooKeeperMutants: readonly PropertyMutant[] = [
     set: { "zookeeper.flush": "afterAck" },
   },
   {
+    property: "acknowledged-writes-are-durable",
+    system: "zookeeper",
+    wrong: "one of two servers commits a write, and the other one is elected",
+    config: ensemble({ serverCrashes: 1, cuts: 1, writes: 1 }, { servers: 2, attachedTo: 2 }),
+    set: { "zookeeper.writeQuorum": "half", "zookeeper.electionQuorum": "half" },
+  },
+  {
     property: "servers-agree",
     system: "zookeeper",
     wrong: "two of four servers elect a leader, and two commit a write",

@@ -1,4 +1,5 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
+import { failsAfterLoss } from "../kafka/clients-do-not-fail.ts"
 import { keepsController, keepsLeaders, keepsWriting, linksHeal, outages, writesAgain } from "./availability.ts"
 import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import type { Preconditions } from "./precondition.ts"
@@ -48,17 +49,26 @@ export const kafkaPropertyPreconditions: Preconditions<AnyClusterConfig> = {
     "an idempotent producer",
     ({ kafka }) => kafka.producer === "idempotent",
   ),
-  "clients-do-not-fail": clusterPrecondition(
-    "a client; if its producer is idempotent, no pipelining and no fault that loses records",
-    (cluster) =>
-      cluster.kafka.clients > 0 &&
-      !(cluster.kafka.producer === "idempotent" && (isPipelined(cluster) || forgetsRecords(cluster))),
+  "clients-do-not-fail": {
+    ...clusterPrecondition(
+      "a client; if its producer is idempotent, no pipelining and no fault that loses records",
+      (cluster) =>
+        cluster.kafka.clients > 0 &&
+        !(cluster.kafka.producer === "idempotent" && (isPipelined(cluster) || forgetsRecords(cluster))),
+    ),
+    isExempt: failsAfterLoss,
+  },
+  "acknowledged-records-are-durable": clusterPrecondition(
+    "topics that allow no unclean election by their settings",
+    ({ kafka }) =>
+      kafka.uncleanElection === "off" && !("altersUncleanElection" in kafka && kafka.altersUncleanElection),
   ),
 }
 
 /** With KRaft a network partition can stay forever (`cutLinks`). A process behind it does not recover. */
 export const recoveryPreconditions: Preconditions<AnyClusterConfig> = {
   "metadata-spreads": healingLinks,
+  "majorities-elect-a-leader": clusterPrecondition("to be named, because metadata-spreads checks more", () => false),
   "brokers-register": healingLinks,
   "partitions-get-leaders": healingLinks,
   "replicas-catch-up": healingLinks,

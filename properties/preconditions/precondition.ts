@@ -1,4 +1,5 @@
-import type { Property } from "../../src/engine/index.ts"
+import { budgetLeft, type Property, unless } from "../../src/engine/index.ts"
+import { type SitesConfig, siteBudgets, withSiteBudgets } from "../../src/model/network/sites.ts"
 import type { Rules } from "../../src/model/rules.ts"
 
 /** A property or goal is checked by default only if the configuration meets this condition. */
@@ -6,6 +7,8 @@ export interface Precondition<Config> {
   /** Completes "It needs …". */
   readonly description: string
   isMet(config: Config): boolean
+  /** Where only the budgets rule a property out: the runs that skip it. By default those whose own faults do not meet the condition. */
+  isExempt?(state: never): boolean
 }
 
 /** Preconditions by the name of their property. A property without one is checked in every configuration. */
@@ -19,11 +22,15 @@ export const definePrecondition = <Config>(
 interface SplitProperties<Config, S> {
   properties(config: Config, rules?: Rules): readonly Property<S>[]
   unpromised(config: Config, rules?: Rules): readonly Property<S>[]
+  conditional(config: Config, rules?: Rules): readonly Property<S>[]
   needOf(property: string): string | undefined
 }
 
-/** Divides the properties of a system: `check` includes those whose precondition is met, and the others only on request. */
-export function splitByPreconditions<Config, S extends object>(
+/**
+ * Divides the properties of a system. `check` includes those whose precondition is met. If it is met only with smaller budgets, `check`
+ * includes the property in the runs that stay within such budgets. The others are checked only on request.
+ */
+export function splitByPreconditions<Config extends Budgeted, S extends object>(
   all: (config: Config, rules: Rules) => readonly Property<S>[],
   preconditions: Preconditions<Config>,
 ): SplitProperties<Config, S> {
@@ -32,9 +39,70 @@ export function splitByPreconditions<Config, S extends object>(
     const config = { ...given }
     return all(given, rules).filter(({ name }) => (preconditions[name]?.isMet(config) ?? true) === isMet)
   }
+  function conditional(config: Config, rules?: Rules): readonly Property<S>[] {
+    const ruledOut = select(false, config, rules).filter(({ kind }) => kind !== "sometimes")
+    const possible = new Set<string>()
+    for (const smaller of listSmallestConfigs(config))
+      for (const { name } of ruledOut)
+        if (!possible.has(name) && preconditions[name]?.isMet(smaller)) possible.add(name)
+    return ruledOut
+      .filter(({ name }) => possible.has(name))
+      .map((property) => {
+        const { isMet, isExempt = exceedsCondition(config, isMet) } = preconditions[
+          property.name
+        ] as Precondition<Config>
+        return { ...unless(property, isExempt as (state: S) => boolean), isConditional: true }
+      })
+  }
   return {
+    conditional,
     properties: (config, rules) => select(true, config, rules),
     unpromised: (config, rules) => select(false, config, rules),
     needOf: (name) => preconditions[name]?.description,
   }
 }
+
+interface Budgeted {
+  readonly budgets: Readonly<Record<string, number | undefined>>
+  readonly sites?: SitesConfig
+}
+
+/** All budgets of a configuration that are above 0, by their names in a state. */
+const listBudgets = ({ budgets, sites }: Budgeted): readonly (readonly [string, number])[] =>
+  Object.entries({ ...budgets, ...siteBudgets(sites) }).flatMap(([name, most = 0]) =>
+    most > 0 ? [[name, most] as const] : [],
+  )
+
+const withBudgets = <Config extends Budgeted>(config: Config, given: Readonly<Record<string, number>>): Config => ({
+  ...config,
+  budgets: Object.fromEntries(Object.keys(config.budgets).map((name) => [name, given[name] ?? 0])),
+  ...(config.sites && { sites: withSiteBudgets(config.sites, given) }),
+})
+
+/** The requests that some property needs, although it does not hold with every fault. */
+const enablingBudgets = ["reads", "configsAltered", "reassignments"]
+
+/** The configuration without any fault or request, and with each of those requests alone. */
+function listSmallestConfigs<Config extends Budgeted>(config: Config): readonly Config[] {
+  const singles = enablingBudgets.filter((name) => config.budgets[name]).map((name) => ({ [name]: 1 }))
+  return [{}, ...singles].map((budgets) => withBudgets(config, budgets))
+}
+
+/** Whether a run has spent more than a condition allows. Otherwise it is also a run of a configuration that meets the condition. */
+function exceedsCondition<Config extends Budgeted>(
+  config: Config,
+  isMet: (config: Config) => boolean,
+): (state: object) => boolean {
+  const budgets = listBudgets(config)
+  const known = new Map<string, boolean>()
+  return (state) => {
+    const spent = budgets.map(([name, most]) => [name, most - budgetLeft(state, name)] as const)
+    const key = spent.map(([, times]) => times).join()
+    const isExceeded = known.get(key) ?? !isMet(withBudgets(config, Object.fromEntries(spent)))
+    if (known.size < spendingsKeptMax) known.set(key, isExceeded)
+    return isExceeded
+  }
+}
+
+/** An exhaustive search has few combinations of spent budgets. Random runs can have a new one in each run. */
+const spendingsKeptMax = 4_096

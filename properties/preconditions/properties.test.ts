@@ -51,9 +51,9 @@ test.each([
   }
 })
 
-test("with links that stay cut, cluster-heals is not guaranteed, and its name still selects all parts", () => {
+test("with links that stay cut, cluster-heals is guaranteed only in runs without a cut, and its name still selects all parts", () => {
   const { properties, allProperties } = scenarioWith("kraft", { cutLinks: "stay", start: "cold", budgets: { cuts: 1 } })
   const parts = propertiesNamed(allProperties, ["cluster-heals"]).map(({ name }) => name)
   expect(parts).toContain("metadata-spreads")
-  expect(properties.filter(({ name }) => parts.includes(name))).toEqual([])
+  expect(properties.filter(({ name, isConditional }) => parts.includes(name) && !isConditional)).toEqual([])
 })

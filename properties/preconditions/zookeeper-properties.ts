@@ -8,6 +8,9 @@ const clientBudgets = [
 
 /** When ZooKeeper guarantees its conditional properties. */
 export const zooKeeperPropertyPreconditions: Preconditions<EnsembleConfig> = {
+  "a-lost-disk-costs-an-acknowledged-write": ensemblePrecondition("budgets.serverDiskLosses", ({ has }) =>
+    has("serverDiskLosses"),
+  ),
   "one-client-holds-the-lock": ensemblePrecondition("budgets.locks", ({ has }) => has("locks")),
   // With `grain: server` a transaction counts as committed once a quorum has logged it, before its leader knows that.
   "syncs-are-fresh": ensemblePrecondition(

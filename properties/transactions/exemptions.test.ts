@@ -38,18 +38,30 @@ test.each([
   expect(property.broken(after(other))).toEqual({ producer: 1, error })
 })
 
+const visibleAborted = ["only-committed-is-visible"]
+
 test.each([
-  ["1/orders-0", []],
-  ["2/payments-0", ["only-committed-is-visible"]],
-  ["3/__transaction_state-0", []],
-])("after a loss in %s, a visible record of an aborted transaction in orders-0 violates %j", (lost, violated) => {
-  const run = new ReplicatedRun("kraft").do("BeginTransaction", { partitions: ["orders-0"], result: "commit" }).settle()
-  run.state = applyEffect(run.state, ({ history }) => {
-    history.atRisk[lost] = 0
-    Object.assign(history.begun[1] ?? {}, { called: "abort" })
-  })
-  expect(run.broken()).toEqual(violated)
-})
+  [1, "orders-0", "app", true, []],
+  [1, "orders-0", "app", false, visibleAborted],
+  [2, "payments-0", "app", true, visibleAborted],
+  [3, "__transaction_state-0", "app", true, []],
+  [3, "__transaction_state-0", "app", false, visibleAborted],
+  [3, "__transaction_state-0", "other", true, visibleAborted],
+])(
+  "if topic %i has lost an entry of %s for the id %s (a leader lacked it: %s), a visible aborted record of app in orders-0 violates %j",
+  (topicId, partition, id, isMissed, violated) => {
+    const run = new ReplicatedRun("cluster")
+      .do("BeginTransaction", { partitions: ["orders-0"], result: "commit" })
+      .settle()
+    run.state = applyEffect(run.state, ({ history }) => {
+      const written = { epoch: 0, content: { kind: "state", id, state: null }, isMissed }
+      history.affected = { entry: { topicId, partition, offset: 0, causes: ["disk"], written } }
+      history.atRisk[`${topicId}/${partition}`] = 0
+      Object.assign(history.begun[1] ?? {}, { called: "abort" })
+    })
+    expect(run.broken()).toEqual(violated)
+  },
+)
 
 test("a deleted topic does not exempt the coordinator", () => {
   const run = new ReplicatedRun("kraft", { budgets: { topicsDeleted: 1 } }).do("DeleteTopic")

@@ -30,8 +30,16 @@ export interface SessionView {
   readonly ephemerals: readonly string[]
 }
 
-/** Each controller or server with its vote. With `kraft.grain: log` the list is empty, because the quorum is one process. */
+/** Each controller or server with its vote. Throws with `kraft.grain: log`, where the quorum is one process and has no elections. */
 export function votesOf(state: KraftCluster | ZooKeeperState): readonly VoteView[] {
+  if ("metadataLog" in state && Object.keys(state.quorum).length === 0)
+    throw Object.assign(
+      new QuorateError(
+        "USAGE",
+        "votesOf has nothing to read, because this cluster has no elections. Set kraft.grain to raft or voters",
+      ),
+      { needsQuorum: true },
+    )
   if ("metadataLog" in state)
     return Object.entries(state.quorum).map(([id, { isUp, epoch, role, votedFor }]) => ({
       id: Number(id),

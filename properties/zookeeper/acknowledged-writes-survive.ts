@@ -1,6 +1,6 @@
 import type { Where } from "../../src/engine/index.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
-import { epochOf, includesQuorum, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { epochOf, includesQuorum, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 import { hasOrWrites, leavesCommitsUnchanged, listNewlyCommitted } from "./committed.ts"
 
 /**
@@ -30,14 +30,18 @@ export const acknowledgedWritesSurvive = alwaysNext<ZooKeeperState>({
 export const writesSurviveWithAnyQuorum: typeof acknowledgedWritesSurvive = {
   ...acknowledgedWritesSurvive,
   says: "Every later leader has every acknowledged write",
-  broken: findLeaderWithoutWrite,
+  broken: (before, after) => findLeaderWithoutWrite(before, after),
 }
 
-function findLeaderWithoutWrite(before: ZooKeeperState, after: ZooKeeperState): Where | null {
+export function findLeaderWithoutWrite(
+  before: ZooKeeperState,
+  after: ZooKeeperState,
+  isExempt: (zxid: Zxid) => boolean = () => false,
+): Where | null {
   for (const [id, server] of Object.entries(after.servers)) {
     if (!server.up || !leads(before, after, Number(id))) continue
     for (const zxid of [after.history.zkCompacted, ...after.history.zkCommitted])
-      if (epochOf(zxid) <= server.currentEpoch && !hasOrWrites(after, Number(id), server, zxid))
+      if (epochOf(zxid) <= server.currentEpoch && !hasOrWrites(after, Number(id), server, zxid) && !isExempt(zxid))
         return { what: "a leader is without it", leader: Number(id), zxid }
   }
   return null

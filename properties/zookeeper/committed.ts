@@ -26,3 +26,6 @@ export const leavesCommitsUnchanged = (before: ZooKeeperState, after: ZooKeeperS
  */
 export const hasOrWrites = ({ peers }: ZooKeeperState, id: number, server: ZkServer, zxid: Zxid): boolean =>
   holds(server, zxid) || (peers[id]?.logQueue.some((txn) => txn.zxid === zxid) ?? false)
+
+/** Whether lost disks or differing lists of members have cost the ensemble a committed write, an epoch or its single quorum. */
+export const hasForked = ({ history }: ZooKeeperState): boolean => history.zkFaults?.hasForked === true

@@ -6,6 +6,7 @@ import { acknowledgedWritesSurvive, writesSurviveWithAnyQuorum } from "./acknowl
 import { appliedTransactionsAreLogged } from "./applied-transactions-are-logged.ts"
 import { clientsNeverGoBack } from "./clients-never-go-back.ts"
 import { acknowledgedEpochsAreStored, epochsArePromisedOnce, epochsBeginWithAMajority } from "./discovery.ts"
+import { acknowledgedWritesAreDurable } from "./durability.ts"
 import { ephemeralsHaveASession } from "./ephemerals-have-a-session.ts"
 import { followersHaveTheirLeadersHistory } from "./followers-have-their-leaders-history.ts"
 import { followersServeWhatIsDecided } from "./followers-serve-what-is-decided.ts"
@@ -39,6 +40,7 @@ export const zooKeeperProperties: readonly Property<ZooKeeperState>[] = [
   leadersAreJoinedWhenHeard,
   votesOnlyImprove,
   acknowledgedWritesSurvive,
+  acknowledgedWritesAreDurable,
   serversAgree,
   proposedEpochsAreNew,
   messagesAreLegal,

@@ -109,17 +109,11 @@ knownDefects:
   - ZOOKEEPER-1653
   - ZOOKEEPER-4837
 
-# Faults that Kafka and ZooKeeper are not built to survive, and the properties that they may violate.
+# Faults that Kafka and ZooKeeper are not built to survive. Only what they have cost is exempt: see docs/reference/guarantees.md.
 allowedLosses:
-  # A replica that lacks the latest records becomes the leader.
-  uncleanElections: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
-    consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
-  # A process without any records takes the id of the last in-sync replica.
-  secondBrokers: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
-    consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
-  # Committed metadata can be lost, so epochs and topic ids can repeat. Only the rules within one process still hold.
-  serverDiskLosses: [all, except leaders-are-voted-for, except leaders-are-joined-when-heard, except votes-only-improve,
-    except proposed-epochs-are-new, except high-watermark-never-falls]
+  uncleanElections: [affected]       # the records that the winner lacks
+  secondBrokers: [affected]          # the records of the process that is replaced
+  serverDiskLosses: [affected]       # what rests on the metadata, once ZooKeeper has lost some
 
 run:
   runs: 920

@@ -60,22 +60,12 @@ knownDefects:
   - ZOOKEEPER-4837
   - ZOOKEEPER-4882
 
-# Faults that ZooKeeper is not built to survive, and the properties that they may violate.
+# Faults that ZooKeeper is not built to survive. Only what they have cost is exempt: see docs/reference/guarantees.md.
 allowedLosses:
-  # A client learns too late that its session has expired.
-  sessionExpiries: [one-client-holds-the-lock]
-  cuts: [one-client-holds-the-lock]
-  # After these, two quorums need not have a server in common that remembers its votes and its log.
-  # The rules by which each server votes and accepts epochs still hold after a disk loss.
-  serverDiskLosses: [no-split-brain-in-zookeeper, acknowledged-writes-survive, servers-agree, messages-are-legal,
-    followers-serve-what-is-decided, followers-have-their-leaders-history, applied-transactions-are-logged,
-    remembered-transactions-have-no-gaps, servers-start-from-their-disks, sequential-names-are-new, writes-keep-their-order,
-    clients-never-go-back, ephemerals-have-a-session, watches-fire-once-and-first, proposals-are-settled, trees-converge,
-    syncs-are-fresh, up-to-date-servers-take-every-client, majorities-have-a-leader, one-client-holds-the-lock]
-  # Two leaders can commit different histories. Each server still keeps its own tree and each session's order intact.
-  memberChanges: [no-split-brain-in-zookeeper, acknowledged-writes-survive, servers-agree, followers-serve-what-is-decided,
-    applied-transactions-are-logged, watches-fire-once-and-first, trees-converge, syncs-are-fresh,
-    up-to-date-servers-take-every-client, majorities-have-a-leader, one-client-holds-the-lock]
+  sessionExpiries: [affected]    # the lock of a client that does not know yet that its session has expired
+  cuts: [affected]               # the same
+  serverDiskLosses: [affected]   # a single history, once a write or an epoch on less than a majority is lost
+  memberChanges: [affected]      # the same, or once two quorums need not have a server in common
 
 run:
   runs: 2000

@@ -37,8 +37,6 @@ properties: all
 knownDefects: all
 
 allowedLosses:
-  # A process without any records takes the id of the last in-sync replica.
-  secondBrokers: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
-    consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
+  secondBrokers: [affected]   # the records of the process that is replaced
 
 run: { engine: random, runs: 500, depth: 200, seed: 1 }

@@ -98,6 +98,7 @@ knownDefects:
   - forgotten-batch
   - skipped-truncation
   - removed-controller
+  - unaware-voter
   - unflushed-commit
   - lingering-leader
   - unchecked-leader
@@ -115,16 +116,11 @@ knownDefects:
   - stale-offset
   - KAFKA-20734
 
-# Faults that Kafka is not built to survive, and the properties that they may violate.
+# Faults that Kafka is not built to survive. Only what they have cost is exempt: see docs/reference/guarantees.md.
 allowedLosses:
-  # A replica that lacks the latest records becomes the leader.
-  uncleanElections: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
-    eligible-replicas-are-complete, consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
-  # A process without any records takes the id of the last in-sync replica.
-  secondBrokers: [acknowledged-records-survive, in-sync-replicas-hold-acknowledged-records,
-    eligible-replicas-are-complete, consumers-read-what-stays, latest-offsets-never-fall, replicas-agree]
-  # A majority of the voters can be gone for good.
-  controllerDiskLosses: [cluster-heals, bootstrap-answers-agree, partitions-come-back, leaders-know-their-isr]
+  uncleanElections: [affected]       # the records that the winner lacks
+  secondBrokers: [affected]          # the records of the process that is replaced
+  controllerDiskLosses: [affected]   # recovery, once a majority of the voters is gone
 
 run:
   runs: 1130

@@ -8,7 +8,8 @@ import type { RunsTask, SearchTask, SystemReference } from "../commands/check/th
 import { joinRuns, joinSearch, noDeadlockIn } from "../engine/index.ts"
 import { withAllowedLosses } from "../formats/spec/allowed-losses.ts"
 import { extendSystem } from "../formats/spec/extension.ts"
-import { propertiesByName, type System } from "../formats/spec/system.ts"
+import { withConditionalForms } from "../formats/spec/property-names.ts"
+import type { System } from "../formats/spec/system.ts"
 import { invariant, QuorateError } from "../support/errors.ts"
 import { loadModule } from "./input/module.ts"
 import * as heap from "./process/heap.ts"
@@ -37,9 +38,9 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
   }
   const { config } = task
   const model = system.model("runs" in task && task.isWatched ? system.watched?.(config) : config)
-  const allProperties = [...propertiesByName(system, config), noDeadlockIn(model)]
+  const allProperties = [...withConditionalForms(system, config, task.conditional ?? []), noDeadlockIn(model)]
   const named = task.properties.flatMap((wanted) => allProperties.filter(({ name }) => name === wanted))
-  const properties = withAllowedLosses(model, named, task.allowedLosses ?? {})
+  const properties = withAllowedLosses(system, model, named, task.allowedLosses ?? {})
   if ("runs" in task) {
     const judged = task.goal === undefined ? properties : [negateGoal({ system, allProperties }, task.goal)]
     joinRuns(model, judged, task.runs, (tally) => task.tallies.postMessage(tally))

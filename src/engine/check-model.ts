@@ -14,6 +14,7 @@ const keysOfProperties = [
   "says",
   "individual",
   "cites",
+  "isConditional",
   "parts",
   "broken",
   "reached",

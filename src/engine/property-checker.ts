@@ -31,6 +31,8 @@ export interface PropertyChecker<S> {
 export interface HealingCheck<S> extends HealingMode {
   /** The first `afterHealing` property that the last state violates. */
   ofSettled(state: S): ViolatedProperty | null
+  /** The same between the events of a run. Conditional properties apply at the start of every run, so they would cost most there. */
+  ofResting(state: S): ViolatedProperty | null
 }
 
 /** Checks properties in their order. So if a step breaks two at once, the first one is always reported. */
@@ -61,7 +63,9 @@ function createHealingChecks<S>(properties: readonly Property<S>[]): readonly He
   return [{}, { faultsStay: true } as const].flatMap((ending) => {
     const judged = settled.filter(({ faultsStay }) => faultsStay === ending.faultsStay)
     const ofSettled = (state: S) => findFirstViolated(judged, (property) => property.broken(state))
-    return judged.length === 0 ? [] : [{ ...ending, ofSettled }]
+    const unconditional = judged.filter(({ isConditional }) => !isConditional)
+    const ofResting = (state: S) => findFirstViolated(unconditional, (property) => property.broken(state))
+    return judged.length === 0 ? [] : [{ ...ending, ofSettled, ofResting }]
   })
 }
 

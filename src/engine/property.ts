@@ -12,6 +12,8 @@ interface Common {
   readonly individual?: string
   /** Ids of the rules that make the property true. In the models of this package, these are rules in `spec/rules`. */
   readonly cites?: readonly string[]
+  /** Set on the form of a property that skips the runs in which it is not guaranteed. Its name selects the form that skips none. */
+  readonly isConditional?: true
 }
 
 /** An invariant: it must hold in every reachable state. */

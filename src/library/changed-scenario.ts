@@ -1,7 +1,9 @@
 import { checkProperties } from "../engine/check-model.ts"
 import { sameData } from "../engine/data.ts"
 import type { Property } from "../engine/index.ts"
+import { listGuaranteedProperties } from "../formats/spec/known-bugs.ts"
 import { originOf } from "../formats/spec/model-origin.ts"
+import { startsFromAll } from "../formats/spec/property-names.ts"
 import { type Scenario, withConfig } from "../formats/spec/scenario.ts"
 import { runSchema } from "../formats/spec/scenario-schema.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
@@ -71,13 +73,29 @@ function withProperties(caller: string, scenario: Scenario, added: readonly Prop
     ...(extension && { extension: { ...extension, properties: usersProperties } }),
     properties: (one) => [...base.properties(one).filter((property) => !isShadowed(property)), ...own],
     unpromised: (one) => base.unpromised?.(one).filter((property) => !isShadowed(property)) ?? [],
+    conditional: (one) => base.conditional?.(one).filter((property) => !isShadowed(property)) ?? [],
   }
   const selected = scenario.properties.filter((one) => !own.includes(one))
   const isAsRead = sameData(namesOf(selected), namesOf(asRead.properties))
-  const names = isAsRead ? scenario.propertyNames : namesOf(selected)
-  const kept = names === null ? selected : propertiesNamed(builtIn, names)
+  const names = isAsRead
+    ? scenario.propertyNames
+    : listEntries(selected, listGuaranteedProperties(scenario.knownDefects, base, config))
+  const kept = startsFromAll(names) ? selected : propertiesNamed(builtIn, names ?? [])
   const properties = [...kept.filter((one) => !isShadowed(one)), ...own]
-  return { ...scenario, system, properties, propertyNames: names && [...names, ...namesOf(own)] }
+  return {
+    ...scenario,
+    system,
+    properties,
+    propertyNames: names && (startsFromAll(names) ? names : [...names, ...namesOf(own)]),
+  }
+}
+
+/** A name selects the unconditional form of a property. So a selection with conditional ones is written as all properties with exceptions. */
+function listEntries(selected: readonly Property<object>[], all: readonly Property<object>[]): readonly string[] {
+  const named = namesOf(selected.filter(({ isConditional }) => !isConditional))
+  if (named.length === selected.length) return named
+  const others = namesOf(all).filter((name) => !namesOf(selected).includes(name))
+  return ["all", ...named.filter((name) => !namesOf(all).includes(name)), ...others.map((name) => `except ${name}`)]
 }
 
 const namesOf = (properties: readonly Property<object>[]): string[] => properties.map(({ name }) => name)

@@ -1,3 +1,4 @@
+import { createLossJudge } from "../../properties/kafka/durability.ts"
 import { createConditionalProperties } from "../../properties/kafka/expectations.ts"
 import { kafkaProperties as plainKafkaProperties } from "../../properties/kafka/index.ts"
 import { kraftClusterProperties as plainKraftProperties } from "../../properties/kraft/index.ts"
@@ -120,7 +121,7 @@ export const kafkaProperties: readonly Property<ClusterState>[] = withParentProp
 export const kraftClusterProperties = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
   withParentProperties<KraftCluster>([
     ...plainKraftProperties(config),
-    ...transactionsOnReplicas(kraftTransactions(config)),
+    ...transactionsOnReplicas(kraftTransactions(config), createLossJudge(config)),
   ])
 
 /** Conditional properties of a KRaft cluster, which Kafka guarantees only with certain settings or faults. */

@@ -1,5 +1,6 @@
 import type { Property } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
+import { committedMetadataIsDurable } from "./durability.ts"
 import { anotherControllerLeads, controllerTruncates, voterJoins } from "./goals.ts"
 import {
   activeControllersLead,
@@ -27,6 +28,7 @@ export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Pro
   return [
     votersAgreeOnLeaders,
     committedMetadataStays,
+    committedMetadataIsDurable,
     quorumEpochsNeverFall,
     onlyVotersStand,
     rolesChangeAsAllowed,

@@ -9,6 +9,7 @@ What to check
   --module FILE             add your own properties, or replace rules with your functions. FILE is JavaScript or
                             TypeScript, and exports properties, rules or both; see docs/guides/proposals.md
   --property NAME           check only this property; may be repeated. --property none only explores states
+  --property "except NAME"  leave out this property, and check the others
   --goal NAME               find the shortest trace to a situation (see quorate list MODEL); checks no property
   --deadlock                also check for deadlocks: states in which nothing more can happen
   --strict                  treat a known bug or an allowed loss as a violation, with exit code 1

@@ -60,6 +60,7 @@ export function checkToJson(
     changedRules: searched?.report.changedRules ?? [],
     directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
+    newLosses: checked.newLosses,
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
       id,
       says,

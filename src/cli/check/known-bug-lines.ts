@@ -1,6 +1,7 @@
 import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
+import { isNarrow } from "../../formats/spec/allowed-losses.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
@@ -39,18 +40,30 @@ export function formatKnownBugs(
 export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config))
 
+const skipTitle = "Runs with these faults skip some properties"
+const narrowTitle = "What these faults cost is exempt"
+
+/** The faults with an exemption, under a title that says how wide it is. */
+export function listAllowedLosses(
+  checked: CheckResult,
+): readonly (readonly [title: string, budgets: readonly string[]])[] {
+  const budgetsWith = (isWanted: boolean): readonly string[] =>
+    allowedLossesOf(checked).flatMap(([budget, entries]) => (isNarrow(entries) === isWanted ? budget : []))
+  return [
+    [narrowTitle, budgetsWith(true)],
+    [skipTitle, budgetsWith(false)],
+  ]
+}
+
 export function formatAllowedLossLines(checked: CheckResult, detail: ReportDetail, io: Io): readonly string[] {
-  const allowed = allowedLossesOf(checked)
-  if (allowed.length === 0 || checked.isGoalSearch) return []
-  const title = "Runs with these faults skip some properties"
-  if (detail !== "full")
-    return formatNameList(
-      title,
-      allowed.map(([budget]) => budget),
-      io,
+  if (checked.isGoalSearch) return []
+  return listAllowedLosses(checked).flatMap(([title, budgets]) => {
+    if (detail !== "full" || title !== skipTitle || budgets.length === 0) return formatNameList(title, budgets, io)
+    const lines = budgets.flatMap((budget) =>
+      wrapText(`${budget}: ${checked.scenario.allowedLosses[budget]?.join(", ")}`, io.width, "  ", "    "),
     )
-  const lines = allowed.flatMap(([budget, names]) => wrapText(`${budget}: ${names.join(", ")}`, io.width, "  ", "    "))
-  return [`${title}, which the faults may violate by design`, ...lines]
+    return [`${title}, which the faults may violate by design`, ...lines]
+  })
 }
 
 /** Losses that no property forbids: a sentence for each that happened, and the names of those that were not seen. */

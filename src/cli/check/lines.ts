@@ -81,6 +81,7 @@ function formatReportLines(
       ...formatViolationLines(checked, violation, request.shown, io),
       ...describeCause(checked, violation).flatMap((note) => wrapText(note, io.width, "  ")),
       ...formatExplanationLines(explained[index] ?? [], io),
+      ...formatKnownBugHint(checked, explained[index] ?? [], io),
     ]),
     ...(isViolated ? ["", ...formatOtherProperties(checked), ...formatSizeLines(checked, io)] : []),
     ...(isDetailed ? formatDetails(checked, io) : []),
@@ -179,6 +180,25 @@ function formatExplanationLines(explained: readonly BugExplanation[], io: Io): r
       ? []
       : wrapText(`Known bugs that explain it too: ${more.join(", ")}`, io.width, "  ", "    ")),
   ]
+}
+
+/** The author of a module wants to search beyond the bugs of the release, and may not know how. */
+function formatKnownBugHint(
+  { scenario }: CheckResult,
+  explained: readonly BugExplanation[],
+  io: Io,
+): readonly string[] {
+  const { system, knownDefects, unexcusedDefects = [] } = scenario
+  const isUnlisted =
+    knownDefects.length + unexcusedDefects.length === 0 && explained.some(({ bug }) => bug.mended !== undefined)
+  return system.extension !== undefined && isUnlisted
+    ? wrapText(
+        "To search beyond the known bugs of the release, add `knownDefects: all` to the scenario.",
+        io.width,
+        "  ",
+        "    ",
+      )
+    : []
 }
 
 /** How many steps violate the property, and whether fewer can. */

@@ -3,7 +3,7 @@ import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { formatCount } from "../../support/text.ts"
 import { allowedLossesOf } from "./known-bug-lines.ts"
-import { describeIdleRules } from "./module-lines.ts"
+import { describeInconclusive } from "./module-lines.ts"
 
 const meanings = {
   holds: "Holds: every reachable state was visited, and none violates a property.",
@@ -61,7 +61,8 @@ export function explainVerdict(checked: CheckResult): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
-  if (!isGoalSearch && checked.idleRules.length > 0) return describeIdleRules(checked)
+  const inconclusive = isGoalSearch ? undefined : describeInconclusive(checked)
+  if (inconclusive !== undefined) return inconclusive
   if (report.engine === "random")
     return hasCheckedAnything(verdict, report) ? addCaveats(meanings[verdict], checked) : nothingChecked
   const { provedDepth, properties } = report

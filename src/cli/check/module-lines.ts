@@ -1,7 +1,7 @@
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { needsReplacedRules } from "../../commands/check/replaced-rules.ts"
 import type { Violation } from "../../engine/index.ts"
-import { replacedRules, restatedProperties } from "../../formats/spec/extension.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
 import { formatCount, formatList, formatNumber } from "../../support/text.ts"
 
 /** What a check did with the user's properties, and with each rule that `--module` or `--set` changed. */
@@ -13,7 +13,9 @@ export function describeChanges(checked: CheckResult): readonly string[] {
     ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} continued from such differences`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
-    ...(leftOut.length === 0 ? [] : [`Left out, because they restate a replaced rule: ${leftOut.join(", ")}`]),
+    ...(leftOut.length === 0
+      ? []
+      : [`Skipped in the runs in which your rules decided against them: ${leftOut.join(", ")}`]),
   ]
 }
 
@@ -29,18 +31,20 @@ function describeChangedRules({ searched, scenario, report }: CheckResult): read
   })
 }
 
-/** The user's properties that were checked, those that were not, and the model's that a replaced rule makes meaningless. */
+/** The user's properties that were checked, those that were not, and the model's that a replaced rule has decided against. */
 function sortProperties({
   scenario,
   properties,
+  contradicted,
+  unreadProperties,
 }: CheckResult): Record<"own" | "unchecked" | "leftOut", readonly string[]> {
   const { extension } = scenario.system
   const isChecked = (name: string): boolean => properties.some((one) => one.name === name)
   const names = extension?.properties.map(({ name }) => name) ?? []
   return {
     own: names.filter(isChecked),
-    unchecked: names.filter((name) => !isChecked(name)),
-    leftOut: extension === undefined ? [] : restatedProperties(extension).filter((name) => !isChecked(name)),
+    unchecked: names.filter((name) => !isChecked(name) && !unreadProperties.includes(name)),
+    leftOut: contradicted.filter((name) => !properties.some((one) => one.name === name && !one.isConditional)),
   }
 }
 
@@ -48,13 +52,35 @@ function sortProperties({
 export function describeCause(checked: CheckResult, violation: Violation): readonly string[] {
   if (replacedRules(checked.scenario.system).length === 0 || checked.isGoalSearch) return []
   if (violation.property === "no-deadlock") return []
-  return needsReplacedRules(checked, violation)
-    ? ["With the original rules, these steps do not violate it."]
-    : ["The original rules violate it with the same steps, so your rules are not the cause."]
+  return [
+    needsReplacedRules(checked, violation)
+      ? "With the original rules, these steps do not violate it."
+      : "The original rules violate it with the same steps, so your rules are not the cause.",
+    ...(checked.stalled === undefined ? [] : [`Another run stalls, and violates ${checked.stalled}.`]),
+  ]
+}
+
+/** A known bug is an expected failure of the model's properties. The user has asked whether the real system has theirs. */
+export const describeOwnViolations = ({ ownViolations = {}, verdict }: CheckResult): readonly string[] =>
+  Object.entries(verdict === "violated" ? {} : ownViolations).map(
+    ([property, bug]) =>
+      `Your property ${property} is violated by the known bug ${bug}. This verdict assumes its fix, and --strict shows the counterexample`,
+  )
+
+/** Why a check without a violation is undecided because of the user's rules or properties, if it is. */
+export function describeInconclusive(checked: CheckResult): string | undefined {
+  const { idleRules, newLosses, unreadProperties, stopped } = checked
+  if (idleRules.length > 0) return describeIdleRules(checked)
+  if (unreadProperties.length > 0)
+    return `Undecided: no run could check ${formatList(unreadProperties)}, because none had a cluster with elections. Make more --runs, or set kraft.grain.`
+  if (newLosses.length === 0) return undefined
+  const original =
+    stopped === undefined ? "the original rules never do" : "the search of the original rules was stopped before it did"
+  return `Undecided, and nothing is proved: the changed rules reach ${formatList(newLosses)}, and ${original} in this scenario. So that outcome is not by design. --goal ${newLosses[0]} shows how it happens.`
 }
 
 /** Why a check whose replaced rules changed nothing is undecided. */
-export function describeIdleRules({ idleRules, scenario }: CheckResult): string {
+function describeIdleRules({ idleRules, scenario }: CheckResult): string {
   const needs = idleRules.flatMap((name) => {
     if (scenario.system.extension?.usage[name]?.calls)
       return [` ${name} was called, and always agreed with the original.`]
@@ -70,5 +96,12 @@ export function moduleToJson(checked: CheckResult): object | null {
   if (system.extension === undefined) return null
   const { own, leftOut } = sortProperties(checked)
   const file = system.extension.source?.file
-  return { file, rules: replacedRules(system), idleRules: checked.idleRules, properties: own, leftOut }
+  return {
+    file,
+    rules: replacedRules(system),
+    idleRules: checked.idleRules,
+    properties: own,
+    leftOut,
+    knownBugs: checked.ownViolations,
+  }
 }

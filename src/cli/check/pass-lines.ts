@@ -7,10 +7,17 @@ import { formatCount, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { findUnmodelledBugs } from "../print/evidence.ts"
 import { warnOfFewStates } from "./coverage-lines.ts"
-import { allowedLossesOf } from "./known-bug-lines.ts"
+import { listAllowedLosses } from "./known-bug-lines.ts"
 import { explainPass } from "./meaning.ts"
 import { formatNameList } from "./name-lines.ts"
-import { formatCheckpoint, formatNoteLines, formatStateCoverage, formatVerdictLine, warnOfBounds } from "./summary.ts"
+import {
+  formatCheckpoint,
+  formatNoteLines,
+  formatOwnViolations,
+  formatStateCoverage,
+  formatVerdictLine,
+  warnOfBounds,
+} from "./summary.ts"
 
 const linesMax = 10
 
@@ -41,6 +48,7 @@ export function formatPassReport(
     ...(knownBugFile === undefined ? [] : [`  Their traces: ${dirname(dirname(knownBugFile))}`]),
   ]
   const formatWith = (layout: { readonly bugs: number; readonly warning: number }): readonly string[] => [
+    ...formatOwnViolations(checked, io),
     ...wrapText(describeSearched(checked), io.width, "  "),
     ...wrapText(explainPass(checked), io.width, "  "),
     ...notes,
@@ -79,6 +87,7 @@ function formatUnwrappedLines(
   const sentences = (texts: readonly string[]): string =>
     texts.map((text) => text.trim().replace(/\.?$/, ".")).join(" ")
   return [
+    ...formatOwnViolations(checked, wide),
     `  ${sentences([describeSearched(checked), explainPass(checked), ...notes])}`,
     ...ofBugs,
     ...(warnings.length > 0 ? [`  ! ${sentences(warnings)}`] : []),
@@ -103,7 +112,7 @@ function warningLists(checked: CheckResult): readonly WarningList[] {
     reports.filter(({ verdict }) => !isPassingVerdict(verdict)).map(({ name }) => name)
   return [
     allowedOutcomes(checked),
-    ["Runs with these faults skip some properties", allowedLossesOf(checked).map(([budget]) => budget)],
+    ...listAllowedLosses(checked),
     ["Bugs of this release that are not modelled", findUnmodelledBugs(checked.scenario)],
     ["Not fully checked", open(listCheckedProperties(checked))],
     ["Cannot happen in this scenario", open(goalsOf(checked))],

@@ -5,7 +5,7 @@ import type { BoundHit } from "../../engine/index.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { describeProfile } from "../print/evidence.ts"
-import { describeChanges } from "./module-lines.ts"
+import { describeChanges, describeOwnViolations } from "./module-lines.ts"
 
 /** The first line of every report. */
 export function formatVerdictLine(
@@ -17,6 +17,10 @@ export function formatVerdictLine(
   const except = met.length === 0 || verdict === "violated" ? "" : `, but hit ${formatCount(met.length, "known bug")}`
   return `${mark} ${paint.strong(verdict)}: ${scenario.file}${except}`
 }
+
+/** These lines follow the verdict. */
+export const formatOwnViolations = (checked: CheckResult, io: Io): readonly string[] =>
+  describeOwnViolations(checked).flatMap((text) => wrapText(`! ${text}`, io.width, "  ", "    "))
 
 /** The release whose rules apply, and notes on the scenario's settings. */
 export const formatNoteLines = (checked: CheckResult, io: Io): readonly string[] =>
@@ -30,6 +34,7 @@ export function formatHeadLines(checked: CheckResult, io: Io): readonly string[]
   const stored = searched?.report.storedTraces?.violated
   return [
     formatVerdictLine(checked, io),
+    ...formatOwnViolations(checked, io),
     ...wrapText(scenario.about, io.width, "  "),
     ...formatNoteLines(checked, io),
     ...(stored ? [`  Found with the stored trace ${stored}`] : []),
@@ -53,6 +58,11 @@ export function formatOtherProperties(checked: CheckResult): readonly string[] {
   const others = listCheckedProperties(checked).filter(({ verdict }) => verdict !== "violated")
   const kept = others.filter(({ verdict }) => isPassingVerdict(verdict)).length
   const open = others.length - kept
+  const { report } = checked
+  if (report.engine === "random" && open > 0)
+    return [
+      `  ${formatCount(open, "other property", "other properties")} not violated in ${formatCount(report.runs, "run")}, which decides nothing`,
+    ]
   const parts = [
     ...(kept === 0 ? [] : [`${formatCount(kept, "other property", "other properties")} held`]),
     ...(open === 0 ? [] : [`${formatCount(open, "other property", "other properties")} not fully checked`]),

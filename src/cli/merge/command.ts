@@ -68,6 +68,7 @@ function mergeShards(
     shards: readAgain(shards),
     isTimeOver: firstEarlyEnd?.isBroken === false,
     rulesThatDiffered: shards.flatMap((shard) => shard.rulesThatDiffered ?? []),
+    contradicted: shards.flatMap((shard) => shard.contradicted ?? []),
   }
   return reportChecks([() => checkWithProgress(io, scenario, request, merged)], request, context)
 }

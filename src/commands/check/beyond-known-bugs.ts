@@ -1,5 +1,6 @@
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
+import { selectProperties } from "./chosen-properties.ts"
 import { blame } from "./mixed/blame.ts"
 import { type MetDefect, reportKnownBugHit } from "./mixed/report.ts"
 import { createPlan } from "./mixed/search.ts"
@@ -7,6 +8,7 @@ import { listFixSettings, newSubjects } from "./mixed/subjects.ts"
 import { isNone } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { violationsOf } from "./outcome.ts"
+import { listOwnProperties } from "./own-properties.ts"
 import { runEngine } from "./run-engine.ts"
 
 /** Skips shrinking, because a long trace is enough to attribute a violation to a known bug. */
@@ -19,22 +21,27 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
   if (knownDefects.length === 0 || request.goal !== undefined || isNone(request.properties))
     return runEngine(scenario, context)
 
-  function runWith(corrected: readonly string[], options = {}): EngineResult {
+  function runWith(corrected: readonly string[], options = {}, properties = request.properties): EngineResult {
     const fixes = listFixSettings(scenario, { drawn: [], corrected })
-    const outcome = runEngine(withConfig(scenario, applyOverrides(system, config, fixes)), context, options)
+    const fixed = withConfig(scenario, applyOverrides(system, config, fixes))
+    const outcome = runEngine(fixed, { ...context, request: { ...request, properties } }, options)
     return { ...outcome, changed: fixes.map(({ text }) => text) }
   }
 
   // Shards and saved searches belong to one model, so they cannot change it on the way.
   if ([shards, request.shard, request.checkpoint, request.known].some((one) => one !== undefined))
     return runWith(knownDefects.map(({ id }) => id))
-  const plan = { ...createPlan(scenario, {}), propertyNames: scenario.allProperties.map(({ name }) => name) }
+  const checked = selectProperties(scenario, request.properties)
+  const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
+  const plan = { ...createPlan(scenario, {}), propertyNames: ["all", ...named] }
   const blameContext = { subjects: newSubjects(plan), knownDefects, shouldStop: watch.shouldStop }
   const met: MetDefect[] = []
   for (;;) {
     const corrected = met.map(({ id }) => id)
     const outcome = runWith(corrected, noShrinking)
-    const violations = violationsOf(outcome.report).filter(({ property }) => plan.propertyNames.includes(property))
+    const violations = violationsOf(outcome.report).filter(({ property }) =>
+      checked.some(({ name }) => name === property),
+    )
     const blamed = violations.map((violation) =>
       blame(blameContext, { variation: { drawn: [], corrected }, violation }),
     )
@@ -46,6 +53,18 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     if (more.length > 0) continue
     const mustShrink = outcome.report.violation !== undefined && settings.engine !== "exhaustive" && !watch.shouldStop()
     const shrunk = mustShrink ? runWith(corrected) : outcome
-    return { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
+    const result = { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
+    if (met.length === 0 || result.report.violation !== undefined) return result
+    // A search ends at a bug's first violation, and the user's property may be violated only later.
+    const ownViolations: Record<string, string> = {}
+    for (const name of listOwnProperties(scenario, request)) {
+      const unfixed = runWith([], noShrinking, [name])
+      const { violation } = unfixed.report
+      if (violation === undefined) continue
+      const { knownBug } = blame(blameContext, { variation: { drawn: [], corrected: [] }, violation })
+      if (knownBug === undefined) return { ...unfixed, met }
+      ownViolations[name] = knownBug
+    }
+    return { ...result, ownViolations }
   }
 }

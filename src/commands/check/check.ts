@@ -1,13 +1,16 @@
-import type { Report, Verdict } from "../../engine/index.ts"
+import type { Report, Verdict, Violation } from "../../engine/index.ts"
+import { listContradictedProperties, replacedRules } from "../../formats/spec/extension.ts"
 import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
 import { mapLazily } from "../../support/collections.ts"
 import { runBeyondKnownBugs } from "./beyond-known-bugs.ts"
+import { selectProperties } from "./chosen-properties.ts"
 import { decideGoalVerdict } from "./goal.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 import { isNone, resolveRunSettings } from "./options.ts"
-import type { CheckResult } from "./outcome.ts"
-import { findIdleRules } from "./replaced-rules.ts"
+import type { CheckContext, CheckResult, EngineResult } from "./outcome.ts"
+import { findOwnKnownViolations, listOwnProperties } from "./own-properties.ts"
+import { findIdleRules, findNewLosses } from "./replaced-rules.ts"
 import { runMixed } from "./run-mixed.ts"
 import type { ShardJson } from "./shard-json.ts"
 import { decodeJobResult, decodeRunTally } from "./shard-json.ts"
@@ -22,6 +25,8 @@ export interface MergedShards {
   readonly isTimeOver: boolean
   /** The replaced rules whose result differed from the original's in some shard. */
   readonly rulesThatDiffered: readonly string[]
+  /** The properties that some shard has skipped because of a replaced rule. */
+  readonly contradicted?: readonly string[]
 }
 
 /** Checks a scenario within the limits on time and memory. The command, `merge` and the library all call this. */
@@ -39,22 +44,73 @@ export function check(
     tallies: mapLazily(merged.shards, decodeRunTally),
     results: mapLazily(merged.shards, decodeJobResult),
   }
-  const context = { host, settings, request, watch, shards }
-  const isMixed = settings.engine !== "exhaustive" && settings.strategy === "mixed"
-  const outcome = isMixed ? runMixed(scenario, context) : runBeyondKnownBugs(scenario, context)
+  const { stalled, ...outcome } = runSafetyFirst(scenario, { host, settings, request, watch, shards })
+  const newLosses = findNewLosses(outcome, watch.shouldStop)
   const wasCut = merged?.isTimeOver === true && watch.stopped() === undefined
   const stopped = wasCut ? "time" : watch.stopped()
   const report = wasCut ? withTimeOver(outcome.report) : outcome.report
   const isGoalSearch = request.goal !== undefined
   const idleRules = findIdleRules(outcome, merged?.rulesThatDiffered)
+  const own = listOwnProperties(scenario, request)
+  const isWhole = request.shard === undefined && report.violation === undefined
+  const unreadProperties = isWhole ? own.filter((name) => outcome.properties.every((one) => one.name !== name)) : []
   const ofEngine = isGoalSearch
     ? decideGoalVerdict(report, stopped !== undefined)
     : decideVerdict(report, stopped, request)
-  const verdict = idleRules.length > 0 && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
-  const isPass = report.violation === undefined && verdict !== "undecided" && request.shard === undefined
-  const unused = isPass && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined
-  return { ...outcome, unused, idleRules, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
+  const isInconclusive = [idleRules, newLosses, unreadProperties].some((names) => names.length > 0)
+  const verdict = isInconclusive && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
+  const isPass = isWhole && verdict !== "undecided"
+  return {
+    ...outcome,
+    unused: isPass && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
+    ownViolations: findOwnKnownViolations(outcome, own),
+    // After a violation, other threads may have made runs that do not count.
+    contradicted:
+      report.violation === undefined ? listContradictedProperties(scenario.system, merged?.contradicted) : [],
+    idleRules,
+    newLosses,
+    unreadProperties,
+    stalled,
+    settings,
+    report: stopped === "interrupted" || stopped === "memory" ? withOpenProperties(report) : report,
+    verdict,
+    isGoalSearch,
+    stopped,
+    seconds: watch.end(),
+  }
 }
+
+/**
+ * A replaced rule often stalls the cluster long before it loses a record, and the loss matters more. So after a stall, some random runs are
+ * made without the liveness properties. An exhaustive search checks safety first anyway.
+ */
+function runSafetyFirst(scenario: Scenario, context: CheckContext): EngineResult & Pick<CheckResult, "stalled"> {
+  const { settings, request, watch } = context
+  const isRandom = settings.engine !== "exhaustive"
+  const run = isRandom && settings.strategy === "mixed" ? runMixed : runBeyondKnownBugs
+  if (!isRandom || request.shard !== undefined || replacedRules(scenario.system).length === 0)
+    return run(scenario, context)
+  const hasSafety = (): boolean =>
+    selectProperties(scenario, request.properties).some(({ kind }) => kind === "always" || kind === "alwaysNext")
+  let safety: (EngineResult & Pick<CheckResult, "stalled">) | undefined
+  function isSuperseded({ property, healing }: Violation): boolean {
+    if (safety === undefined && healing !== undefined && hasSafety() && !watch.shouldStop()) {
+      context.host.err(`… ${property} is violated. Looking for a violation of safety too`)
+      const safetyOnly = { ...request, isSafetyOnly: true, isEndless: false }
+      safety = { ...run(scenario, { ...context, shards: undefined, request: safetyOnly }), stalled: property }
+    }
+    return safety?.report.violation !== undefined
+  }
+  const outcome = run(scenario, { ...context, isSuperseded })
+  const { violation } = outcome.report
+  return violation !== undefined && isSuperseded(violation) ? (safety ?? outcome) : outcome
+}
+
+/** Random runs that were stopped from outside have not passed any property. */
+const withOpenProperties = (report: Report): Report => ({
+  ...report,
+  properties: report.properties.map((one) => (one.verdict === "passed" ? { ...one, verdict: "undecided" } : one)),
+})
 
 /** The report of shards that `--budget` has stopped. Without a step they have decided nothing. */
 function withTimeOver(report: Report): Report {

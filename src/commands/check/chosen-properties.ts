@@ -1,5 +1,14 @@
-import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
+import { isNotice, type Property } from "../../engine/index.ts"
+import {
+  exceptionIn,
+  listExceptions,
+  selectByNames,
+  startsFromAll,
+  withNotices,
+} from "../../formats/spec/property-names.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import { applyEachAlternative } from "../../formats/spec/variations.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { CheckOptions } from "./options.ts"
@@ -7,21 +16,41 @@ import { isNone } from "./options.ts"
 
 /** The properties that `--property` names, or those of the scenario, with the notices. */
 export function selectProperties(
-  { allProperties, properties, system, config }: Scenario,
+  scenario: Scenario,
   names: readonly string[] | undefined,
 ): readonly Property<object>[] {
-  const possible = system.properties(config).map(({ name }) => name)
-  const notices = allProperties.filter((one) => isNotice(one) && possible.includes(one.name))
+  const { allProperties, properties, system, config, knownDefects, unexcusedDefects = [] } = scenario
   if (names === undefined) {
+    const possible = system.properties(config).map(({ name }) => name)
+    const notices = allProperties.filter((one) => isNotice(one) && possible.includes(one.name))
     const implied = [...new Set([...notices, ...(system.extension?.properties ?? [])])]
-    return [...properties, ...implied.filter((one) => properties.every(({ name }) => name !== one.name))]
+    const present = [...properties.map(({ name }) => name), ...listExceptions(scenario.propertyNames)]
+    return [...properties, ...implied.filter(({ name }) => !present.includes(name))]
   }
   if (isNone(names)) return []
-  const valid = allProperties.map(({ name }) => name)
+  const entries = withNotices(resolvePropertyNames(scenario, names), system, config)
+  return selectByNames(system, config, [...knownDefects, ...unexcusedDefects], entries)
+}
+
+/** The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own list. */
+export function resolvePropertyNames(scenario: Scenario, entries: readonly string[]): readonly string[] {
+  const { allProperties, propertyNames, system, config, variations } = scenario
+  const names = entries.map((one) => exceptionIn(one) ?? one).filter((name) => name !== "all")
+  const hasAll = (properties: readonly Property<object>[]): boolean =>
+    names.every((name) => properties.some((one) => one.name === name))
+  // An exception may name a property that only some generated clusters have.
+  const others =
+    hasAll(allProperties) || !startsFromAll(entries) ? [] : applyEachAlternative(system, config, variations)
+  const valid = [
+    ...new Set([...allProperties, ...others.flatMap((one) => propertiesByName(system, one))].map(({ name }) => name)),
+  ]
   const unknown = names.find((name) => !valid.includes(name))
-  if (unknown === undefined) return propertiesNamed(allProperties, [...names, ...notices.map(({ name }) => name)])
-  const near = formatSuggestion(unknown, [...valid, "none"])
-  throw new QuorateError("UNKNOWN_PROPERTY", `--property: expected a property of the model, found ${unknown}${near}`)
+  if (unknown !== undefined) {
+    const near = formatSuggestion(unknown, [...valid, "none"])
+    throw new QuorateError("UNKNOWN_PROPERTY", `--property: expected a property of the model, found ${unknown}${near}`)
+  }
+  const hasOnlyExceptions = listExceptions(entries).length === entries.length
+  return hasOnlyExceptions && propertyNames !== null ? [...propertyNames, ...entries] : entries
 }
 
 /**

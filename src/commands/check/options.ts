@@ -24,6 +24,8 @@ export interface CheckOptions {
   readonly deadlock: boolean
   /** Whether known bugs and allowed losses are violations. */
   readonly strict: boolean
+  /** Whether the liveness properties are left out. */
+  readonly isSafetyOnly?: boolean
   /** Whether stderr also gets the thread count and early progress. */
   readonly verbose?: boolean
   readonly search: SearchRequest

@@ -14,6 +14,8 @@ export interface CheckContext {
   readonly settings: RunSettings
   readonly request: CheckOptions
   readonly watch: CheckWatch
+  /** Asked before a violation of random runs is shrunk: whether the caller has found a more important one. */
+  readonly isSuperseded?: (violation: Violation) => boolean
   /** For `merge`: the results of all shards in their order, which take the place of the runs. Each strategy reads one list. */
   readonly shards: { readonly tallies: Iterable<RunTally>; readonly results: Iterable<JobResult> } | undefined
 }
@@ -29,6 +31,8 @@ export interface EngineResult {
   readonly workers: number
   /** The known bugs that it hit. Absent where it did not look for them. */
   readonly met?: readonly MetDefect[]
+  /** By property of the user: a known bug that violates it. */
+  readonly ownViolations?: Readonly<Record<string, string>>
   /** Set by the strategy `mixed`. */
   readonly searched?: MixedSearchResult
   /** The states of a saved search that random runs are compared with. */
@@ -54,5 +58,13 @@ export interface CheckResult extends EngineResult {
   readonly unused?: UnusedCheckInput | undefined
   /** The replaced rules that changed no outcome. With one of them, a check does not pass. */
   readonly idleRules: readonly string[]
+  /** The losses by design that only the changed rules reach. With one of them, a complete search proves nothing. */
+  readonly newLosses: readonly string[]
+  /** The user's properties that could read nothing in any run. With one of them, a check does not pass. */
+  readonly unreadProperties: readonly string[]
+  /** The properties that some runs skipped, because a replaced rule had decided against them. */
+  readonly contradicted: readonly string[]
+  /** A liveness property that was violated first, if the report has a violation of safety instead. */
+  readonly stalled?: string | undefined
   readonly seconds: number
 }

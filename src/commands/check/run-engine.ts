@@ -9,6 +9,7 @@ import {
   type Report,
 } from "../../engine/index.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
+import { listConditional } from "../../formats/spec/property-names.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { selectProperties, withNoticeTracking } from "./chosen-properties.ts"
@@ -37,7 +38,9 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const { model, allowedLosses } = scenario
   const chosen = goal === undefined ? selectProperties(scenario, request.properties) : [negateGoal(scenario, goal)]
   const properties = [
-    ...withAllowedLosses(model, chosen, allowedLosses),
+    ...withAllowedLosses(scenario.system, model, chosen, allowedLosses).filter(
+      ({ kind }) => !request.isSafetyOnly || kind !== "afterHealing",
+    ),
     ...(request.deadlock ? [noDeadlockIn(model)] : []),
   ]
   const known = request.known === undefined ? undefined : loadKnownStates(host, request.known, scenario)
@@ -48,6 +51,7 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
     config: given.config,
     isWatched: model !== given.model,
     properties: properties.map(({ name }) => name),
+    conditional: listConditional(properties),
     allowedLosses,
     goal,
   })
@@ -85,7 +89,14 @@ function searchAll(
   // Other threads know the properties of the model only.
   const workers = request.goal === undefined ? (search.workers ?? 1) : 1
   const symmetry = search.symmetry === "on"
-  const crew = workers > 1 ? newSearchPool(host, scenario, workers, { symmetry, verify: verify === true }) : undefined
+  const crew =
+    workers > 1
+      ? newSearchPool(host, scenario, workers, {
+          symmetry,
+          verify: verify === true,
+          conditional: listConditional(properties),
+        })
+      : undefined
   const searchFrom = (place: Checkpoint | undefined): Report =>
     withFileName(file, () =>
       exhaustive(

@@ -3,6 +3,7 @@ import { endianness } from "node:os"
 import * as z from "zod"
 import { toCanonicalJson } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
+import { listContradictedProperties } from "../../formats/spec/extension.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
@@ -62,6 +63,8 @@ export const shardSchema = z.object({
   }),
   /** The replaced rules whose result differed from the original's. */
   rulesThatDiffered: names.optional(),
+  /** The properties that some runs have skipped because of a replaced rule. */
+  contradicted: names.optional(),
   stopped: z.enum(["interrupted", "time", "memory"]).nullable(),
   tally: z.union([runTally, searchTally]),
   checksum: z.string(),
@@ -122,7 +125,10 @@ export function encodeShard(
       run,
       ...(module && { module: module.file }),
     },
-    ...(module && { rulesThatDiffered: rulesThatDiffered(scenario.system) }),
+    ...(module && {
+      rulesThatDiffered: rulesThatDiffered(scenario.system),
+      contradicted: listContradictedProperties(scenario.system),
+    }),
     check: {
       ...(module && { module: module.digest }),
       model: hashModel(scenario),

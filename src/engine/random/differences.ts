@@ -15,17 +15,18 @@ export interface ModelDifference {
 /** All guards together cost as much as many steps, so a long run compares them only in so many states and its last one. */
 const guardComparisons = 2
 
-/** Yields the differences along a run of `changed`: another start, another successor, or a step that only one model enables. */
+/** Yields the differences along a run of `changed`: another start, another successor apart from `ignoredField`, or a step that only one model enables. */
 export function* findDifferences<S extends object>(
   changed: Model<S>,
   original: Model<S>,
   { steps, states }: RunPath<S>,
+  ignoredField?: string,
 ): Generator<ModelDifference, undefined> {
   if (!sameData(states[0], initialState(original))) yield { signature: "start", length: 0 }
   const stride = Math.ceil(states.length / guardComparisons)
   for (const [length, state] of states.entries()) {
     const step = steps[length - 1]
-    const signature = step && compareStep(original, states[length - 1] as S, step, state)
+    const signature = step && compareStep(original, states[length - 1] as S, step, state, ignoredField)
     if (signature !== undefined) yield { signature, length }
     if (length % stride !== 0 && length < steps.length) continue
     for (const disabled of compareGuards(changed, original, state)) yield { signature: disabled, length }
@@ -33,11 +34,17 @@ export function* findDifferences<S extends object>(
 }
 
 /** The signature of a step that the original rejects, or that leads to another state there. */
-function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
+function compareStep<S extends object>(
+  original: Model<S>,
+  before: S,
+  step: Step,
+  after: S,
+  ignoredField?: string,
+): string | undefined {
   const expected = ignoreModelError(() => tryStep(original, before, step))
   if (expected === undefined) return `${step.action} is enabled`
-  if (sameData(expected, after)) return undefined
-  return `${step.action} changes ${[...new Set(findDifferingFields(expected, after, ""))].sort().join()}`
+  const fields = [...new Set(findDifferingFields(expected, after, ""))].filter((field) => field !== ignoredField)
+  return fields.length === 0 ? undefined : `${step.action} changes ${fields.sort().join()}`
 }
 
 /** The signatures of the steps that only the original enables. */

@@ -99,6 +99,6 @@ export class StepChooser<S extends object> {
   /** Later events may repair by chance what would not heal by itself. So a run ends at once in such a state, and is checked there. */
   isUnhealed(): boolean {
     const due = this.#endings.filter(({ faultsStay }) => faultsStay === true || !this.isPossible(this.roles.repairs))
-    return due.some((ending) => ending.ofSettled(this.walk.state()) !== null)
+    return due.some((ending) => ending.ofResting(this.walk.state()) !== null)
   }
 }

@@ -13,7 +13,7 @@ export function buildRandomReport<S>(
   const clean = steps > 0 ? "passed" : isStopped ? "undecided" : "not-judged"
   const healing = steps > 0 && coverage.healed.runs > 0 ? "passed" : "not-judged"
   const violations = violation === undefined ? [] : [violation]
-  const outcome: VerdictInput = { clean, reached, healing, violations, wentOn: true }
+  const outcome: VerdictInput = { clean, reached, healing, violations, wentOn: false }
   return {
     engine: "random",
     verdict: decideOverallVerdict(properties, outcome),

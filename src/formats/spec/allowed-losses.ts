@@ -4,20 +4,24 @@ import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { keysAt, shapeOf } from "../../support/shape.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
+import { exceptionIn, listExceptions } from "./property-names.ts"
 import { propertiesByName, type System } from "./system.ts"
 import { applyEachAlternative, type Variations } from "./variations.ts"
 
 /** The key `allowedLosses` of a scenario. */
 export const allowedLossesSchema = z.record(z.string(), z.array(z.string())).meta({
   description:
-    "Faults and requests that violate properties by design, as a map from budget to property names. Once a run has used that budget, those properties are no longer checked in it. `all` means every property, and `except NAME` keeps one checked.",
+    "Faults and requests that violate properties by design, as a map from budget to a list. `affected` exempts only what that fault has cost, such as the records that the winner of an unclean election lacks. A property name skips that property in the rest of the run. `all` means every property, and `except NAME` keeps one checked.",
 })
 
 /** By budget: the properties that it may break. */
 export type AllowedLosses = Readonly<Record<string, readonly string[]>>
 
-/** The property in an entry `except NAME`. Unlike a list of names, `all` with exceptions also covers properties that `--set` adds. */
-const exceptionIn = (entry: string): string | undefined => /^except (?!all$)(.+)/.exec(entry)?.[1]
+/** The entry that exempts only the records, writes or sessions that a fault has cost. */
+const narrowEntry = "affected"
+
+/** Whether the entries of a budget skip no whole property. */
+export const isNarrow = (entries: readonly string[]): boolean => entries.length === 1 && entries[0] === narrowEntry
 
 /** Fails with BAD_SPEC where a budget or a property does not exist. */
 export function checkAllowedLosses(
@@ -38,28 +42,39 @@ export function checkAllowedLosses(
     const says = `${at.join(".")}: expected a known ${what}, found ${name}${formatSuggestion(name, valid[what])}`
     return [{ ...document.place(at, what === "budget" ? "key" : "value"), says }]
   }
+  const problemOfNarrow = (budget: string, at: DataPath): readonly InputProblem[] => {
+    const offered = Object.keys(system.exemptions ?? {})
+    if (offered.includes(budget) || !valid.budget.includes(budget)) return []
+    const others = offered.length === 0 ? "" : `, but only for ${offered.join(", ")}`
+    const says = `${at.join(".")}: the model ${system.name} does not define ${narrowEntry} for ${budget}${others}. List the properties instead`
+    return [{ ...document.place(at, "value"), says }]
+  }
   const problems = Object.entries(losses).flatMap(([budget, names]) => [
     ...problemOf("budget", budget, ["allowedLosses", budget]),
     ...names.flatMap((name, index) =>
-      problemOf("property", exceptionIn(name) ?? name, ["allowedLosses", budget, index]),
+      name === narrowEntry
+        ? problemOfNarrow(budget, ["allowedLosses", budget, index])
+        : problemOf("property", exceptionIn(name) ?? name, ["allowedLosses", budget, index]),
     ),
   ])
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
 }
 
-/** The same properties, but a property is not checked once the run has spent a budget that may violate it. */
+/** The same properties with their exemptions: each tolerates what a fault has cost, or is skipped once the run has spent a budget. */
 export function withAllowedLosses(
+  { exemptions = {} }: Pick<System, "exemptions">,
   { initial }: Model<object>,
   properties: readonly Property<object>[],
   losses: AllowedLosses,
 ): readonly Property<object>[] {
   const allowed = Object.entries(losses).filter(([budget]) => budgetLeft(initial, budget) > 0)
-  return properties.map((property) => {
-    const isAmong = (names: readonly string[]): boolean => propertiesNamed([property], names).length > 0
-    const budgets = allowed
-      .filter(([, names]) => names.includes("all") || isAmong(names))
-      .filter(([, names]) => !isAmong(names.flatMap((one) => exceptionIn(one) ?? [])))
-      .map(([name]) => name)
+  return properties.map((given) => {
+    const isAmong = (names: readonly string[]): boolean => propertiesNamed([given], names).length > 0
+    const applicable = allowed.filter(([, names]) => !isAmong(listExceptions(names)))
+    const property = applicable
+      .filter(([, names]) => names.includes(narrowEntry))
+      .reduce((narrowed, [budget]) => exemptions[budget]?.(narrowed) ?? narrowed, given)
+    const budgets = applicable.filter(([, names]) => names.includes("all") || isAmong(names)).map(([name]) => name)
     if (budgets.length === 0) return property
     return unless(property, (state) => budgets.some((name) => budgetLeft(state, name) < budgetLeft(initial, name)))
   })

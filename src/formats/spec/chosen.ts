@@ -12,6 +12,8 @@ export interface ChangedRule {
   readonly id: string
   readonly value: string
   readonly usual: string
+  /** Set if no release has this value, and it fixes no bug. No known bug can need it. */
+  readonly isWrong?: true
 }
 
 /** The rules that a user has changed, and the budgets that the user has named. */
@@ -34,7 +36,8 @@ export function findUserChoices(
   const rules = ruleChoices(system).flatMap(({ id, path, values, labels }) => {
     const value = String(partAt(config, path))
     const usual = String(profile?.choices[id]?.is ?? values[0])
-    return value !== usual && labels?.[value] !== "setting" && mayMatter(path) ? [{ id, value, usual }] : []
+    if (value === usual || labels?.[value] === "setting" || !mayMatter(path)) return []
+    return [{ id, value, usual, ...(labels?.[value] === "wrong" && { isWrong: true as const }) }]
   })
   const budgets = Object.entries(partAt(config, ["budgets"]) ?? {})
     .filter(([name, times]) => Number(times) > 0 && mayMatter(["budgets", name], canSpend(model, name)))

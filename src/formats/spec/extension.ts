@@ -1,13 +1,16 @@
 import { checkProperties } from "../../engine/check-model.ts"
 import { sameData } from "../../engine/data.ts"
-import type { Model, Property } from "../../engine/index.ts"
-import { explainNotPlain, isPlainRecord } from "../../engine/intern.ts"
+import type { Model, Property, Step } from "../../engine/index.ts"
+import { isPlainRecord } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
-import { QuorateError, shouldPropagate } from "../../support/errors.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { guardRule, listReadFields, type RuleFunction } from "./guard-rule.ts"
+import { reportDifference, unlessContradicted, withSkippedProperties } from "./rule-decisions.ts"
 import {
   type AppliedExtension,
   type ModuleSource,
   propertiesByName,
+  type ReplaceableRule,
   type RuleFunctions,
   type RuleUsage,
   type System,
@@ -36,16 +39,16 @@ export function extendSystem(
   const earlier = system.extension
   const allRules: RuleFunctions = { ...earlier?.rules, ...rules }
   const names = Object.keys(allRules)
+  const base = earlier?.base ?? system
+  const restated = restatedProperties({ base, rules: allRules })
   const extension: AppliedExtension = {
-    base: earlier?.base ?? system,
+    base,
     properties: [...new Set([...(earlier?.properties ?? []), ...(properties as readonly Property<object>[])])],
     rules: allRules,
     usage: Object.fromEntries(names.map((name) => [name, { calls: 0, differences: 0 }])),
-    differenceFlags: differenceFlags ?? new Uint8Array(new SharedArrayBuffer(names.length)),
+    differenceFlags: differenceFlags ?? new Uint8Array(new SharedArrayBuffer(names.length + restated.length)),
     source,
   }
-  const { base } = extension
-  const restated = restatedProperties(extension)
   return {
     ...base,
     extension,
@@ -65,16 +68,44 @@ export function withoutRules(system: System, names: readonly string[] = replaced
 /** Properties need the rules too: some count quorums, and some run a model of their own. */
 function partsWithRules(extension: AppliedExtension, names: readonly string[]) {
   const { base, properties } = extension
-  const rules = Object.fromEntries(names.map((name) => [name, countRuleCalls(extension, name)]))
+  const rules = observeRules(extension, names)
   const restated = restatedProperties(extension)
+  const partly = names.flatMap((name) => base.replaceableRules?.[name]?.partlyRestatedBy ?? [])
   const isRestated = ({ name }: Property<object>): boolean => restated.includes(name)
+  const untilContradicted = (config: unknown, property: Property<object>): Property<object> =>
+    unlessContradicted(property, () => base.model(config, rules), flagSkipped(extension))
+
+  /** Adds the part that restates the original rule, for the runs in which no rule has decided against it. */
+  function withRestatedPart(config: unknown, rest: Property<object>): Property<object> {
+    const whole = partly.includes(rest.name)
+      ? base.properties(config).find(({ name }) => name === rest.name)
+      : undefined
+    const part = whole && untilContradicted(config, whole)
+    if (part?.kind !== "alwaysNext" || rest.kind !== "alwaysNext") return rest
+    return {
+      ...rest,
+      broken: (before: object, after: object, step: Step) =>
+        rest.broken(before, after, step) ?? part.broken(before, after, step),
+    }
+  }
+
   return {
     model: (config) => buildModel(extension, config, names),
-    properties: (config) => [...base.properties(config, rules).filter((one) => !isRestated(one)), ...properties],
+    properties: (config) => [
+      ...base
+        .properties(config, rules)
+        .filter((one) => !isRestated(one))
+        .map((one) => withRestatedPart(config, one)),
+      ...properties,
+    ],
     unpromised: (config) => [
       ...(base.unpromised?.(config, rules) ?? []),
       ...base.properties(config, rules).filter(isRestated),
     ],
+    conditional: (config) =>
+      [...base.properties(config, rules).filter(isRestated), ...(base.conditional?.(config, rules) ?? [])].map((one) =>
+        isRestated(one) ? { ...untilContradicted(config, one), isConditional: true } : one,
+      ),
   } satisfies Partial<System>
 }
 
@@ -82,9 +113,24 @@ function partsWithRules(extension: AppliedExtension, names: readonly string[]) {
 export const replacedRules = ({ extension }: System): readonly string[] => Object.keys(extension?.rules ?? {})
 
 /** The names of the properties that only restate a replaced rule. */
-export const restatedProperties = ({ base, rules }: AppliedExtension): readonly string[] => [
+const restatedProperties = ({ base, rules }: Pick<AppliedExtension, "base" | "rules">): readonly string[] => [
   ...new Set(Object.keys(rules).flatMap((name) => base.replaceableRules?.[name]?.restatedBy ?? [])),
 ]
+
+/** The restated properties that some run has skipped, in any thread. */
+export function listContradictedProperties({ extension }: System, inShards: readonly string[] = []): readonly string[] {
+  if (extension === undefined) return []
+  const flags = extension.differenceFlags.subarray(Object.keys(extension.rules).length)
+  return restatedProperties(extension).filter((name, index) => flags[index] === 1 || inShards.includes(name))
+}
+
+function flagSkipped(extension: AppliedExtension): (property: string) => void {
+  const restated = restatedProperties(extension)
+  const flags = extension.differenceFlags.subarray(Object.keys(extension.rules).length)
+  return (property) => {
+    if (restated.includes(property)) flags[restated.indexOf(property)] = 1
+  }
+}
 
 /** Fails with BAD_MODEL unless these are an array of properties and an object of functions. */
 export function checkExtension({ properties = [], rules = {} }: SystemExtension): void {
@@ -110,8 +156,10 @@ export function checkExtension({ properties = [], rules = {} }: SystemExtension)
 
 function buildModel(extension: AppliedExtension, config: unknown, names: readonly string[]): Model<object> {
   checkNames(extension, config)
-  const rules = Object.fromEntries(names.map((name) => [name, countRuleCalls(extension, name)]))
-  const model = names.length === 0 ? extension.base.model(config) : extension.base.model(config, rules)
+  const { base } = extension
+  const plain = names.length === 0 ? base.model(config) : base.model(config, observeRules(extension, names))
+  const maySkip = names.some((name) => listRestating(base.replaceableRules?.[name]).length > 0)
+  const model = maySkip ? withSkippedProperties(plain, flagSkipped(extension)) : plain
   return { ...model, symmetry: { none: "your own properties and rules may treat some servers differently" } }
 }
 
@@ -134,55 +182,39 @@ function checkNames({ base, rules, properties, source }: AppliedExtension, confi
     )
 }
 
-function countRuleCalls({ rules, usage, differenceFlags }: AppliedExtension, name: string): RuleFunction {
+const listRestating = (rule: ReplaceableRule | undefined): readonly string[] => [
+  ...(rule?.restatedBy ?? []),
+  ...(rule?.partlyRestatedBy ?? []),
+]
+
+const observeRules = (extension: AppliedExtension, names: readonly string[]): RuleFunctions =>
+  Object.fromEntries(names.map((name) => [name, observeRule(extension, name)]))
+
+/** A user's rule that counts its calls, and reports each result that differs from the original's. */
+function observeRule({ base, rules, usage, differenceFlags }: AppliedExtension, name: string): RuleFunction {
   const counts = usage[name] as RuleUsage
   const index = Object.keys(rules).indexOf(name)
-  return guardRule(name, rules[name] as RuleFunction, (differs) => {
+  const given = rules[name] as RuleFunction
+  const guarded = guardRule(name, given)
+  const definition = base.replaceableRules?.[name]
+  const restating = listRestating(definition)
+  return (input, original) => {
+    const result = guarded(input, original)
+    const usual = original(input)
     counts.calls += 1
-    if (!differs) return
+    if (sameData(result, usual)) return result
     counts.differences += 1
     differenceFlags[index] = 1
-  })
-}
-
-type RuleFunction = (input: unknown, original: (input: unknown) => unknown) => unknown
-
-/** Results that are kept to detect an impure function. One that is impure shows it long before this limit. */
-const resultsMax = 10_000
-
-/**
- * Wraps a user's rule for one model. The engines cache results and replay steps, so a verdict is true only if the function is pure.
- * Fails with BAD_MODEL if it throws, changes its argument, or returns two results for one input. The model validates the result.
- */
-function guardRule(name: string, rule: RuleFunction, onCall: (differs: boolean) => void): RuleFunction {
-  const results = new Map<string, string>()
-  return (input, original) => {
-    const inputText = JSON.stringify(input)
-    const fail = (problem: string, cause?: unknown): QuorateError =>
-      new QuorateError("BAD_MODEL", `rule ${name}: ${problem}. Its input was ${inputText}`, { cause })
-    // Outside strict mode, a write to a frozen object is ignored without an error. So the rule gets a copy, which is compared.
-    const copy: unknown = JSON.parse(inputText)
-    let result: unknown
-    try {
-      result = rule(copy, (given = copy) => original(given))
-    } catch (cause) {
-      if (shouldPropagate(cause)) throw cause
-      throw fail(`it threw ${String(cause)}`, cause)
-    }
-    if (explainNotPlain(copy, "input") !== null || JSON.stringify(copy) !== inputText)
-      throw fail("it changed its argument. Change a copy instead, for example with toSorted() or { ...input }")
-    // The rejection of an async rule would otherwise end the process before the message is printed.
-    if (result instanceof Promise) result.catch(() => {})
-    if (explainNotPlain(result, "result") !== null)
-      throw fail(`it returned ${describeValue(result)}, which is not a valid decision`)
-    const resultText = JSON.stringify(result)
-    const earlier = results.get(inputText) ?? resultText
-    if (earlier !== resultText)
-      throw fail(
-        `it returned ${earlier} and then ${resultText} for the same input. A rule may depend only on its input`,
-      )
-    if (results.size < resultsMax) results.set(inputText, resultText)
-    onCall(!sameData(result, original(input)))
+    reportDifference({
+      rule: name,
+      result,
+      original: usual,
+      contradicted: restating.filter((one) => definition?.contradicts?.(one, result as never, usual as never) ?? true),
+      listInputs() {
+        const shown = [...(definition?.keyInputs ?? []), ...listReadFields(given, input as object, original)]
+        return Object.fromEntries(Object.entries(input as object).filter(([field]) => shown.includes(field)))
+      },
+    })
     return result
   }
 }

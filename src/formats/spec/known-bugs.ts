@@ -27,17 +27,19 @@ export const isSetBy = ({ correction }: KnownBug, set: readonly Override[]): boo
     ),
   )
 
-/** The properties of a configuration, plus those that it would guarantee without its known bugs. */
+/** The properties of a configuration, plus those that it would guarantee without its known bugs or with fewer faults. */
 export function listGuaranteedProperties(
   bugs: readonly KnownBug[],
   system: System,
   config: unknown,
 ): readonly Property<object>[] {
   const guaranteed = system.properties(config)
-  if (bugs.length === 0) return guaranteed
+  const conditional = system.conditional?.(config) ?? []
+  if (bugs.length === 0) return [...guaranteed, ...conditional]
   const withFixes = system.properties(applyOverrides(system, config, collectFixes(bugs)))
-  const more = system.unpromised?.(config).filter(({ name }) => withFixes.some((one) => one.name === name))
-  return [...guaranteed, ...(more ?? [])]
+  const isGuaranteed = ({ name }: Property<object>): boolean => withFixes.some((one) => one.name === name)
+  const more = system.unpromised?.(config).filter(isGuaranteed) ?? []
+  return [...guaranteed, ...more, ...conditional.filter((one) => !isGuaranteed(one))]
 }
 
 /** The rules that a configuration shares with a bug, each with its right value. Empty if it does not have the bug. */

@@ -48,7 +48,9 @@ export const scenarioSchema = z.strictObject({
   properties: z
     .union([z.literal("all"), z.array(z.string())])
     .optional()
-    .meta({ description: "The properties to check: `all` (the default), or their names." }),
+    .meta({
+      description: "The properties to check: `all` (the default), or their names. `[all, except NAME]` leaves one out.",
+    }),
   report: reportSchema.optional().meta({ description: "A public report that the scenario reproduces." }),
   run: runSchema.optional().meta({ description: "How to run it; options on the command line win." }),
 })

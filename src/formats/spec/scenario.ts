@@ -11,13 +11,14 @@ import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { type AllowedLosses, checkAllowedLosses } from "./allowed-losses.ts"
 import { findUserChoices, type UserChoices } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
-import { collectFixes, isSetBy, type KnownBug, listGuaranteedProperties, readKnownBugs } from "./known-bugs.ts"
+import { collectFixes, isSetBy, type KnownBug, readKnownBugs } from "./known-bugs.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { customModelPrefix, withOrigin } from "./model-origin.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
 import { normaliseDocument } from "./normalise.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { applyOverrides, type Override } from "./overrides.ts"
+import { exceptionIn, listConditional, selectByNames, withConditionalForms, withOwnNames } from "./property-names.ts"
 import { type runSchema, scenarioSchema } from "./scenario-schema.ts"
 import { propertiesByName, type System } from "./system.ts"
 import { readTracesMaySet } from "./traces-may-set.ts"
@@ -38,7 +39,7 @@ export interface Scenario {
   /** The properties that the scenario selects. `allProperties` has every property of the system. */
   readonly properties: readonly Property<object>[]
   readonly allProperties: readonly Property<object>[]
-  /** The names under `properties`. Null for all. */
+  /** The entries under `properties`, which can be `all` and `except NAME`. Null for all. */
   readonly propertyNames: readonly string[] | null
   readonly variations: Variations
   /** The settings for which a stored trace may use its own value. */
@@ -86,17 +87,15 @@ export function buildScenario(
   const { config, notes, isChosen } = configuration
   const { model, properties } = buildModelAndProperties(system, config, document)
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
-  const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
-  const propertyNames = names === "all" || names.includes("all") ? null : [...new Set([...names, ...ownNames])]
+  const isAll = names === "all" || (names.length > 0 && names.every((name) => name === "all"))
+  const propertyNames = isAll ? null : withOwnNames(names, system)
   const variations = readVariations(document, vary, system, configuration)
   const listed = readKnownBugs(document, written.knownDefects ?? [], { system, config, root })
   const unexcusedDefects = listed.filter((bug) => isSetBy(bug, configuration.set))
   const knownDefects = listed.filter((bug) => !unexcusedDefects.includes(bug))
   checkAllowedLosses(document, allowedLosses, system, config, variations)
-  const selected =
-    propertyNames === null
-      ? listGuaranteedProperties(listed, system, config)
-      : selectProperties(document, properties, propertyNames)
+  if (!isAll) checkPropertyNames(document, properties, names)
+  const selected = selectByNames(system, config, listed, propertyNames)
   return {
     file: document.file,
     about: written.about,
@@ -136,7 +135,7 @@ export function buildScenario(
 export function withConfig(scenario: Scenario, config: unknown, model = scenario.system.model(config)): Scenario {
   const allProperties = propertiesByName(scenario.system, config)
   const properties = propertiesNamed(
-    allProperties,
+    withConditionalForms(scenario.system, config, listConditional(scenario.properties)),
     scenario.properties.map(({ name }) => name),
   )
   const built = { config, model, properties, allProperties }
@@ -202,20 +201,17 @@ export function buildModelAndProperties(
   }
 }
 
-function selectProperties(
+function checkPropertyNames(
   document: SpecDocument,
   properties: readonly Property<object>[],
   names: readonly string[],
-): readonly Property<object>[] {
+): void {
   const valid = properties.map(({ name }) => name)
-  const problems: InputProblem[] = names.flatMap((name, index) =>
-    valid.includes(name)
-      ? []
-      : {
-          ...document.place(["properties", index]),
-          says: `properties.${index}: expected a known property, found ${name}${formatSuggestion(name, valid)}`,
-        },
-  )
+  const problems: InputProblem[] = names.flatMap((entry, index) => {
+    const name = exceptionIn(entry) ?? entry
+    if (name === "all" || valid.includes(name)) return []
+    const says = `properties.${index}: expected a known property, found ${name}${formatSuggestion(name, valid)}`
+    return { ...document.place(["properties", index]), says }
+  })
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
-  return propertiesNamed(properties, names)
 }

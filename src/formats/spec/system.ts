@@ -57,8 +57,14 @@ export type RuleFunctions = Readonly<Record<string, ((input: never, original: ne
 
 /** A decision that a user can replace. */
 export interface ReplaceableRule {
-  /** The properties that only restate the original rule. They are not checked once it is replaced. */
+  /** The properties that only restate the original rule. A run skips one once the replaced rule has decided against it. */
   readonly restatedBy: readonly string[]
+  /** The properties of which only a part restates the original rule. `properties(config, rules)` gives them without that part. */
+  readonly partlyRestatedBy?: readonly string[]
+  /** Whether a result that differs from the original's goes against one of those properties. By default each does. */
+  contradicts?(property: string, result: never, original: never): boolean
+  /** The fields of the input that a counterexample shows, beside those that the user's function reads. */
+  readonly keyInputs?: readonly string[]
   /** What a scenario needs so that the model makes this decision: "kraft.grain: raft or voters". */
   readonly needs?: string
 }
@@ -76,7 +82,10 @@ export interface AppliedExtension {
   readonly properties: readonly Property<object>[]
   readonly rules: RuleFunctions
   readonly usage: Readonly<Record<string, RuleUsage>>
-  /** One byte for each rule, in the order of `rules`. Any thread sets it when that rule's result differs from the original's. */
+  /**
+   * One byte for each rule, in the order of `rules`. Any thread sets it when that rule's result differs from the original's. One byte
+   * for each restated property follows, which is set when a run skips that property.
+   */
   readonly differenceFlags: Uint8Array
   /** Absent in a test, which passes them itself. */
   readonly source: ModuleSource | undefined
@@ -87,6 +96,9 @@ export interface ModuleSource {
   readonly file: string
   readonly digest: string
 }
+
+/** Returns a property that tolerates what one fault type has cost in a run, and checks everything else. */
+export type NarrowExemption<S> = <Wider extends S>(property: Property<Wider>) => Property<Wider>
 
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */
 export interface SystemDefinition<Config, S extends object> {
@@ -152,6 +164,10 @@ export interface SystemDefinition<Config, S extends object> {
   properties(config: Config, rules?: unknown): readonly Property<S>[]
   /** The remaining properties and goals. They are checked only if a scenario, a bug or an option names them. */
   unpromised?(config: Config, rules?: unknown): readonly Property<S>[]
+  /** Conditional forms of some of the `unpromised` properties. A check includes them, so that allowing more faults hides no violation. */
+  conditional?(config: Config, rules?: unknown): readonly Property<S>[]
+  /** By budget: what `affected` means under `allowedLosses`. */
+  readonly exemptions?: Readonly<Record<string, NarrowExemption<S>>>
   /** What a configuration needs for a property to be among `properties`, if it needs anything: "a client". */
   needOf?(property: string): string | undefined
 }

@@ -3,6 +3,7 @@ import { groupBy } from "../../support/collections.ts"
 import { diffStates, inShort } from "./changes.ts"
 import { withLateMessages } from "./late-messages.ts"
 import { isMajor, splitTrace, type TraceMoment } from "./moments.ts"
+import { describeRuleDifferences } from "./rule-differences.ts"
 import { formatSentence } from "./sentence.ts"
 import { formatTraceStep } from "./steps.ts"
 import { formatWhere } from "./where.ts"
@@ -65,6 +66,7 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
       summary,
     )
   }
+  const isStall = parts.healing !== undefined || loop.length > 0
   const end = moments.at(-1)?.after ?? initialState(model)
   return {
     start: summary(initialState(model)),
@@ -75,7 +77,10 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
     isHealed: parts.healing !== undefined,
     subjects: Object.entries(where).map(([name, value]) => formatWhere({ [name]: value })),
     place: story?.place?.(end, where, property) ?? formatWhere(where),
-    reasons: story?.reasons?.(end, where, property, parts.healing !== undefined || loop.length > 0) ?? [],
+    reasons: [
+      ...describeRuleDifferences(model, [...steps, ...healing, ...loop], isStall),
+      ...(story?.reasons?.(end, where, property, isStall) ?? []),
+    ],
     legend: story?.legend,
   }
 }

@@ -1,6 +1,7 @@
 import type { Step } from "../../../engine/index.ts"
 import { findDifferences, type ModelDifference } from "../../../engine/random/differences.ts"
 import { followSteps, type RunPath } from "../../../engine/random/path.ts"
+import { skippedField } from "../../../formats/spec/rule-decisions.ts"
 import { listChangedRules, undoRules } from "./changed-rules.ts"
 import type { SearchPlan } from "./plan.ts"
 import type { ScenarioVariation, SubjectBuilder } from "./subjects.ts"
@@ -75,7 +76,7 @@ export class RuleComparison {
   ): Generator<ModelDifference> {
     const changed = this.#subjects(variation, isWatched)
     const original = this.#subjects(undoRules(this.#plan, variation, rules), isWatched)
-    if (changed && original) yield* findDifferences(changed.model, original.model, path)
+    if (changed && original) yield* findDifferences(changed.model, original.model, path, skippedField)
     else yield { signature: "the original rules reject this cluster", length: 0 }
   }
 }

@@ -1,4 +1,5 @@
 import type { Chance, Step } from "../../../engine/index.ts"
+import { startsFromAll } from "../../../formats/spec/property-names.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { DifferingRun } from "./compare-rules.ts"
 import type { BudgetCounts } from "./few-faults.ts"
@@ -76,6 +77,6 @@ function drawBudgets(
   spent: BudgetCounts,
   chance: Chance,
 ): BudgetCounts | undefined {
-  if (plan.propertyNames === null && chance.happens(shares.narrowed)) return drawMoreBudgets(plan, spent, chance)
+  if (startsFromAll(plan.propertyNames) && chance.happens(shares.narrowed)) return drawMoreBudgets(plan, spent, chance)
   return budgets && chance.happens(shares.widened) ? drawMoreBudgets(plan, budgets, chance) : budgets
 }

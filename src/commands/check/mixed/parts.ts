@@ -1,6 +1,7 @@
 import * as fc from "fast-check"
 import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
 import { type Chance, mixHash, newChance, type RunFocus, type Strategy } from "../../../engine/index.ts"
+import { startsFromAll } from "../../../formats/spec/property-names.ts"
 import type { TraceCorpus } from "./corpus.ts"
 import { newSpecialBudgets, pickAlternatives } from "./draw-cluster.ts"
 import { type BudgetCounts, drawFewerFaults } from "./few-faults.ts"
@@ -80,7 +81,7 @@ export function newParts(
         const part = strategy === "races" ? plan.system.quorum?.(subject.config)?.actions : undefined
         if (part !== undefined && chance.happens(probabilities.quorumOnly))
           return { variation, strategy, focus: { part } }
-        const mayNarrow = plan.propertyNames === null && plan.goal === undefined && strategy === "events"
+        const mayNarrow = startsFromAll(plan.propertyNames) && plan.goal === undefined && strategy === "events"
         const budgets =
           mayNarrow && chance.happens(probabilities.fewFaults)
             ? drawFewerFaults(plan.system, subject, chance)

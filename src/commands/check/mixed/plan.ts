@@ -1,7 +1,7 @@
-import { isNotice, type Property, propertiesNamed } from "../../../engine/index.ts"
+import type { Property } from "../../../engine/index.ts"
 import type { ChangedRule } from "../../../formats/spec/chosen.ts"
 import { goalToProperty } from "../../../formats/spec/goal.ts"
-import { listGuaranteedProperties } from "../../../formats/spec/known-bugs.ts"
+import { selectByNames, withNotices } from "../../../formats/spec/property-names.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../../../formats/spec/system.ts"
 
@@ -15,6 +15,8 @@ export interface SearchPlanData
   readonly chosenRules?: readonly ChangedRule[]
   /** A goal to look for, instead of a violated property. */
   readonly goal?: string | undefined
+  /** Whether it leaves out the liveness properties. */
+  readonly isSafetyOnly?: boolean
   /** The stored traces that the search does not use. All if it is absent. */
   readonly withoutTraces?: readonly string[] | "all"
   readonly seed: number
@@ -39,10 +41,7 @@ export function selectPlanProperties(plan: SearchPlan, config: unknown): readonl
     return propertiesByName(system, config).flatMap((one) =>
       one.kind === "sometimes" && one.name === goal ? [goalToProperty(one)] : [],
     )
-  if (propertyNames === null) return listGuaranteedProperties([...knownDefects, ...unexcusedDefects], system, config)
-  const notices = system
-    .properties(config)
-    .filter(isNotice)
-    .map(({ name }) => name)
-  return propertiesNamed(propertiesByName(system, config), [...propertyNames, ...notices])
+  const bugs = [...knownDefects, ...unexcusedDefects]
+  const selected = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
+  return plan.isSafetyOnly ? selected.filter(({ kind }) => kind !== "afterHealing") : selected
 }

@@ -1,5 +1,6 @@
 import { checkOptions } from "../../../engine/check-options.ts"
-import type { Property, Shard, Watch } from "../../../engine/index.ts"
+import type { Property, Shard, Violation, Watch } from "../../../engine/index.ts"
+import { withOwnNames } from "../../../formats/spec/property-names.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { BlameContext } from "./blame.ts"
@@ -41,6 +42,8 @@ export interface SearchSharing {
   readonly results?: Iterable<JobResult> | undefined
   /** Receives the first violation before it is shrunk. */
   readonly onViolation?: (property: string, tally: SearchTally) => void
+  /** Asked before that. Shrinking a stall can take minutes, which is wasted if the caller reports another violation. */
+  readonly isSuperseded?: ((violation: Violation) => boolean) | undefined
 }
 
 /** A report, and what a shard hands to `merge`. */
@@ -66,9 +69,7 @@ export function createPlan(scenario: Scenario, options: Omit<SearchOptions, "pro
   } = scenario
   const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
   checkOptions({ runs, seed, depth })
-  // A scenario file lists only the model's properties, so its list does not exclude the user's.
-  const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
-  const propertyNames = scenario.propertyNames && [...new Set([...scenario.propertyNames, ...ownNames])]
+  const propertyNames = scenario.propertyNames && withOwnNames(scenario.propertyNames, system)
   const insistsOnGoals = options.runs === undefined && !isEndless
   // A user who asks for fewer runs than usual wants a quick answer.
   const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []
@@ -94,7 +95,7 @@ export function createPlan(scenario: Scenario, options: Omit<SearchOptions, "pro
 export function runSearchPlan(
   plan: SearchPlan,
   watch: Partial<Watch>,
-  { crew, shard, results, onViolation }: SearchSharing = {},
+  { crew, shard, results, onViolation, isSuperseded }: SearchSharing = {},
 ): MixedSearchResult {
   let isStopped = false
   const shouldStop = (): boolean => {
@@ -110,8 +111,9 @@ export function runSearchPlan(
   collected.add(results ?? runJobs(work, createJobList(plan, shard), shouldStop, crew))
   if (plan.insistsOnGoals && shard === undefined) collected.reachGoals(own, work, shouldStop)
   const { tally, states } = collected
-  if (tally.broken !== null) onViolation?.(tally.broken.violation.property, tally)
-  const shrunk = tally.broken && shrinkFinding(plan, blameContext, tally.broken)
+  const reported = tally.broken !== null && isSuperseded?.(tally.broken.violation) ? null : tally.broken
+  if (reported !== null) onViolation?.(reported.violation.property, tally)
+  const shrunk = reported ? shrinkFinding(plan, blameContext, reported) : tally.broken
   const cut = isStopped && shrunk?.violation.shortest !== true ? { shrinkingStopped: true } : {}
   const counterexample =
     shrunk && buildCounterexample(plan, subjects, { ...shrunk, violation: { ...shrunk.violation, ...cut } })

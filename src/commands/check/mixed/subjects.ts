@@ -5,6 +5,7 @@ import { collectFixes } from "../../../formats/spec/known-bugs.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
 import { toOverrides, tryOverrides, type VaryAlternative } from "../../../formats/spec/variations.ts"
 import { QuorateError } from "../../../support/errors.ts"
+import { type ClusterFitter, newClusterFitter } from "./needs-quorum.ts"
 import { type SearchPlan, selectPlanProperties } from "./plan.ts"
 
 /** How a configuration differs from that of the scenario. */
@@ -17,7 +18,7 @@ export interface ScenarioVariation {
   readonly budgets?: Readonly<Record<string, number>>
   /** The known bugs that are fixed. */
   readonly corrected: readonly string[]
-  /** The model has the originals of the rules that a user has replaced with functions: of all, or of these. */
+  /** The model has the originals of these replaced rules. `true` means all of them, and also undoes choices that no release has. */
   readonly originalRules?: true | readonly string[]
 }
 
@@ -42,6 +43,7 @@ const keptMax = 48
 
 export function newSubjects(plan: SearchPlan): SubjectBuilder {
   const hasReplacedRules = replacedRules(plan.system).length > 0
+  const fitToCluster = newClusterFitter(plan)
   const kept = new Map<string, SearchSubject | undefined>()
   return (variation, isWatched = false) => {
     const settings = listSettings(plan, variation)
@@ -50,7 +52,9 @@ export function newSubjects(plan: SearchPlan): SubjectBuilder {
       isWatched,
       hasReplacedRules && variation.originalRules,
     ])
-    const subject = kept.has(key) ? kept.get(key) : build(withOriginalRules(plan, variation), settings, isWatched)
+    const subject = kept.has(key)
+      ? kept.get(key)
+      : build(withOriginalRules(plan, variation), settings, isWatched, fitToCluster)
     kept.delete(key)
     kept.set(key, subject)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
@@ -63,7 +67,12 @@ function withOriginalRules(plan: SearchPlan, { originalRules }: ScenarioVariatio
   return { ...plan, system: withoutRules(plan.system, originalRules === true ? undefined : originalRules) }
 }
 
-function build(plan: SearchPlan, settings: VaryAlternative, isWatched: boolean): SearchSubject | undefined {
+function build(
+  plan: SearchPlan,
+  settings: VaryAlternative,
+  isWatched: boolean,
+  fitToCluster: ClusterFitter,
+): SearchSubject | undefined {
   const { system, allowedLosses, goal } = plan
   const plain = tryOverrides(system, plan.config, settings)
   if (plain === undefined) return undefined
@@ -74,7 +83,8 @@ function build(plan: SearchPlan, settings: VaryAlternative, isWatched: boolean):
   const config = isForNotice ? watched : plain
   try {
     const model = system.model(isWatched && goal === undefined ? watched : config)
-    return { config, model, properties: withAllowedLosses(model, selectPlanProperties(plan, config), allowedLosses) }
+    const properties = fitToCluster(config, model, selectPlanProperties(plan, config))
+    return { config, model, properties: withAllowedLosses(system, model, properties, allowedLosses) }
   } catch (error) {
     if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
     throw error
@@ -97,11 +107,13 @@ function listSettings(plan: SearchPlan, variation: ScenarioVariation): VaryAlter
   const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
     (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
   )
+  const undone = variation.originalRules === true ? (plan.chosenRules ?? []).filter(({ isWrong }) => isWrong) : []
   // An alternative that switches a budget off has the last word.
   return [
     ...toOverrides(Object.fromEntries(only)),
     ...listClusterSettings(plan, variation),
     ...listFixSettings(plan, variation),
+    ...toOverrides(Object.fromEntries(undone.map(({ id, usual }) => [id, usual]))),
   ]
 }
 

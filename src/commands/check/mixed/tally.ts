@@ -30,6 +30,8 @@ export interface SearchTally {
   readonly directedRuns?: number
   /** The first finding of each known bug. */
   readonly met: Readonly<Record<string, NumberedFinding>>
+  /** By property of the user: a known bug that has violated it. */
+  readonly ownViolations?: Readonly<Record<string, string>>
   /** The first finding of no known bug. */
   readonly broken: NumberedFinding | null
 }
@@ -85,6 +87,9 @@ export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
     differingRuns: mergeRecords(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
     directedRuns: (a.directedRuns ?? 0) + (b.directedRuns ?? 0),
     met: mergeRecords(a.met, b.met, earlier),
+    ownViolations: mergeRecords(a.ownViolations ?? {}, b.ownViolations ?? {}, (x, y) =>
+      y.localeCompare(x, "en") < 0 ? y : x,
+    ),
     broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
   }
 }

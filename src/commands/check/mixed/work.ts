@@ -116,8 +116,10 @@ export function newWorker(
       if (violation === undefined) return
       const { knownBug, ...finding } = blame({ ...blameContext, knownDefects }, { variation, violation })
       const found = { ...finding, job: number, ...("trace" in task && { trace: task.trace.name }) }
+      const isOwn = plan.system.extension?.properties.some(({ name }) => name === violation.property)
       tally = addTallies(tally, {
         ...emptyTally,
+        ...(isOwn && knownBug !== undefined && { ownViolations: { [violation.property]: knownBug } }),
         ...(knownBug === undefined ? { broken: found } : { met: { [knownBug]: found } }),
       })
       if (knownBug !== undefined)

@@ -23,6 +23,8 @@ export interface SearchJob extends SystemReference {
   readonly config: unknown
   /** Names of properties, in their order. */
   readonly properties: readonly string[]
+  /** Those among them that have their conditional form. */
+  readonly conditional?: readonly string[]
   readonly allowedLosses?: AllowedLosses
   readonly symmetry: boolean
   readonly verify: boolean
@@ -35,7 +37,9 @@ export interface SearchTask extends SearchJob {
 }
 
 /** A job for the other threads of random runs. */
-export interface RunsJob extends SystemReference, Pick<SearchJob, "config" | "properties" | "allowedLosses"> {
+export interface RunsJob
+  extends SystemReference,
+    Pick<SearchJob, "config" | "properties" | "conditional" | "allowedLosses"> {
   /** Whether the model remembers what notices need. */
   readonly isWatched: boolean
   /** The goal to look for, instead of a violated property. */

@@ -15,7 +15,7 @@ export function newSearchPool(
   { startSearch, now }: Pick<CheckHost, "startSearch" | "now">,
   { system, config, model, allowedLosses }: Scenario,
   threads: number,
-  how: Pick<SearchJob, "symmetry" | "verify">,
+  how: Pick<SearchJob, "symmetry" | "verify" | "conditional">,
 ): Crew | undefined {
   if (startSearch === undefined) return undefined
   const start: Crew["start"] = (memory, properties) =>

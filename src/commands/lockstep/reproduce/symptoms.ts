@@ -172,6 +172,7 @@ const lockedOut = (): SymptomDetector => (rounds) => {
 /** The properties and allowed outcomes whose violation a client can see in a cluster at rest. */
 export const symptoms: ReadonlyMap<string, (where: Where) => SymptomDetector> = new Map([
   ["acknowledged-records-survive", lostRecord],
+  ["acknowledged-records-are-durable", lostRecord],
   ["an-unclean-election-loses-a-record", lostRecord],
   ["a-lost-disk-costs-an-acknowledged-record", lostRecord],
   ["a-record-with-acks-1-is-lost", lacksRecord("the leader", leaderOf, 1)],

@@ -44,8 +44,14 @@ function deriveFields(where: Where): Where {
 
 const lacks = "but lacks the acknowledged record r{record} at offset {offset}."
 
+const lostRecord = [
+  `Broker {broker} leads {partition} in epoch {leaderEpoch}, ${lacks}`,
+  "No broker has the acknowledged record r{record} at offset {offset} of {partition}.",
+]
+
 const violationTemplates: ViolationTemplates = {
-  "acknowledged-records-survive": [`Broker {broker} leads {partition} in epoch {leaderEpoch}, ${lacks}`],
+  "acknowledged-records-are-durable": lostRecord,
+  "acknowledged-records-survive": lostRecord,
   "in-sync-replicas-hold-acknowledged-records": [`Broker {broker} is in the ISR of {partition}, ${lacks}`],
   "eligible-replicas-are-complete": [`Broker {broker} is an eligible leader replica of {partition}, ${lacks}`],
   "acknowledgements-need-min-insync-replicas": [
@@ -94,6 +100,8 @@ const violationTemplates: ViolationTemplates = {
   "consumers-read-what-stays": [
     "A consumer has read {read} at offset {offset} of {partition}, where the leader, broker {leader}, has {now}.",
     "Consumers have read {read} at the same offset {offset} of {partition}.",
+    "A consumer has read r{record} at offset {offset} of {partition}, but broker {broker} leads epoch {leaderEpoch} without it.",
+    "A consumer has read r{record} at offset {offset} of {partition}, but no broker has it any more.",
   ],
   "consumers-notice-truncation": [
     "Client {client} reads r{record} at offset {offset} of {partition}, and does not notice that the last record it read is gone.",
@@ -117,6 +125,9 @@ const violationTemplates: ViolationTemplates = {
   "a partition without a leader": ["No running broker leads {partition}."],
   "a living replica out of sync": [
     "The replica of {partition} on broker {broker} never catches up, although the broker is running.",
+  ],
+  "a replica outside the ISR": [
+    "The replica of {partition} on broker {broker} has the leader's whole log, but never rejoins the ISR.",
   ],
   "a stray replica": ["Broker {broker} still hosts a replica of {partition}, whose replicas are {replicas}."],
   "a leader with an old ISR": ["Broker {leader} believes that the ISR of {partition} is {known}, but {isr} is stored."],

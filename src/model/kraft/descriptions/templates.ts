@@ -73,6 +73,7 @@ export const violationTemplates: ViolationTemplates = {
     "A majority of the new voters {voters} need not overlap with a majority of the committed voters {committed}.",
   ],
   "removed-leaders-leave": ["Controller {controller} continues leading, although the voters are {voters}."],
+  "committed-metadata-is-durable": ["No controller has the committed metadata at offset {offset}."],
   "committed-metadata-stays": [
     "The new leader, controller {controller}, lacks the committed metadata at offset {offset}.",
   ],

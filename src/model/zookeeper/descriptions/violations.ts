@@ -83,6 +83,7 @@ const byProperty: Readonly<Record<string, Sentence>> = {
 
 /** The properties that can be violated in several ways, which their `what` tells apart. */
 const mixed = [
+  "acknowledged-writes-are-durable",
   "acknowledged-writes-survive",
   "no-split-brain-in-zookeeper",
   "leaders-are-voted-for",
@@ -102,6 +103,8 @@ const pairIn = (where: Where): readonly number[] => where.servers as readonly nu
 
 const byWhat: Readonly<Record<string, Sentence>> = {
   "a leader is without it": ({ server, zxid }) => `${server} leads without transaction ${zxid}, which is committed`,
+  "on no disk": ({ zxid }) =>
+    `no server has transaction ${zxid} any more, although it is committed and only a minority has lost a disk`,
   "not on a majority": onMinority,
   "a minority commits": onMinority,
   "a minority": byMinority,

@@ -1,0 +1,3 @@
+import { testExemptionMutants } from "../../test/exemption-mutants.ts"
+
+testExemptionMutants(false)

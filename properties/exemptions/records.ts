@@ -1,0 +1,76 @@
+// What `affected` exempts after an unclean election or a second broker process: the records that this fault has cost, and nothing else.
+import type { Property } from "../../src/engine/index.ts"
+import type { NarrowExemption } from "../../src/formats/spec/system.ts"
+import { recordKey } from "../../src/model/broker/fault-history.ts"
+import type { LossCause, ReadRecord } from "../../src/model/broker/history.ts"
+import { type PartitionName, type Replica, replicaName } from "../../src/model/broker/index.ts"
+import { mapValues } from "../../src/model/tables.ts"
+import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
+
+/** Returns a state in which a property does not see the records with these keys. */
+type RecordFilter = (state: KafkaClusterState, isLost: (key: string) => boolean) => KafkaClusterState
+
+const withoutRecords: RecordFilter = (state, isLost) => {
+  const keep = <T extends ReadRecord>(records: readonly T[], partition: PartitionName): readonly T[] =>
+    records.filter((record) => !isLost(recordKey({ ...record, partition }, record.offset, record)))
+  const { acknowledged, consumed, latestOffsets } = state.history
+  const history = {
+    ...state.history,
+    acknowledged: mapValues(acknowledged, keep),
+    consumed: mapValues(consumed, keep),
+    latestOffsets: Object.fromEntries(
+      Object.entries(latestOffsets).filter(([, { lastRecord = "" }]) => !isLost(lastRecord)),
+    ),
+  }
+  return { ...state, history } as KafkaClusterState
+}
+
+/** A replica may keep a lost record until it follows the new leader. Once it has fetched beyond that record, it must agree again. */
+const withoutStaleTails: RecordFilter = (state, isLost) => {
+  const replicas = mapValues(state.replicas, (replica, name): Replica | null => {
+    if (replica === null) return null
+    const { topicId, leader, leaderEpoch, log, highWatermark } = replica
+    const partition = name.slice(name.indexOf("/") + 1)
+    const first = log.findIndex(
+      (entry, offset) => entry !== null && isLost(recordKey({ topicId, partition }, offset, entry)),
+    )
+    if (first === -1) return replica
+    const source = leader === null ? null : state.replicas[replicaName(leader, partition)]
+    const position = source?.leaderEpoch === leaderEpoch ? source.leadership?.followers[Number.parseInt(name, 10)] : 0
+    return { ...replica, highWatermark: Math.min(highWatermark, Math.max(first, position ?? 0)) }
+  })
+  return { ...state, replicas }
+}
+
+/** The properties that a lost record violates. */
+const filters: Readonly<Record<string, RecordFilter>> = {
+  "acknowledged-records-survive": withoutRecords,
+  "in-sync-replicas-hold-acknowledged-records": withoutRecords,
+  "eligible-replicas-are-complete": withoutRecords,
+  "consumers-read-what-stays": withoutRecords,
+  "latest-offsets-never-fall": withoutRecords,
+  "replicas-agree": withoutStaleTails,
+}
+
+/** Few states violate a property, so only those are checked again without the lost records. */
+function exemptRecords(cause: LossCause): NarrowExemption<KafkaClusterState> {
+  return <S extends KafkaClusterState>(property: Property<S>): Property<S> => {
+    const filter = filters[property.name]
+    if (filter === undefined) return property
+    const without = (state: S, { history }: S): S =>
+      filter(state, (key) => history.affected?.[key]?.causes.includes(cause) === true) as S
+    if (property.kind === "always")
+      return { ...property, broken: (state: S) => property.broken(state) && property.broken(without(state, state)) }
+    if (property.kind !== "alwaysNext") return property
+    return {
+      ...property,
+      broken: (before, after, step) =>
+        property.broken(before, after, step) && property.broken(without(before, after), after, step),
+    }
+  }
+}
+
+export const recordExemptions = {
+  uncleanElections: exemptRecords("uncleanElection"),
+  secondBrokers: exemptRecords("secondBroker"),
+}

@@ -1,0 +1,67 @@
+import { explainNotPlain } from "../../engine/intern.ts"
+import { describeValue } from "../../engine/return-values.ts"
+import { QuorateError, shouldPropagate } from "../../support/errors.ts"
+
+export type RuleFunction = (input: unknown, original: (input: unknown) => unknown) => unknown
+
+/** Results that are kept to detect an impure function. One that is impure shows it long before this limit. */
+const resultsMax = 10_000
+
+/**
+ * Wraps a user's rule for one model. The engines cache results and replay steps, so a verdict is true only if the function is pure.
+ * Fails with BAD_MODEL if it throws, changes its argument, or returns two results for one input. The model validates the result.
+ */
+export function guardRule(name: string, rule: RuleFunction): RuleFunction {
+  const results = new Map<string, string>()
+  return (input, original) => {
+    const inputText = JSON.stringify(input)
+    const fail = (problem: string, cause?: unknown): QuorateError =>
+      new QuorateError("BAD_MODEL", `rule ${name}: ${problem}. Its input was ${inputText}`, { cause })
+    // Outside strict mode, a write to a frozen object is ignored without an error. So the rule gets a copy, which is compared.
+    const copy: unknown = JSON.parse(inputText)
+    let result: unknown
+    try {
+      result = rule(copy, (given = copy) => original(given))
+    } catch (cause) {
+      if (shouldPropagate(cause)) throw cause
+      throw fail(`it threw ${String(cause)}`, cause)
+    }
+    if (explainNotPlain(copy, "input") !== null || JSON.stringify(copy) !== inputText)
+      throw fail("it changed its argument. Change a copy instead, for example with toSorted() or { ...input }")
+    // The rejection of an async rule would otherwise end the process before the message is printed.
+    if (result instanceof Promise) result.catch(() => {})
+    if (explainNotPlain(result, "result") !== null)
+      throw fail(`it returned ${describeValue(result)}, which is not a valid decision`)
+    const resultText = JSON.stringify(result)
+    const earlier = results.get(inputText) ?? resultText
+    if (earlier !== resultText)
+      throw fail(
+        `it returned ${earlier} and then ${resultText} for the same input. A rule may depend only on its input`,
+      )
+    if (results.size < resultsMax) results.set(inputText, resultText)
+    return result
+  }
+}
+
+/** The fields that a rule reads from its input by name. A copy such as `{ ...input }` reads all of them, and does not count. */
+export function listReadFields(
+  rule: RuleFunction,
+  input: object,
+  original: (input: unknown) => unknown,
+): readonly string[] {
+  const read = new Set<string>()
+  let copied: string | undefined
+  const watched = new Proxy(structuredClone(input), {
+    getOwnPropertyDescriptor(target, key) {
+      copied = String(key)
+      return Reflect.getOwnPropertyDescriptor(target, key)
+    },
+    get(target, key) {
+      if (key !== copied) read.add(String(key))
+      copied = undefined
+      return Reflect.get(target, key)
+    },
+  })
+  rule(watched, (given = watched) => original(given === watched ? input : given))
+  return [...read]
+}

@@ -2,6 +2,7 @@
 //
 // The durability guarantee rests on these facts alone. So no function here reads the ISR, the ELR or the high watermark, with which a
 // faulty rule could earn its own exemption. A fact that no fault of a scenario can need is left out, because it would add states.
+// No property reads a served cluster, so it records nothing.
 import type { Draft } from "immer"
 import { sameData } from "../../engine/data.ts"
 import { current } from "../../engine/draft/index.ts"
@@ -61,7 +62,7 @@ export function recordAffected(
 
 /** Records a failure of a KRaft broker. With ELR, only an unclean stop counts, because the broker stays eligible after any other. */
 export function recordFailure(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, how: "unclean" | "other"): void {
-  if (kafka.hasElr === undefined || !mayLoseData(draft) || (how === "other" && kafka.hasElr())) return
+  if (kafka.hasElr === undefined || kafka.isServed || !mayLoseData(draft) || (how === "other" && kafka.hasElr())) return
   const { history } = draft
   if (!history.failedBrokers?.includes(broker)) history.failedBrokers = sortedWith(history.failedBrokers, broker)
 }
@@ -77,6 +78,7 @@ export function recordUncleanElection(
   place: Place,
   { leader, leaderEpoch }: { readonly leader: BrokerId; readonly leaderEpoch: number },
 ): void {
+  if (kafka.isServed) return
   const logOf = (broker: BrokerId): Replica["log"] => {
     const replica = draft.replicas[replicaName(broker, place.partition)]
     return replica?.topicId === place.topicId ? current(replica.log) : []

@@ -38,7 +38,7 @@ export function loseData(
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
     const values = kafka.behaviour.producer === "retries" && !kafka.isServed && replica.log.map((entry) => entry?.value)
     const { topicId } = replica
-    const log = [...current(replica.log)]
+    const log = kafka.isServed ? [] : [...current(replica.log)]
     const after = damage(replica)
     recordAffected(draft, { topicId, partition }, log, cause, (offset) => after === null || offset >= logEnd(after))
     if (values) recordLost(draft, values.slice(after ? logEnd(after) : 0))

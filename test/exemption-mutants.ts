@@ -260,6 +260,14 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     rules: { zabVote: ({ received, current }) => received.leader > current.leader } satisfies Rules,
   })),
   {
+    beyond: "a write that one lost disk costs an even ensemble",
+    isQuick: true,
+    ...ensemble({ writes: 1, serverCrashes: 1, serverDiskLosses: 1 }, { servers: 2, attachedTo: 1 }),
+    after: "serverDiskLosses",
+    property: "acknowledged-writes-are-durable",
+    rules: { zabVote: ({ received, current }) => received.leader > current.leader },
+  },
+  {
     beyond: "the last copy of a ZooKeeper write on one of three servers",
     ...ensemble({ writes: 1, serverCrashes: 3, serverDiskLosses: 1 }),
     after: "serverDiskLosses",

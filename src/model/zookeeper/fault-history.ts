@@ -2,11 +2,13 @@
 //
 // Such a fault costs nothing if a quorum of the disks still has each transaction and the latest epoch. Otherwise it exposes them. The harm
 // comes only when a leader acts on their absence. Quorums are counted as ZooKeeper does, whichever rules a scenario sets or replaces.
+
 import { current } from "../../engine/draft/index.ts"
+import { upTo } from "../up-to.ts"
 import { epochOf, type Zxid } from "./data/zxid.ts"
-import { hasDisjointQuorums, includesQuorum } from "./quorums.ts"
+import { canElectOne, hasDisjointQuorums, includesQuorum } from "./quorums.ts"
 import { holds } from "./servers.ts"
-import type { QuorumFaults, ZkServer, ZooKeeperDraft, ZooKeeperState } from "./state.ts"
+import { ensembleSize, type QuorumFaults, type ZkServer, type ZooKeeperDraft, type ZooKeeperState } from "./state.ts"
 
 const noFaults = (): QuorumFaults => ({ lostDisks: [], exposed: [], lost: [], forgottenEpoch: 0, hasForked: false })
 
@@ -16,6 +18,21 @@ const isOnQuorum = ({ servers }: ZooKeeperState, has: (server: ZkServer) => bool
   includesQuorum(servers, "majority", (id) => has(servers[id] as ZkServer))
 
 const isSafe = (state: ZooKeeperState, zxid: Zxid): boolean => isOnQuorum(state, (server) => holds(server, zxid))
+
+/**
+ * Whether the servers without a transaction can elect a leader. In an even ensemble two majorities share two servers, so one lost disk
+ * cannot cause that. There it would be the fault of a rule that commits on less than a majority.
+ */
+function canBeOutvoted({ servers, history }: ZooKeeperState, zxid: Zxid): boolean {
+  const size = ensembleSize(servers)
+  const { seat, members } = servers[1] as ZkServer
+  const isPlain = seat === undefined && members === undefined
+  if (isPlain && size % 2 === 0 && (history.zkFaults?.lostDisks.length ?? 0) < 2) return false
+  const without = upTo(size).filter((id) => !holds(servers[id] as ZkServer, zxid))
+  return members === undefined
+    ? includesQuorum(servers, "majority", (id) => without.includes(id))
+    : canElectOne(servers, "majority", without)
+}
 
 function update({ history }: ZooKeeperDraft, change: (known: QuorumFaults) => Partial<QuorumFaults>): void {
   const known = current(history.zkFaults) ?? noFaults()
@@ -62,7 +79,7 @@ export function recordNewLeader(draft: ZooKeeperDraft, leader: ZkServer, epoch: 
   const { zkFaults } = draft.history
   if (zkFaults === undefined) return
   if (epoch <= zkFaults.forgottenEpoch) zkFaults.hasForked = true
-  recordLost(draft, (zxid) => !holds(leader, zxid) && !isSafe(draft, zxid))
+  recordLost(draft, (zxid) => !holds(leader, zxid) && canBeOutvoted(draft, zxid))
 }
 
 /** A leader may count the acknowledgement of a lost disk, or of a server that has forgotten its promise to a later leader. */
@@ -70,6 +87,7 @@ export function recordCommit(draft: ZooKeeperDraft, zxid: Zxid): void {
   const { zkFaults, zkCommitted } = draft.history
   zkCommitted.push(zxid)
   if (zkFaults === undefined) return
-  if (epochOf(zxid) < zkFaults.forgottenEpoch) zkFaults.hasForked = true
-  recordLost(draft, (one) => one === zxid && !isSafe(draft, zxid))
+  const isOnMinority = zkFaults.exposed.includes(zxid) && !isSafe(draft, zxid)
+  if (isOnMinority || epochOf(zxid) < zkFaults.forgottenEpoch) zkFaults.hasForked = true
+  recordLost(draft, (one) => one === zxid && canBeOutvoted(draft, zxid))
 }

@@ -108,7 +108,8 @@ export function hasDisjointQuorums(servers: VotersById): boolean {
 const othersThan = (servers: VotersById, some: readonly number[]): readonly number[] =>
   upTo(ensembleSize(servers)).filter((id) => !some.includes(id))
 
-function canElectOne(servers: VotersById, kind: QuorumShare, some: readonly number[]): boolean {
+/** Whether some servers can elect one of them, each by its own list of members. */
+export function canElectOne(servers: VotersById, kind: QuorumShare, some: readonly number[]): boolean {
   const canVoteFor = (voter: number, id: number): boolean =>
     some.includes(voter) && listsMember(servers, voter, voter) && listsMember(servers, voter, id)
   return some.some((id) => includesQuorumFor(servers, id, kind, (voter) => canVoteFor(voter, id)))

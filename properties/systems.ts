@@ -32,7 +32,6 @@ import { createConditionalProperties } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"
 import { acks1Notices, createNotices } from "./kafka/lost-records.ts"
 import { kraftClusterProperties } from "./kraft/index.ts"
-import { majoritiesElectALeader } from "./kraft/quorum/durability.ts"
 import { consumerGroupPreconditions } from "./preconditions/consumer-groups.ts"
 import {
   clusterPreconditions,
@@ -136,7 +135,6 @@ export const systems: readonly System[] = [
     ...splitByPreconditions(
       (config, rules) => [
         ...kraftClusterProperties(config),
-        ...(config.kraft.grain === "voters" ? [majoritiesElectALeader] : []),
         ...createConditionalProperties(config, (probing) => kraftCluster(probing, rules)),
         ...transactionsOnReplicas(kraftTransactions(config, rules), createLossJudge(config)),
       ],

@@ -1,4 +1,5 @@
 import type { Model, Property } from "../../src/engine/index.ts"
+import { majoritiesElectALeader } from "../kraft/quorum/durability.ts"
 import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
 import { clientsDoNotFail } from "./clients-do-not-fail.ts"
 import { consumersSkipNothing } from "./consumers-skip-nothing.ts"
@@ -25,6 +26,9 @@ export const createConditionalProperties = <C extends AnyClusterConfig, S extend
 ): readonly Property<S>[] => [
   acknowledgedRecordsAreDurable(config),
   ...propertiesWhileFaultsStay(config.kafka, (consumer) => model(withProbeClients(config, consumer))),
+  ...("kraft" in config && config.kraft.grain === "voters"
+    ? [majoritiesElectALeader as Property<KafkaClusterState>]
+    : []),
   consumersSkipNothing,
   recordsKeepTheirOrder,
   clientsDoNotFail,

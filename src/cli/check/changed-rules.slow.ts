@@ -133,6 +133,15 @@ describe("a rule that keeps a replica out of the ISR", () => {
   })
 })
 
+test("a ZooKeeper quorum is shown at the step at which it differed", async () => {
+  const config = { servers: 2, clients: 1, attachedTo: 2, budgets: { writes: 1, serverCrashes: 1 } }
+  const anyServer = rules("zabCommitQuorum: () => true, zabElectionQuorum: () => true")
+  const { out } = await check({ model: "zookeeper", config, properties: ["acknowledged-writes-survive"] }, anyServer)
+  expect(out).toMatch(
+    /In steps? \d[^,]*, your zabCommitQuorum returned true, and the original false: leader \d, voters \[1,2\], acks \[\d\]/,
+  )
+})
+
 test("a lost record is reported before a stall", async () => {
   const both = rules(
     `joinIsr: () => false, electLeader: (input, original) => original(input) ?? input.activeBrokers[0] ?? null`,

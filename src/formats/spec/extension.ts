@@ -211,7 +211,7 @@ function observeRule({ base, rules, usage, differenceFlags }: AppliedExtension, 
       original: usual,
       contradicted: restating.filter((one) => definition?.contradicts?.(one, result as never, usual as never) ?? true),
       listInputs() {
-        const shown = [...(definition?.keyInputs ?? []), ...listReadFields(given, input as object, original)]
+        const shown = [...(definition?.keyInputs ?? []), ...listReadFields(given, input as object, usual)]
         return Object.fromEntries(Object.entries(input as object).filter(([field]) => shown.includes(field)))
       },
     })

@@ -44,11 +44,7 @@ export function guardRule(name: string, rule: RuleFunction): RuleFunction {
 }
 
 /** The fields that a rule reads from its input by name. A copy such as `{ ...input }` reads all of them, and does not count. */
-export function listReadFields(
-  rule: RuleFunction,
-  input: object,
-  original: (input: unknown) => unknown,
-): readonly string[] {
+export function listReadFields(rule: RuleFunction, input: object, originalResult: unknown): readonly string[] {
   const read = new Set<string>()
   let copied: string | undefined
   const watched = new Proxy(structuredClone(input), {
@@ -62,6 +58,7 @@ export function listReadFields(
       return Reflect.get(target, key)
     },
   })
-  rule(watched, (given = watched) => original(given === watched ? input : given))
+  // The original rule may read a state that is gone by now.
+  rule(watched, () => originalResult)
   return [...read]
 }

@@ -11,27 +11,30 @@ export function describeRuleDifferences<S extends object>(
   isStall: boolean,
 ): readonly string[] {
   let state = initialState(model)
-  const sentences = new Map<string, string>()
-  const add = (when: string, differences: readonly RuleDifference[]): void => {
-    for (const [rule, difference] of new Map(differences.map((one) => [one.rule, one]))) {
-      const text = `your ${rule} ${describeResults(difference)}.`
-      if (!sentences.has(text)) sentences.set(text, `${when}, ${text}`)
-    }
+  const stepsByText = new Map<string, number[]>()
+  for (const [index, step] of steps.entries()) {
+    const differences = collectDifferences(() => {
+      state = applyStep(model, state, step) ?? state
+    })
+    for (const text of describeEachRule(differences))
+      stepsByText.set(text, [...(stepsByText.get(text) ?? []), index + 1])
   }
-  for (const [index, step] of steps.entries())
-    add(
-      `In step ${index + 1}`,
-      collectDifferences(() => {
-        state = applyStep(model, state, step) ?? state
-      }),
-    )
-  if (isStall)
-    add(
-      "At the end",
-      collectDifferences(() => enabledSteps(model, state)),
-    )
-  return [...sentences.values()].filter((_, index, all) => index === 0 || index >= all.length - lastShown)
+  const refusals = isStall ? describeEachRule(collectDifferences(() => enabledSteps(model, state))) : []
+  const sentences = [
+    ...[...stepsByText].map(([text, numbers]) => `In ${formatSteps(numbers)}, ${text}`),
+    ...refusals.filter((text) => !stepsByText.has(text)).map((text) => `At the end, ${text}`),
+  ]
+  return sentences.filter((_, index) => index === 0 || index >= sentences.length - lastShown)
 }
+
+/** A step can call a rule several times. The last call is the one that it acts on. */
+const describeEachRule = (differences: readonly RuleDifference[]): readonly string[] =>
+  [...new Map(differences.map((one) => [one.rule, one])).values()].map(
+    (one) => `your ${one.rule} ${describeResults(one)}.`,
+  )
+
+const formatSteps = ([first, ...later]: readonly number[]): string =>
+  later.length === 0 ? `step ${first}` : `steps ${first}${later.length > 1 ? ", …" : ""} and ${later.at(-1)}`
 
 function describeResults({ result, original, listInputs }: RuleDifference): string {
   const inputs = Object.entries(listInputs()).map(([field, value]) => `${field} ${formatValue(value)}`)

@@ -57,8 +57,8 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
   ]
 }
 
-/** Whether a column is that of a process, such as `server 5`. */
-const isServer = (column: string): boolean => / \d+$/.test(column)
+/** Whether a column is that of a server, such as `controller 5`. */
+const isServer = (column: string): boolean => /^(broker|controller|server|ZooKeeper) \d+$/.test(column)
 
 /** Further tables with the servers that did not fit beside the text. They have a row for each step that changes one. */
 function formatOtherServers(

@@ -61,7 +61,8 @@ describe("the story of a trace", () => {
       ✗ 10   server 3 logs 1:3; 1:3 is           follows 1:2  follows 1:2  leads 1:3
              committed with the earlier ACK of
              server 1, although it is on the
-             disk of server 3 only"
+             disk of server 3 only
+        No room for: committed"
     `)
   })
 
@@ -93,7 +94,9 @@ describe("the story of a trace", () => {
         const lines = formatTimeline(trace, { width, emphasis, isBroken: true })
         expect([file, lines.filter((line) => line.length > width)]).toEqual([file, []])
         expect([file, lines.filter((line) => line.startsWith("✗")).length]).toEqual([file, 1])
-        if (last <= 15) expect([file, lines.length <= 32]).toEqual([file, true])
+        // The servers that do not fit, and the names of the omitted columns, come below the steps.
+        const below = lines.findIndex((line) => /^ {16}(broker|controller|server|ZooKeeper) \d|No room for/.test(line))
+        if (last <= 15) expect([file, (below > 0 ? below : lines.length) <= 32]).toEqual([file, true])
       }
     }
   })

@@ -4,6 +4,7 @@ import { formatCount } from "../../support/text.ts"
 import { resolvePropertyNames } from "./chosen-properties.ts"
 import { negateGoal } from "./goal.ts"
 import { createPlan, runSearchPlan } from "./mixed/search.ts"
+import { isNone } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { newJobPool } from "./threads/run-pool.ts"
 
@@ -20,7 +21,7 @@ export function runMixed(
   const whole = createPlan(scenario, { ...request.run, seed: settings.seed, isEndless })
   const plan = {
     ...whole,
-    ...(names !== undefined && { propertyNames: resolvePropertyNames(scenario, names) }),
+    ...(names !== undefined && { propertyNames: isNone(names) ? [] : resolvePropertyNames(scenario, names) }),
     ...(request.isSafetyOnly && {
       isSafetyOnly: true,
       insistsOnGoals: false,

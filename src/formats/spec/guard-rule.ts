@@ -59,6 +59,10 @@ export function listReadFields(rule: RuleFunction, input: object, originalResult
     },
   })
   // The original rule may read a state that is gone by now.
-  rule(watched, () => originalResult)
+  try {
+    rule(watched, () => originalResult)
+  } catch {
+    // A rule that cannot work with a proxy, as with structuredClone, is shown with the fields that it has read until then.
+  }
   return [...read]
 }

@@ -2,37 +2,43 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
 import { recordKey } from "../../src/model/broker/fault-history.ts"
-import type { LossCause, ReadRecord } from "../../src/model/broker/history.ts"
+import type { AffectedRecord, LossCause, ReadRecord } from "../../src/model/broker/history.ts"
 import { type PartitionName, type Replica, replicaName } from "../../src/model/broker/index.ts"
 import { mapValues } from "../../src/model/tables.ts"
 import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
 
-/** Returns a state in which a property does not see the records with these keys. */
-type RecordFilter = (state: KafkaClusterState, isLost: (key: string) => boolean) => KafkaClusterState
+/** Returns a state in which a property does not see the lost records. They are given by `recordKey`. */
+type RecordFilter = (state: KafkaClusterState, lost: ReadonlyMap<string, AffectedRecord>) => KafkaClusterState
 
-const withoutRecords: RecordFilter = (state, isLost) => {
+const withoutRecords: RecordFilter = (state, lost) => {
   const keep = <T extends ReadRecord>(records: readonly T[], partition: PartitionName): readonly T[] =>
-    records.filter((record) => !isLost(recordKey({ ...record, partition }, record.offset, record)))
-  const { acknowledged, consumed, latestOffsets } = state.history
-  const history = {
-    ...state.history,
-    acknowledged: mapValues(acknowledged, keep),
-    consumed: mapValues(consumed, keep),
-    latestOffsets: Object.fromEntries(
-      Object.entries(latestOffsets).filter(([, { lastRecord = "" }]) => !isLost(lastRecord)),
-    ),
-  }
+    records.filter((record) =>
+      [record, null].every((entry) => !lost.has(recordKey({ ...record, partition }, record.offset, entry))),
+    )
+  const { acknowledged, consumed } = state.history
+  const history = { ...state.history, acknowledged: mapValues(acknowledged, keep), consumed: mapValues(consumed, keep) }
   return { ...state, history } as KafkaClusterState
 }
 
+/** A client learns only an offset. So the latest offset may fall from wherever a lost record ended. */
+const withoutLatestOffsets: RecordFilter = (state, lost) => {
+  const kept = Object.entries(state.history.latestOffsets).filter(
+    ([name, { topicId, offset }]) =>
+      ![...lost.values()].some(
+        (one) => one.topicId === topicId && one.offset === offset - 1 && name.endsWith(`/${one.partition}`),
+      ),
+  )
+  return { ...state, history: { ...state.history, latestOffsets: Object.fromEntries(kept) } } as KafkaClusterState
+}
+
 /** A replica may keep a lost record until it follows the new leader. Once it has fetched beyond that record, it must agree again. */
-const withoutStaleTails: RecordFilter = (state, isLost) => {
+const withoutStaleTails: RecordFilter = (state, lost) => {
   const replicas = mapValues(state.replicas, (replica, name): Replica | null => {
     if (replica === null) return null
     const { topicId, leader, leaderEpoch, log, highWatermark } = replica
     const partition = name.slice(name.indexOf("/") + 1)
     const first = log.findIndex(
-      (entry, offset) => entry !== null && isLost(recordKey({ topicId, partition }, offset, entry)),
+      (entry, offset) => entry !== null && lost.has(recordKey({ topicId, partition }, offset, entry)),
     )
     if (first === -1) return replica
     const source = leader === null ? null : state.replicas[replicaName(leader, partition)]
@@ -48,7 +54,7 @@ const filters: Readonly<Record<string, RecordFilter>> = {
   "in-sync-replicas-hold-acknowledged-records": withoutRecords,
   "eligible-replicas-are-complete": withoutRecords,
   "consumers-read-what-stays": withoutRecords,
-  "latest-offsets-never-fall": withoutRecords,
+  "latest-offsets-never-fall": withoutLatestOffsets,
   "replicas-agree": withoutStaleTails,
 }
 
@@ -58,7 +64,10 @@ function exemptRecords(cause: LossCause): NarrowExemption<KafkaClusterState> {
     const filter = filters[property.name]
     if (filter === undefined) return property
     const without = (state: S, { history }: S): S =>
-      filter(state, (key) => history.affected?.[key]?.causes.includes(cause) === true) as S
+      filter(
+        state,
+        new Map(Object.entries(history.affected ?? {}).filter(([, { causes }]) => causes.includes(cause))),
+      ) as S
     if (property.kind === "always")
       return { ...property, broken: (state: S) => property.broken(state) && property.broken(without(state, state)) }
     if (property.kind !== "alwaysNext") return property

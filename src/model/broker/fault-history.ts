@@ -14,25 +14,26 @@ import type { BrokerId, DataPlane, PartitionName, Replica, TopicName } from "./s
 
 type Place = Pick<AffectedRecord, "topicId" | "partition">
 
-/** Identifies a record. A retry at the same offset is the same record. Markers and the states of coordinators all have the value 0. */
-export const recordKey = (
+/**
+ * Identifies a record. A retry at the same offset is the same record. Markers and the states of coordinators all have the value 0.
+ * Null stands for a record that retention has deleted, of which a log knows only the offset.
+ */
+export function recordKey(
   { topicId, partition }: Place,
   offset: number,
-  { value, epoch }: { readonly value: number; readonly epoch?: number },
-): string => `${topicId}/${partition}/${offset}/${value}${value === 0 ? `/${epoch}` : ""}`
+  entry: { readonly value: number; readonly epoch?: number } | null,
+): string {
+  const identity = entry?.value === 0 ? `0/${entry.epoch}` : (entry?.value ?? "deleted")
+  return `${topicId}/${partition}/${offset}/${identity}`
+}
 
 const sortedWith = <T extends string | number>(list: readonly T[] = [], item: T): T[] =>
   [...new Set([...list, item])].sort((a, b) => (a < b ? -1 : 1))
 
-/** Whether a run has spent one of these budgets on a record, or still can. */
-const mayAffectRecords = (state: DataPlane, budgets: readonly string[]): boolean =>
-  budgets.some((name) => hasBudget(state, name)) || state.history.affected !== undefined
-
-const mayLoseData = (state: DataPlane): boolean => mayAffectRecords(state, ["lostTails", "lostDisks", "secondBrokers"])
-
-/** Whether a leader can come to lack records although no disk has lost them. */
-export const mayReplaceLog = (state: DataPlane): boolean =>
-  mayAffectRecords(state, ["uncleanElections", "secondBrokers"])
+/** Whether a run has lost data, or still can. */
+const mayLoseData = (state: DataPlane): boolean =>
+  ["lostTails", "lostDisks", "secondBrokers"].some((name) => hasBudget(state, name)) ||
+  state.history.affected !== undefined
 
 /** Records that a fault has affected the entries of a log for which `isAffected` holds. */
 export function recordAffected(
@@ -43,8 +44,8 @@ export function recordAffected(
   isAffected: (offset: number) => boolean,
 ): void {
   for (const [offset, entry] of log.entries()) {
-    if (entry === null || !isAffected(offset)) continue
-    const { epoch, content } = entry
+    if (!isAffected(offset)) continue
+    const { epoch = 0, content } = entry ?? {}
     const key = recordKey(place, offset, entry)
     history.affected ??= {}
     const known = history.affected[key]

@@ -21,14 +21,6 @@ export interface AcknowledgedRecord extends CommitAfterLoss {
   readonly value: number
 }
 
-/** The latest offset of a partition, as a client has received it. */
-export interface LatestOffset extends CommitAfterLoss {
-  readonly topicId: number
-  readonly offset: number
-  /** The record before that offset, by `recordKey`. Absent where neither an unclean election nor a second process can cost it. */
-  readonly lastRecord?: string
-}
-
 /** A read after a record that the log no longer had, which the client did not notice. */
 export interface UnnoticedRead extends ReadRecord {
   readonly partition: PartitionName
@@ -76,7 +68,9 @@ export interface KafkaHistory {
   readonly lastRead: Readonly<Record<string, ReadRecord>>
   readonly unnoticed: readonly UnnoticedRead[]
   /** The latest offset that a client has last received, by client and partition. */
-  readonly latestOffsets: Readonly<Record<string, LatestOffset>>
+  readonly latestOffsets: Readonly<
+    Record<string, CommitAfterLoss & { readonly topicId: number; readonly offset: number }>
+  >
   /** Acknowledgements with acks=all of records that fewer than `min.insync.replicas` replicas held. */
   readonly thinAcknowledgements: readonly {
     readonly partition: PartitionName

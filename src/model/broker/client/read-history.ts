@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
-import { mayReplaceLog, recordKey } from "../fault-history.ts"
 import { replicaName } from "../names.ts"
 import { findCommitAfterLoss } from "../replica/after-loss.ts"
 import type { BrokerId, DataPlane, PartitionName, ReadRecord, Replica } from "../state.ts"
@@ -89,11 +88,9 @@ export function recordLatestOffset(
   const isKnown =
     leader?.topicId === topicId &&
     leader.leaderEpoch === draft.clients[client]?.metadata?.partitions[partition]?.leaderEpoch
-  const last = mayReplaceLog(draft) ? draft.replicas[replicaName(broker, partition)]?.log[offset - 1] : null
   history.latestOffsets[`${client}/${partition}`] = {
     topicId,
     offset,
-    ...(last && { lastRecord: recordKey({ topicId, partition }, offset - 1, last) }),
     ...(isKnown && findCommitAfterLoss(history, partition, leader, offset - 1)),
   }
 }

@@ -151,6 +151,7 @@ steps:
       checkpoints.1: "{orders-0: 1} → {}"
       history.lostEpochs: "{} → {1/1/orders-0: 0}"
       history.lossy: "[] → [1]"
+      history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
   - action: ConnectToZooKeeper # 9
     choice: { broker: 1, server: 1 }
     changes:

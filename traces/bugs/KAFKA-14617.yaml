@@ -90,6 +90,7 @@ steps:
       replicas.1/orders-0.fetcher: "{state: fetching, awaiting: true} → none"
       fetchChannels.broker1>broker2: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       budgets.brokerCrashes: 1 → 0
+      history.failedBrokers: absent → [1]
       followers.1.position: 5 → none
   - action: ExpireLostSession # 6
     choice: { broker: 1 }
@@ -110,6 +111,7 @@ steps:
       budgets.lostDisks: 1 → 0
       history.lostEpochs: "{} → {1/1/orders-0: 1}"
       history.lossy: "[] → [1]"
+      history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
   - action: RegisterBroker # 8
     choice: { broker: 1 }
     changes:

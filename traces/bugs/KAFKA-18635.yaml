@@ -69,6 +69,7 @@ steps:
       replicas.1/orders-0.leadership: "{controllerEpoch: 0, isr: [2, 1], pending: none, startOffset: 0, foll… → none"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 1, lastFet…"
       budgets.brokerCrashes: 1 → 0
+      history.failedBrokers: absent → [1]
       followers.1.position: 4 → none
   - action: ExpireLostSession # 5
     choice: { broker: 1 }
@@ -102,6 +103,7 @@ steps:
       budgets.lostTails: 1 → 0
       history.lostEpochs: "{} → {1/1/orders-0: 1}"
       history.lossy: "[] → [1]"
+      history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
   - action: RegisterBroker # 7
     choice: { broker: 1 }
     changes:

@@ -81,6 +81,7 @@ steps:
       servers.1.snapshot.sessions: "{1000014: {client: broker1}} → {}"
       servers.1.snapshotZxid: 1000017 → 0
       budgets.serverDiskLosses: 1 → 0
+      history.zkFaults: "absent → {lostDisks: [1], exposed: [1000017], lost: [1000017], forgottenEpoch:…"
   - action: ElectZooKeeperLeader # 3
     choice: { leader: 1, voters: [ 1 ] }
     changes:

@@ -117,6 +117,8 @@ steps:
       budgets.lostDisks: 1 → 0
       history.lostEpochs: "{} → {2/1/orders-0: 1}"
       history.lossy: "[] → [2]"
+      history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.failedBrokers: absent → [2]
       followers.2.stoppedCleanly: 2 → none
       followers.2.hasNewDisk: absent → true
   - action: RegisterBroker # 5

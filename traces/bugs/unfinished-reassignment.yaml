@@ -150,3 +150,4 @@ steps:
       controllers.1.reassignments.orders-0.kind: waiting → stalled
       controllers.1.unelected: "{orders-0: offline} → absent"
       history.zkCompacted: 1000023 → 1000024
+      history.uncleanEpochs: "absent → {1/orders-0: 3}"

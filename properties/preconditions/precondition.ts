@@ -51,7 +51,12 @@ export function splitByPreconditions<Config extends Budgeted, S extends object>(
         const { isMet, isExempt = exceedsCondition(config, isMet) } = preconditions[
           property.name
         ] as Precondition<Config>
-        return { ...unless(property, isExempt as (state: S) => boolean), isConditional: true }
+        const skips = isExempt as (state: S) => boolean
+        return {
+          ...unless(property, skips),
+          isConditional: true,
+          ...(property.kind === "afterHealing" && { isExempt: skips }),
+        }
       })
   }
   return {

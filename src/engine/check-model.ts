@@ -20,6 +20,7 @@ const keysOfProperties = [
   "reached",
   "isEnd",
   "faultsStay",
+  "isExempt",
   "isNotice",
   "partOf",
 ]

@@ -33,6 +33,8 @@ export interface HealingCheck<S> extends HealingMode {
   ofSettled(state: S): ViolatedProperty | null
   /** The same between the events of a run. Conditional properties apply at the start of every run, so they would cost most there. */
   ofResting(state: S): ViolatedProperty | null
+  /** Whether all these properties are exempt in a run that ends in this state. */
+  isNeedless(state: S): boolean
 }
 
 /** Checks properties in their order. So if a step breaks two at once, the first one is always reported. */
@@ -65,7 +67,8 @@ function createHealingChecks<S>(properties: readonly Property<S>[]): readonly He
     const ofSettled = (state: S) => findFirstViolated(judged, (property) => property.broken(state))
     const unconditional = judged.filter(({ isConditional }) => !isConditional)
     const ofResting = (state: S) => findFirstViolated(unconditional, (property) => property.broken(state))
-    return judged.length === 0 ? [] : [{ ...ending, ofSettled, ofResting }]
+    const isNeedless = (state: S) => judged.every((property) => property.isExempt?.(state) === true)
+    return judged.length === 0 ? [] : [{ ...ending, ofSettled, ofResting, isNeedless }]
   })
 }
 

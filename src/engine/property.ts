@@ -51,6 +51,8 @@ export interface AfterHealing<S> extends Common {
    * the check.
    */
   readonly faultsStay?: true
+  /** An optimisation: returns true if the property is exempt in this state and all later ones, so that the system need not settle. */
+  isExempt?(state: S): boolean
   /** The parent property, whose name selects all its parts. */
   readonly partOf?: Pick<Common, "name" | "says">
   /** Returns null if the property holds, or an object that locates the violation. */

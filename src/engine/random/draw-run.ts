@@ -132,6 +132,7 @@ function checkHealing<S extends object>(
   let count = 0
   for (const ending of context.checker.endings) {
     if (count > 0) goBack()
+    if (ending !== recorded && ending.isNeedless(walk.state())) continue
     const healed = healWalk(walk, context.healingStepsMax, ending, ending === recorded ? record : undefined)
     count += healed.steps.length
     if (walk.isBroken) {

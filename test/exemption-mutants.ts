@@ -55,7 +55,7 @@ function search(mutant: ExemptionMutant) {
   return exhaustive(
     model,
     checked.map((one) => unless(one, isBeforeFault)),
-    { maxStates: 200_000 },
+    { maxStates: 1_000_000 },
   )
 }
 

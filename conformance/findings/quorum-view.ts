@@ -23,6 +23,13 @@ export class QuorumView {
     return undefined
   }
 
+  /** The leader's response, once every voter has fetched up to the high watermark. */
+  async settledLeader(): Promise<QuorumMetadata | false> {
+    const quorum = await this.leader()
+    const ends = quorum?.currentVoters.map(({ logEndOffset }) => logEndOffset) ?? []
+    return quorum !== undefined && quorum.highWatermark > 0 && Math.min(...ends) >= quorum.highWatermark && quorum
+  }
+
   /** The voters in the log of a controller. It prints them whenever they change, and when it starts. */
   voters(controller: number): readonly string[] {
     const [last = ""] = this.#printed(controller, /Latest set of voters is/).slice(-1)

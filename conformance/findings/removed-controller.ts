@@ -29,12 +29,8 @@ async function reproduce({ release, isControl, classes, say }: FindingRunOptions
 
   try {
     say(view.head())
-    const hasBoth = async () => {
-      const quorum = await view.leader()
-      const ends = quorum?.currentVoters.map(({ logEndOffset }) => logEndOffset) ?? []
-      return quorum !== undefined && quorum.highWatermark > 0 && Math.min(...ends) >= quorum.highWatermark && quorum
-    }
-    const { leaderId: leader } = await waitFor("a leader that both controllers follow", hasBoth, startupPolling)
+    const isSettled = () => view.settledLeader()
+    const { leaderId: leader } = await waitFor("a leader that both controllers follow", isSettled, startupPolling)
     const other = 3 - leader
     await show(`controller ${leader} leads`)
 

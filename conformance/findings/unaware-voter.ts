@@ -44,12 +44,8 @@ async function reproduce({ release, isControl, classes, say }: FindingRunOptions
 
   try {
     say(view.head())
-    const hasAll = async () => {
-      const quorum = await view.leader()
-      const ends = quorum?.currentVoters.map(({ logEndOffset }) => logEndOffset) ?? []
-      return quorum !== undefined && quorum.highWatermark > 0 && Math.min(...ends) >= quorum.highWatermark && quorum
-    }
-    const { leaderId: leader } = await waitFor("a leader that all controllers follow", hasAll, startupPolling)
+    const isSettled = () => view.settledLeader()
+    const { leaderId: leader } = await waitFor("a leader that all controllers follow", isSettled, startupPolling)
     const [other = 0, third = 0] = controllers.filter((one) => one !== leader)
     added = third
     const voter = { clusterId: null, voterId: added, voterDirectoryId: cluster.disk(added) }

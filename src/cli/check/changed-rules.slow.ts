@@ -50,7 +50,7 @@ const invariant = (name: string, body: string): string =>
   `import { always, committedMetadata, votesOf } from "quorate"
   export const properties = [always({ name: "${name}", says: "${name}", broken: (state) => ${body} })]`
 
-test("a known bug excuses nothing in a cluster in which the original rules do not fail", async () => {
+test("a known bug is no expected failure in a cluster in which the original rules do not fail", async () => {
   const scenario = {
     ...controllers(3, { topicsCreated: 1, controllerCrashes: 1, controllerTailLosses: 1 }),
     knownDefects: "all",

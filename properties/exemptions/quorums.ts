@@ -1,13 +1,10 @@
 // What `affected` exempts after a fault of ZooKeeper or of the KRaft quorum. Each exemption begins only once the fault has done harm.
-import { type Property, propertiesNamed, unless } from "../../src/engine/index.ts"
+import { isAmong, unless } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { authoritativeTree, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 import { hasLostMajority } from "../kraft/quorum/durability.ts"
 import { hasForked } from "../zookeeper/committed.ts"
-
-const isAmong = <S>(property: Property<S>, names: readonly string[]): boolean =>
-  propertiesNamed([property], names).length > 0
 
 /** What each server does on its own holds even in a forked ensemble. The durability of writes has its own exemptions. */
 const holdAfterFork = [

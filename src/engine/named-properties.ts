@@ -11,6 +11,10 @@ export function propertiesNamed<S>(properties: readonly Property<S>[], names: re
   )
 }
 
+/** Whether `names` has the name of the property, or that of its parent. */
+export const isAmong = <S>(property: Property<S>, names: readonly string[]): boolean =>
+  propertiesNamed([property], names).length > 0
+
 /**
  * The properties, followed by each parent property, which reports the first violation among its parts. A trace or a bug
  * names one property, and that can be a parent.

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { budgetLeft, type Model, type Property, propertiesNamed, unless } from "../../engine/index.ts"
+import { budgetLeft, isAmong, type Model, type Property, unless } from "../../engine/index.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { keysAt, shapeOf } from "../../support/shape.ts"
@@ -69,12 +69,13 @@ export function withAllowedLosses(
 ): readonly Property<object>[] {
   const allowed = Object.entries(losses).filter(([budget]) => budgetLeft(initial, budget) > 0)
   return properties.map((given) => {
-    const isAmong = (names: readonly string[]): boolean => propertiesNamed([given], names).length > 0
-    const applicable = allowed.filter(([, names]) => !isAmong(listExceptions(names)))
+    const applicable = allowed.filter(([, names]) => !isAmong(given, listExceptions(names)))
     const property = applicable
       .filter(([, names]) => names.includes(narrowEntry))
       .reduce((narrowed, [budget]) => exemptions[budget]?.(narrowed) ?? narrowed, given)
-    const budgets = applicable.filter(([, names]) => names.includes("all") || isAmong(names)).map(([name]) => name)
+    const budgets = applicable
+      .filter(([, names]) => names.includes("all") || isAmong(given, names))
+      .map(([name]) => name)
     if (budgets.length === 0) return property
     return unless(property, (state) => budgets.some((name) => budgetLeft(state, name) < budgetLeft(initial, name)))
   })

@@ -1,15 +1,15 @@
 import { type MessagePort, parentPort } from "node:worker_threads"
 import { systems } from "../../properties/systems.ts"
 import { negateGoal } from "../commands/check/goal.ts"
-import type { SearchPlan } from "../commands/check/mixed/plan.ts"
-import { newSubjects } from "../commands/check/mixed/subjects.ts"
-import { type JobOrder, newWorker } from "../commands/check/mixed/work.ts"
 import type { RunsTask, SearchTask, SystemReference } from "../commands/check/threads/jobs.ts"
 import { joinRuns, joinSearch, noDeadlockIn } from "../engine/index.ts"
 import { withAllowedLosses } from "../formats/spec/allowed-losses.ts"
 import { extendSystem } from "../formats/spec/extension.ts"
 import { withConditionalForms } from "../formats/spec/property-names.ts"
 import type { System } from "../formats/spec/system.ts"
+import { newClusterBuilder } from "../search/clusters/build.ts"
+import { type JobOrder, newWorker } from "../search/job.ts"
+import type { SearchPlan } from "../search/plan.ts"
 import { invariant, QuorateError } from "../support/errors.ts"
 import { loadModule } from "./input/module.ts"
 import * as heap from "./process/heap.ts"
@@ -50,7 +50,7 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
 /** Does the jobs that arrive at a port. The first thread does a job that fails here in its turn, and reports the error. */
 function doJobs(plan: SearchPlan, jobs: MessagePort): void {
   const work = newWorker(plan, {
-    subjects: newSubjects(plan),
+    build: newClusterBuilder(plan),
     knownDefects: plan.knownDefects,
     shouldStop: () => false,
   })

@@ -1,5 +1,4 @@
 import * as z from "zod"
-import type { SearchReport } from "../commands/check/mixed/report.ts"
 import { type Model, type Property, type Report, replay, type Violation } from "../engine/index.ts"
 import { customModelPrefix, type ModelOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { system } from "../formats/spec/system.ts"
@@ -7,6 +6,7 @@ import { judgeTrace } from "../formats/trace/judge.ts"
 import type { TraceData } from "../formats/trace/trace.ts"
 import { createTrace, traceOf as traceOfReport } from "../formats/trace/violation.ts"
 import { saveTrace as writeTrace } from "../formats/trace/write.ts"
+import type { SearchReport } from "../search/report.ts"
 import { QuorateError } from "../support/errors.ts"
 
 export interface TraceDirOption {

@@ -49,6 +49,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/spec", "", "Scenarios, rules, bugs and profiles"],
   ["formats/trace", "formats/spec", "Traces, and their timelines"],
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
+  [
+    "search",
+    "engine formats support node fast-check pure-rand",
+    "The search of `check`: strategies, coverage, known bugs and shrinking",
+  ],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
   ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
   [
@@ -67,7 +72,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "engine support node yaml zod fast-check",
     "Each command's logic. None prints, and none imports another",
   ],
-  ["commands/check", "formats pure-rand", "Engines, known bugs, goals and shards"],
+  ["commands/check", "formats search", "Engines, known bugs, goals and shards"],
   ["commands/bugs", "formats minisearch stemmer", "Finds and reproduces known bugs, and compares releases"],
   ["commands/knockout", "formats", "Disables one rule at a time"],
   ["commands/survive", "driver model formats wire", "Reads a cluster, and tries its failures"],
@@ -82,14 +87,14 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
     "cli",
-    "commands engine formats model oracle page properties serve real-servers support wire node yaml jiti",
+    "commands engine formats model oracle page properties search serve real-servers support wire node yaml jiti",
     "Parses, prints and exits",
   ],
   [
     "library",
-    "commands/check engine formats model properties support node zod fast-check",
+    "commands/check engine formats model properties search support node zod fast-check",
     "Typed scenarios, assertions, and checks of their arguments",
   ],
-  ["index", "commands engine formats library model oracle properties serve support", "The library"],
+  ["index", "commands engine formats library model oracle properties search serve support", "The library"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
 ]

@@ -1,4 +1,4 @@
-import { partNames } from "../../../src/commands/check/mixed/parts.ts"
+import { partNames } from "../../../src/search/parts.ts"
 import type { BlindSearchResult } from "./examine.ts"
 
 /** What each part of the search found alone. `results` has the parts' results for each bug. */

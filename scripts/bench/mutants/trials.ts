@@ -1,11 +1,6 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../../../properties/systems.ts"
-import { reproduceIn } from "../../../src/commands/check/mixed/blame.ts"
-import { createJobList } from "../../../src/commands/check/mixed/job-list.ts"
-import { createPlan } from "../../../src/commands/check/mixed/search.ts"
-import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
-import { newWorker } from "../../../src/commands/check/mixed/work.ts"
 import { retrace, sampleRuns } from "../../../src/engine/index.ts"
 import { readOpenBugs } from "../../../src/formats/spec/bugs.ts"
 import { ruleChoicesIn } from "../../../src/formats/spec/choices.ts"
@@ -15,6 +10,11 @@ import { applyOverrides, parseOverrides } from "../../../src/formats/spec/overri
 import { readScenario } from "../../../src/formats/spec/scenario.ts"
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
+import { newClusterBuilder } from "../../../src/search/clusters/build.ts"
+import { newWorker } from "../../../src/search/job.ts"
+import { createJobList } from "../../../src/search/job-list.ts"
+import { reproduceIn } from "../../../src/search/known-bugs/blame.ts"
+import { createPlan } from "../../../src/search/search.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
@@ -32,7 +32,7 @@ export interface TrialResult {
 export interface Trials {
   readonly length: number
   fixedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
-  run(number: number, corrected: readonly string[]): TrialResult
+  run(number: number, fixedBugs: readonly string[]): TrialResult
 }
 
 const shouldStop = (): boolean => false
@@ -47,22 +47,22 @@ export function trialsOfCheck(name: string, seed: number): Trials {
     withoutTraces: "all",
   } as const
   const { length, fixedIn } = createJobList(plan)
-  let subjects = newSubjects(plan)
-  const work = newWorker(plan, { subjects: (...all) => subjects(...all), knownDefects: plan.knownDefects, shouldStop })
+  let build = newClusterBuilder(plan)
+  const work = newWorker(plan, { build: (...all) => build(...all), knownDefects: plan.knownDefects, shouldStop })
 
-  function run(number: number, corrected: readonly string[]): TrialResult {
-    subjects = newSubjects(plan)
-    const { tally, states } = work({ number, corrected })
-    const { broken, cells, met, healed } = tally
+  function run(number: number, fixedBugs: readonly string[]): TrialResult {
+    build = newClusterBuilder(plan)
+    const { tally, states } = work({ number, fixedBugs })
+    const { broken, boundedSearches, met, healed } = tally
     return {
-      digest: `${digestOf(states)} ${healed.steps} ${cells[0]?.states}`,
+      digest: `${digestOf(states)} ${healed.steps} ${boundedSearches[0]?.states}`,
       met: Object.keys(met),
       broken:
         broken === null
           ? undefined
           : {
               property: broken.violation.property,
-              isBrokenAgain: () => reproduceIn(newSubjects(plan), broken, {}) !== undefined,
+              isBrokenAgain: () => reproduceIn(newClusterBuilder(plan), broken, {}) !== undefined,
             },
     }
   }

@@ -1,8 +1,8 @@
-import type { SearchReport, UnusedCheckInput } from "../../commands/check/mixed/report.ts"
-import type { SweepReport } from "../../commands/check/mixed/sweep.ts"
 import type { EngineResult } from "../../commands/check/outcome.ts"
 import { hasVisitedAll } from "../../commands/check/unused.ts"
 import type { Coverage, ExhaustiveReport, Report } from "../../engine/index.ts"
+import type { SweepReport } from "../../search/exhaustive/sweep.ts"
+import type { SearchReport, UnusedCheckInput } from "../../search/report.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 

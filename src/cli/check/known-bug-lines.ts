@@ -1,7 +1,7 @@
-import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
 import { isNarrow } from "../../formats/spec/allowed-losses.ts"
+import { budgetsIn } from "../../search/clusters/build.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"

@@ -1,10 +1,10 @@
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
+import { listFixSettings, newClusterBuilder } from "../../search/clusters/build.ts"
+import { blame } from "../../search/known-bugs/blame.ts"
+import { type MetDefect, reportKnownBugHit } from "../../search/report.ts"
+import { createPlan } from "../../search/search.ts"
 import { selectProperties } from "./chosen-properties.ts"
-import { blame } from "./mixed/blame.ts"
-import { type MetDefect, reportKnownBugHit } from "./mixed/report.ts"
-import { createPlan } from "./mixed/search.ts"
-import { listFixSettings, newSubjects } from "./mixed/subjects.ts"
 import { isNone } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { violationsOf } from "./outcome.ts"
@@ -21,8 +21,8 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
   if (knownDefects.length === 0 || request.goal !== undefined || isNone(request.properties))
     return runEngine(scenario, context)
 
-  function runWith(corrected: readonly string[], options = {}, properties = request.properties): EngineResult {
-    const fixes = listFixSettings(scenario, { drawn: [], corrected })
+  function runWith(fixedBugs: readonly string[], options = {}, properties = request.properties): EngineResult {
+    const fixes = listFixSettings(scenario, { picks: [], fixedBugs })
     const fixed = withConfig(scenario, applyOverrides(system, config, fixes))
     const outcome = runEngine(fixed, { ...context, request: { ...request, properties } }, options)
     return { ...outcome, changed: fixes.map(({ text }) => text) }
@@ -34,25 +34,23 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
   const checked = selectProperties(scenario, request.properties)
   const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
   const plan = { ...createPlan(scenario, {}), propertyNames: ["all", ...named] }
-  const blameContext = { subjects: newSubjects(plan), knownDefects, shouldStop: watch.shouldStop }
+  const blameContext = { build: newClusterBuilder(plan), knownDefects, shouldStop: watch.shouldStop }
   const met: MetDefect[] = []
   for (;;) {
-    const corrected = met.map(({ id }) => id)
-    const outcome = runWith(corrected, noShrinking)
+    const fixedBugs = met.map(({ id }) => id)
+    const outcome = runWith(fixedBugs, noShrinking)
     const violations = violationsOf(outcome.report).filter(({ property }) =>
       checked.some(({ name }) => name === property),
     )
-    const blamed = violations.map((violation) =>
-      blame(blameContext, { variation: { drawn: [], corrected }, violation }),
-    )
+    const blamed = violations.map((violation) => blame(blameContext, { spec: { picks: [], fixedBugs }, violation }))
     const more = knownDefects.flatMap((one) => {
       const found = blamed.find(({ knownBug }) => knownBug === one.id)
-      return found === undefined ? [] : [reportKnownBugHit(plan, blameContext.subjects, one, found)]
+      return found === undefined ? [] : [reportKnownBugHit(plan, blameContext.build, one, found)]
     })
     met.push(...more)
     if (more.length > 0) continue
     const mustShrink = outcome.report.violation !== undefined && settings.engine !== "exhaustive" && !watch.shouldStop()
-    const shrunk = mustShrink ? runWith(corrected) : outcome
+    const shrunk = mustShrink ? runWith(fixedBugs) : outcome
     const result = { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
     if (met.length === 0 || result.report.violation !== undefined) return result
     // A search ends at a bug's first violation, and the user's property may be violated only later.
@@ -61,7 +59,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
       const unfixed = runWith([], noShrinking, [name])
       const { violation } = unfixed.report
       if (violation === undefined) continue
-      const { knownBug } = blame(blameContext, { variation: { drawn: [], corrected: [] }, violation })
+      const { knownBug } = blame(blameContext, { spec: { picks: [], fixedBugs: [] }, violation })
       if (knownBug === undefined) return { ...unfixed, met }
       ownViolations[name] = knownBug
     }

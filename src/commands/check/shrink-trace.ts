@@ -2,14 +2,14 @@ import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import { createTrace } from "../../formats/trace/violation.ts"
+import { newClusterBuilder, type SearchFinding } from "../../search/clusters/build.ts"
+import { withoutNeedlessSteps } from "../../search/known-bugs/blame.ts"
+import type { SearchPlan } from "../../search/plan.ts"
+import { buildCounterexample } from "../../search/report.ts"
+import { shortLength, shrinkByEvents } from "../../search/shrink/events.ts"
+import { shrinkSteps, withOwnBudgets } from "../../search/shrink/shrink.ts"
+import { withPromptMessages } from "../../search/shrink/timing.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { withoutNeedlessSteps } from "./mixed/blame.ts"
-import { withPromptMessages } from "./mixed/coarser.ts"
-import type { SearchPlan } from "./mixed/plan.ts"
-import { buildCounterexample } from "./mixed/report.ts"
-import { shrinkSteps, withOwnBudgets } from "./mixed/shrink-cluster.ts"
-import { shortLength, shrinkByEvents } from "./mixed/shrink-long.ts"
-import { newSubjects, type SearchFinding } from "./mixed/subjects.ts"
 
 /** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
 export function shrinkTrace(
@@ -41,16 +41,16 @@ export function shrinkTrace(
     isEndless: false,
     insistsOnGoals: false,
   }
-  const subjects = newSubjects(plan)
-  const blameContext = { subjects, knownDefects: [], shouldStop }
-  let best: SearchFinding = { variation: { drawn: [], corrected: [] }, violation: start }
+  const build = newClusterBuilder(plan)
+  const blameContext = { build, knownDefects: [], shouldStop }
+  let best: SearchFinding = { spec: { picks: [], fixedBugs: [] }, violation: start }
   // Each round of events costs twice as much as the one before, so single steps get their turn in between.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
     const fewer = withOwnBudgets(
-      subjects,
+      build,
       withoutNeedlessSteps(blameContext, shrinkByEvents(plan, blameContext, best, rounds)),
     )
-    best = shrinkSteps(blameContext, withPromptMessages(plan, subjects, fewer))
+    best = shrinkSteps(blameContext, withPromptMessages(plan, build, fewer))
     const { length, shortest } = best.violation
     if (shortest === true || length <= shortLength) break
   }
@@ -59,6 +59,6 @@ export function shrinkTrace(
     shrunkFrom: steps.length,
     shrinkingStopped: best.violation.shortest !== true && shouldStop(),
   }
-  const origin = { ...buildCounterexample(plan, subjects, best), system, file: data.scenario }
+  const origin = { ...buildCounterexample(plan, build, best), system, file: data.scenario }
   return { data: createTrace({ by: data.found?.by ?? "hand" }, origin, violation), violation }
 }

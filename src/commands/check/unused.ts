@@ -1,7 +1,7 @@
-import { findIdleChoices } from "./mixed/idle-rules.ts"
-import type { UnusedCheckInput } from "./mixed/report.ts"
-import { createPlan } from "./mixed/search.ts"
-import { sumSpentBudgets } from "./mixed/tally.ts"
+import { findIdleChoices } from "../../search/idle-rules.ts"
+import type { UnusedCheckInput } from "../../search/report.ts"
+import { createPlan } from "../../search/search.ts"
+import { sumSpentBudgets } from "../../search/tally.ts"
 import type { EngineResult } from "./outcome.ts"
 
 /** The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */

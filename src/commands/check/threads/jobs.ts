@@ -2,7 +2,7 @@ import type { MessagePort } from "node:worker_threads"
 import type { RunJob, SharedMemory } from "../../../engine/index.ts"
 import type { AllowedLosses } from "../../../formats/spec/allowed-losses.ts"
 import type { AppliedExtension, ModuleSource, System } from "../../../formats/spec/system.ts"
-import type { SearchPlanData } from "../mixed/plan.ts"
+import type { SearchPlanData } from "../../../search/plan.ts"
 
 /** Threads of a search at most. */
 export const workersMax = 64

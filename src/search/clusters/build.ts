@@ -1,0 +1,143 @@
+import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../engine/index.ts"
+import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
+import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
+import { collectFixes } from "../../formats/spec/known-bugs.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import { toOverrides, tryOverrides, type VaryAlternative } from "../../formats/spec/variations.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { type SearchPlan, selectPlanProperties } from "../plan.ts"
+import { type ClusterFitter, newClusterFitter } from "./needs-quorum.ts"
+
+/** How a configuration differs from that of the scenario. */
+export interface ClusterSpec {
+  /** For each list of `vary`, the number of an alternative. Empty for the scenario's own cluster. */
+  readonly picks: readonly number[]
+  /** Further settings, by path: the timing and the size of a search of the sweep. */
+  readonly settings?: Readonly<Record<string, unknown>>
+  /** The only faults and requests that may happen. All of the scenario if it is absent. */
+  readonly budgets?: Readonly<Record<string, number>>
+  /** The known bugs that are fixed. */
+  readonly fixedBugs: readonly string[]
+  /** The model has the originals of these replaced rules. `true` means all of them, and also undoes choices that no release has. */
+  readonly originalRules?: true | readonly string[]
+}
+
+/** A cluster, built. */
+export interface BuiltCluster {
+  readonly config: unknown
+  readonly model: Model<object>
+  readonly properties: readonly Property<object>[]
+}
+
+/** A violation, and the cluster in which its steps run. */
+export interface SearchFinding {
+  readonly spec: ClusterSpec
+  readonly violation: Violation
+}
+
+/** Builds a cluster. Undefined where its settings do not fit together. `isWatched`: the model also remembers what notices need. */
+export type ClusterBuilder = (spec: ClusterSpec, isWatched?: boolean) => BuiltCluster | undefined
+
+/** The last clusters are kept, because shrinking and blaming return to them. */
+const keptMax = 48
+
+export function newClusterBuilder(plan: SearchPlan): ClusterBuilder {
+  const hasReplacedRules = replacedRules(plan.system).length > 0
+  const fitToCluster = newClusterFitter(plan)
+  const kept = new Map<string, BuiltCluster | undefined>()
+  return (spec, isWatched = false) => {
+    const settings = listSettings(plan, spec)
+    const key = JSON.stringify([settings.map(({ text }) => text), isWatched, hasReplacedRules && spec.originalRules])
+    const cluster = kept.has(key)
+      ? kept.get(key)
+      : buildCluster(withOriginalRules(plan, spec), settings, isWatched, fitToCluster)
+    kept.delete(key)
+    kept.set(key, cluster)
+    if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
+    return cluster
+  }
+}
+
+function withOriginalRules(plan: SearchPlan, { originalRules }: ClusterSpec): SearchPlan {
+  if (originalRules === undefined) return plan
+  return { ...plan, system: withoutRules(plan.system, originalRules === true ? undefined : originalRules) }
+}
+
+function buildCluster(
+  plan: SearchPlan,
+  settings: VaryAlternative,
+  isWatched: boolean,
+  fitToCluster: ClusterFitter,
+): BuiltCluster | undefined {
+  const { system, allowedLosses, goal } = plan
+  const plain = tryOverrides(system, plan.config, settings)
+  if (plain === undefined) return undefined
+  const watched = system.watched?.(plain) ?? plain
+  // The trace of a notice replays only in a model that remembers what it needs.
+  const isForNotice =
+    goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
+  const config = isForNotice ? watched : plain
+  try {
+    const model = system.model(isWatched && goal === undefined ? watched : config)
+    const properties = fitToCluster(config, model, selectPlanProperties(plan, config))
+    return { config, model, properties: withAllowedLosses(system, model, properties, allowedLosses) }
+  } catch (error) {
+    if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
+    throw error
+  }
+}
+
+export const listFixSettings = (
+  { knownDefects }: Pick<SearchPlan, "knownDefects">,
+  { fixedBugs }: ClusterSpec,
+): VaryAlternative => collectFixes(knownDefects.filter(({ id }) => fixedBugs.includes(id)))
+
+/** The settings of a cluster that are no budgets and no fixes. */
+export const listClusterSettings = (
+  { variations }: Pick<SearchPlan, "variations">,
+  { picks, settings = {} }: ClusterSpec,
+): VaryAlternative => [...picks.flatMap((index, list) => variations[list]?.[index] ?? []), ...toOverrides(settings)]
+
+function listSettings(plan: SearchPlan, spec: ClusterSpec): VaryAlternative {
+  const { budgets } = spec
+  const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
+    (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
+  )
+  const undone = spec.originalRules === true ? (plan.chosenRules ?? []).filter(({ isWrong }) => isWrong) : []
+  // An alternative that switches a budget off has the last word.
+  return [
+    ...toOverrides(Object.fromEntries(only)),
+    ...listClusterSettings(plan, spec),
+    ...listFixSettings(plan, spec),
+    ...toOverrides(Object.fromEntries(undone.map(({ id, usual }) => [id, usual]))),
+  ]
+}
+
+/** The budgets of a configuration that are above 0. */
+export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
+  const { budgets = {} } = config as { readonly budgets?: Readonly<Record<string, number>> }
+  return Object.fromEntries(Object.entries(budgets).filter(([, times]) => times > 0))
+}
+
+/** The budgets of a cluster that some step can spend. */
+export function findSpendableBudgets({ config, model }: BuiltCluster): Readonly<Record<string, number>> {
+  return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
+}
+
+/** How often some steps spend each budget. */
+export function countSpentBudgets({ actions }: Model<object>, steps: readonly Step[]): ReadonlyMap<string, number> {
+  const spent = new Map<string, number>()
+  for (const { action } of steps) {
+    const budget = actions.find(({ name }) => name === action)?.spends
+    if (budget !== undefined) spent.set(budget, (spent.get(budget) ?? 0) + 1)
+  }
+  return spent
+}
+
+/** A cluster in which only some actions run. Its traces replay in the whole one. */
+export function restrictActions(cluster: BuiltCluster, names: readonly string[] | undefined): BuiltCluster {
+  const { model } = cluster
+  return names === undefined
+    ? cluster
+    : { ...cluster, model: { ...model, actions: model.actions.filter(({ name }) => names.includes(name)) } }
+}

@@ -1,0 +1,38 @@
+import { exhaustive, type Progress, type Violation } from "../../engine/index.ts"
+import { type BuiltCluster, restrictActions } from "../clusters/build.ts"
+import type { BoundedSearchResult } from "../tally.ts"
+import type { BoundedSearch } from "./sweep.ts"
+
+/**
+ * Makes one small exhaustive search. A search that a violation or `shouldStop` has ended does not count as searched. Healing
+ * leads far beyond the first levels, so it is checked only where all states of a scenario were visited.
+ */
+export function runBoundedSearch(
+  cluster: BuiltCluster,
+  { of, number, actions, evaluationsMax, statesMax: maxStates }: BoundedSearch,
+  shouldStop: () => boolean,
+): { readonly searched?: BoundedSearchResult; readonly violation?: Violation | undefined } {
+  const { model, properties } = restrictActions(cluster, actions)
+  const judged = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
+  const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
+  if (judged.length + ofHealing.length === 0) return {}
+  let level = 0
+  let before = Number.POSITIVE_INFINITY
+  let isSpent = false
+  // It ends between two levels, so that its result does not depend on how the engine slices its work.
+  const onProgress = ({ depth, evaluations = 0 }: Progress): void => {
+    if (depth === level) return
+    // In a whole scenario, one more level can cost ten times as much as all before it.
+    const growth = of === "scenario" && before > 0 ? Math.max(1, evaluations / before) : 1
+    isSpent ||= evaluations * growth > evaluationsMax
+    level = depth
+    before = evaluations
+  }
+  const report = exhaustive(model, judged, { maxStates, onProgress, shouldStop: () => isSpent || shouldStop() })
+  const { states, bounds, provedDepth = 1 } = report
+  const isComplete = bounds.length === 0
+  const heals = report.violation === undefined && isComplete && ofHealing.length > 0
+  const { violation } = heals ? exhaustive(model, ofHealing, { maxStates, shouldStop }) : report
+  if (violation !== undefined || shouldStop()) return { violation }
+  return { searched: { of, number, states: states.distinct, steps: provedDepth - 1, isComplete } }
+}

@@ -1,0 +1,176 @@
+import { toCanonicalJson } from "../../engine/data.ts"
+import type { SweepSetup } from "../../formats/spec/system.ts"
+import { partAt } from "../../support/validate.ts"
+import {
+  type BuiltCluster,
+  budgetsIn,
+  type ClusterBuilder,
+  type ClusterSpec,
+  findSpendableBudgets,
+  restrictActions,
+} from "../clusters/build.ts"
+import type { SearchPlan } from "../plan.ts"
+import type { BoundedSearchResult } from "../tally.ts"
+import { type FaultCombination, listCombinations } from "./combinations.ts"
+
+/** One tiny exhaustive search of the sweep. */
+export interface BoundedSearch {
+  readonly of: BoundedSearchResult["of"]
+  /** The only actions that run. All if it is absent. */
+  readonly actions?: readonly string[] | undefined
+  /** Its place in the sweep. */
+  readonly number: number
+  readonly spec: ClusterSpec
+  /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
+  readonly evaluationsMax: number
+  readonly statesMax: number
+}
+
+/** The coverage of a sweep: a series of small exhaustive searches, one per combination of fault types. It checks no liveness property. */
+export interface SweepReport {
+  /** The number of searches. `complete` counts those that visited every state, and `states` is the total over all searches. */
+  readonly searches: number
+  readonly complete: number
+  readonly states: number
+  /** The minimum depth and state count of the incomplete searches. Null if all were complete. */
+  readonly atLeast: { readonly steps: number; readonly states: number } | null
+  /** The budget names of all fault and request types, in sweep order. */
+  readonly kinds: readonly string[]
+  /** Every pair among the first `pairsOf` entries of `kinds` was searched. `triplesOf` is the same for triples. */
+  readonly pairsOf: number
+  readonly triplesOf: number
+  /** How the clusters were made smaller: "on one partition". */
+  readonly about: string | null
+  /** In a quorum sweep: each of the first `singlesOf` entries of `kinds` was searched alone. */
+  readonly singlesOf?: number
+  /** The message groups that were delivered immediately, in every search or in some. Their delays are not covered. */
+  readonly prompt?: { readonly always: readonly string[]; readonly sometimes: readonly string[] }
+}
+
+/** An ordered list of tiny exhaustive searches: each pair of fault types, and then each triple. */
+export interface Sweep {
+  /** Undefined beyond the end, and where the scenario does not allow these faults together. */
+  searchAt(number: number, fixedBugs: readonly string[]): BoundedSearch | undefined
+  reportOn(boundedSearches: readonly BoundedSearchResult[]): SweepReport
+}
+
+/** A cluster with its timing, and the requests that every search has. */
+interface SweepCluster {
+  readonly picks: readonly number[]
+  readonly settings: Readonly<Record<string, unknown>>
+  readonly work: Readonly<Record<string, number>>
+  readonly about: string | undefined
+  readonly actions: readonly string[] | undefined
+  readonly prompt: readonly string[]
+  readonly kinds: readonly string[]
+}
+
+/** The limits of a search. After its last search the sweep begins again with the next ones. */
+const rounds = [
+  { evaluationsMax: 5_000, statesMax: 100_000 },
+  { evaluationsMax: 50_000, statesMax: 1_000_000 },
+] as const
+
+/** The sweep takes so many alternatives of the first list of `vary`, and the first one of each other list. */
+const clustersMax = 2
+
+/** A quorum has faults of its own in every search, so its sweep begins with single kinds. */
+export function newSweep(plan: SearchPlan, build: ClusterBuilder, of: "faults" | "quorum"): Sweep {
+  const allowed = budgetsIn(plan.config)
+  const sweepClusters = listSweepClusters(plan, build, of)
+  const kinds = Object.keys(allowed)
+    .filter((name) => sweepClusters.some((sweepCluster) => sweepCluster.kinds.includes(name)))
+    .toSorted((a, b) => (allowed[b] as number) - (allowed[a] as number))
+  const combinations = [
+    ...(of === "quorum" && kinds.length > 1 ? kinds.map((_, rank) => [rank]) : []),
+    ...listCombinations(kinds.length),
+  ]
+  const searchesInRound = combinations.length * sweepClusters.length
+  const combinationAt = (number: number) =>
+    combinations[Math.floor((number % searchesInRound) / sweepClusters.length)] as FaultCombination
+
+  function searchAt(number: number, fixedBugs: readonly string[]): BoundedSearch | undefined {
+    const limits = rounds[Math.floor(number / searchesInRound)]
+    const sweepCluster = sweepClusters[number % sweepClusters.length]
+    if (limits === undefined || sweepCluster === undefined) return undefined
+    const names = combinationAt(number).map((rank) => kinds[rank] as string)
+    const times = (name: string): number => names.filter((one) => one === name).length
+    if (names.some((name) => !sweepCluster.kinds.includes(name) || times(name) > (allowed[name] as number)))
+      return undefined
+    const budgets = { ...sweepCluster.work, ...Object.fromEntries(names.map((name) => [name, times(name)])) }
+    const { picks, settings, actions } = sweepCluster
+    return { of, actions, number, spec: { picks, settings, budgets, fixedBugs }, ...limits }
+  }
+
+  function reportOn(boundedSearches: readonly BoundedSearchResult[]): SweepReport {
+    const searched = boundedSearches.filter((bounded) => bounded.of === of)
+    const done = new Set(searched.map(({ number }) => number))
+    /** The rank of the first kind that some combination of this size still lacks. */
+    function covered(size: number): number {
+      for (let number = 0; number < searchesInRound; number += 1)
+        if (combinationAt(number).length === size && !done.has(number) && searchAt(number, []) !== undefined)
+          return combinationAt(number).at(-1) as number
+      return kinds.length
+    }
+    const cut = searched.filter(({ number, isComplete }) => !isComplete && !done.has(number + searchesInRound))
+    const least = (key: "steps" | "states"): number =>
+      cut.reduce((min, bounded) => Math.min(min, bounded[key]), Number.POSITIVE_INFINITY)
+    return {
+      searches: searched.length,
+      complete: searched.filter(({ isComplete }) => isComplete).length,
+      states: searched.reduce((sum, { states }) => sum + states, 0),
+      atLeast: cut.length === 0 ? null : { steps: least("steps"), states: least("states") },
+      kinds,
+      pairsOf: covered(2),
+      triplesOf: covered(3),
+      about: sweepClusters[0]?.about ?? null,
+      ...(of === "quorum" && { singlesOf: covered(1) }),
+      prompt: summarisePromptGroups(
+        searched.map(({ number }) => sweepClusters[number % sweepClusters.length] as SweepCluster),
+      ),
+    }
+  }
+
+  return { searchAt, reportOn }
+}
+
+function summarisePromptGroups(sweepClusters: readonly SweepCluster[]): NonNullable<SweepReport["prompt"]> {
+  const groups = [...new Set(sweepClusters.flatMap(({ prompt }) => prompt))].sort()
+  const always = groups.filter((group) => sweepClusters.every(({ prompt }) => prompt.includes(group)))
+  return { always, sometimes: groups.filter((group) => !always.includes(group)) }
+}
+
+function listSweepClusters(plan: SearchPlan, build: ClusterBuilder, of: "faults" | "quorum"): readonly SweepCluster[] {
+  const { system, variations } = plan
+  if (of === "quorum" && system.quorum === undefined) return []
+  const clusters: (readonly SweepCluster[])[] = []
+  for (let first = 0; first < (variations[0]?.length ?? 1) && clusters.length < clustersMax; first += 1) {
+    const picks = variations.map((_, list) => (list === 0 ? first : 0))
+    const cluster = build({ picks, fixedBugs: [] }, true)
+    if (cluster === undefined) continue
+    const setup = of === "quorum" ? system.quorum?.(cluster.config) : (system.sweep?.(cluster.config) ?? { work: {} })
+    if (setup !== undefined) clusters.push(expandSetup(plan, picks, cluster, setup))
+  }
+  return clusters.flat()
+}
+
+function expandSetup(
+  plan: SearchPlan,
+  picks: readonly number[],
+  cluster: BuiltCluster,
+  { about, work, settings = [{}], actions }: SweepSetup & Pick<BoundedSearch, "actions">,
+): readonly SweepCluster[] {
+  const allowed = budgetsIn(plan.config)
+  const sweepCluster = {
+    picks,
+    about,
+    actions,
+    kinds: Object.keys(findSpendableBudgets(restrictActions(cluster, actions))).filter((name) => !(name in work)),
+    work: Object.fromEntries(Object.entries(work).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)])),
+  }
+  return [...new Map(settings.map((one) => [toCanonicalJson(one), one])).values()].map((one) => ({
+    ...sweepCluster,
+    settings: one,
+    prompt: [one.prompt ?? partAt(cluster.config, ["prompt"]) ?? []].flat().map(String),
+  }))
+}

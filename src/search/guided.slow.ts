@@ -1,0 +1,135 @@
+import { describe, expect, test } from "vitest"
+import { z } from "zod"
+import { storeRoot, storeScenario } from "../../test/toy-store.ts"
+import { action, always } from "../engine/index.ts"
+import { extendSystem } from "../formats/spec/extension.ts"
+import { parseOverride } from "../formats/spec/overrides.ts"
+import { buildScenario, type Scenario } from "../formats/spec/scenario.ts"
+import type { RuleFunctions } from "../formats/spec/system.ts"
+import { system } from "../formats/spec/system.ts"
+import { parseText } from "../support/yaml/document.ts"
+import { newClusterBuilder } from "./clusters/build.ts"
+import type { DifferingRun } from "./compare-rules.ts"
+import { drawDirectedRuns } from "./directed-runs.ts"
+import { newSeededChance } from "./parts.ts"
+import { createPlan, runSearchPlan } from "./search.ts"
+
+interface Lock {
+  readonly pins: number
+  readonly budgets: { readonly tries: number }
+}
+
+const digits = Array.from({ length: 60 }, (_, digit) => digit)
+
+/** A lock with two pins, each of which yields to one digit. With the original rules the first never yields. */
+const lock = system({
+  name: "lock",
+  about: "A lock.",
+  config: z.strictObject({
+    rules: z
+      .strictObject({
+        pin: z.enum(["holds", "yields", "startsOpen"]).default("holds"),
+        keypad: z.enum(["whole", "withoutZero", "repainted"]).default("whole"),
+      })
+      .prefault({}),
+    budgets: z.strictObject({ tries: z.int().default(2) }).prefault({}),
+  }),
+  rulesAt: [["rules"]],
+  replaceableRules: { yields: { restatedBy: [] } },
+  model({ rules, budgets }, replaced?: RuleFunctions) {
+    const original = (digit: unknown): boolean => rules.pin === "yields" && digit === 7
+    const yields = (digit: number): unknown => replaced?.yields?.(digit as never, original as never) ?? original(digit)
+    const initial: Lock = { pins: rules.pin === "startsOpen" ? 1 : 0, budgets }
+    const press = action<Lock, number>("Press", {
+      kind: "workload",
+      spends: "tries",
+      choices: digits,
+      guard: (_, digit) => digit > 0 || rules.keypad !== "withoutZero",
+      effect(draft, digit) {
+        if (draft.pins === 0 ? yields(digit) : digit === 11) draft.pins += 1
+      },
+    })
+    return { name: "lock", initial, actions: [press] }
+  },
+  properties: () => [
+    always<Lock>({ name: "shut", says: "The lock is shut", broken: ({ pins }) => (pins > 1 ? {} : null) }),
+  ],
+})
+
+const root = storeRoot()
+
+function lockScenario(set: readonly string[], rules: object = {}): Scenario {
+  const document = parseText("{ model: lock, about: A lock }", "lock.yaml")
+  return buildScenario(document, [extendSystem(lock, { rules })], set.map(parseOverride), root)
+}
+
+// So few runs come without an exhaustive search, which would open the lock at once.
+const searchLock = (scenario: Scenario, seed = 1) => runSearchPlan(createPlan(scenario, { runs: 200, seed }), {}).report
+
+describe("the runs in which a rule made a difference", () => {
+  test("without a changed rule there are none, and no directed runs", () => {
+    expect(searchLock(lockScenario([]))).toMatchObject({ runs: 200, changedRules: [], directedRuns: 0 })
+  })
+
+  test.each([
+    ["another start state", "rules.pin=startsOpen"],
+    ["a step that only the original enables", "rules.keypad=withoutZero"],
+  ])("%s counts", (_, rule) => {
+    const { runs, changedRules } = searchLock(lockScenario([rule]))
+    expect(changedRules).toEqual([{ rule, runs, hasEffect: true }])
+  })
+
+  test("each rule has its own count, and a function counts like the same choice", () => {
+    const set = ["budgets.tries=1", "rules.keypad=repainted"]
+    const idle = { rule: "rules.keypad=repainted", runs: 0, hasEffect: false }
+    const [chosen] = searchLock(lockScenario([...set, "rules.pin=yields"])).changedRules
+    expect(chosen?.runs).toBeGreaterThan(0)
+    expect(chosen?.runs).toBeLessThan(20)
+    const report = searchLock(lockScenario(set, { yields: (digit: number) => digit === 7 }))
+    expect(report).toMatchObject({ runs: 200, changedRules: [idle, { ...chosen, rule: "yields" }] })
+  })
+
+  test("a function that agrees with the original has no effect", () => {
+    const report = searchLock(lockScenario([], { yields: () => false }))
+    expect(report).toMatchObject({ directedRuns: 0, changedRules: [{ rule: "yields", runs: 0, hasEffect: false }] })
+  })
+
+  test.each([
+    [["rules.pin=yields"], {}],
+    [[], { yields: (digit: number) => digit === 7 }],
+  ])("an exhaustive search alone shows an effect: %j", (set, rules) => {
+    const plan = { ...createPlan(lockScenario(["budgets.tries=1", ...set], rules), {}), runs: 1 }
+    expect(runSearchPlan(plan, {}).report.changedRules).toMatchObject([{ runs: 0, hasEffect: true }])
+  })
+})
+
+describe("directed runs", () => {
+  test("find what twice as many undirected runs miss", () => {
+    const scenario = lockScenario(["rules.pin=yields"])
+    const undirected: Scenario = { ...scenario, chosen: { rules: [], budgets: [] } }
+    const countFinds = (given: Scenario, seeds: number): number =>
+      digits.slice(0, seeds).filter((seed) => searchLock(given, seed).verdict === "violated").length
+    expect(countFinds(scenario, 6)).toBeGreaterThan(countFinds(undirected, 12))
+  })
+
+  test("are the same in shards, also beyond the opening jobs", () => {
+    const plan = createPlan(lockScenario(["rules.pin=yields", "budgets.tries=1"]), { runs: 720 })
+    const results = [1, 2, 3].map((index) => {
+      const { tally, states } = runSearchPlan(plan, {}, { shard: { index, count: 3 } })
+      return { number: index - 1, tally, states: [states] }
+    })
+    const { report } = runSearchPlan(plan, {})
+    expect(report.directedRuns).toBeGreaterThan(0)
+    expect(runSearchPlan(plan, {}, { results }).report).toEqual(report)
+  })
+
+  test("sometimes keep a known bug that their job has fixed", () => {
+    const plan = createPlan(storeScenario(root, {}, "rules.acknowledgement=atOnce"), {})
+    const fixedBugs = ["forgotten-epoch"]
+    const from: DifferingRun = { signature: "start", length: 0, steps: [], spec: { picks: [], fixedBugs } }
+    const tasks = [
+      ...drawDirectedRuns(plan, newClusterBuilder(plan), { from, runs: 240 }, fixedBugs, newSeededChance(1)),
+    ]
+    expect(new Set(tasks.map(({ spec }) => spec.fixedBugs.join()))).toEqual(new Set(["", ...fixedBugs]))
+  })
+})

@@ -1,0 +1,78 @@
+import { retrace, shorten } from "../../engine/index.ts"
+import type { KnownBug } from "../../formats/spec/known-bugs.ts"
+import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import { failsWithOriginalRules } from "./control.ts"
+
+/** What a search knows, to decide whose fault a violation is. */
+export interface BlameContext {
+  readonly build: ClusterBuilder
+  readonly knownDefects: readonly KnownBug[]
+  readonly shouldStop: () => boolean
+}
+
+/** A finding, and the known bug that it belongs to, if it belongs to one. */
+export interface BlamedFinding extends SearchFinding {
+  readonly knownBug?: string
+}
+
+/** States that it may cost to remove the needless steps of a trace. */
+const droppingMax = 2_000
+
+/** The same finding in a changed cluster, if its steps violate the property there too. */
+export function reproduceIn(
+  build: ClusterBuilder,
+  { spec, violation }: SearchFinding,
+  change: Partial<ClusterSpec>,
+): SearchFinding | undefined {
+  const changed = { ...spec, ...change }
+  const cluster = build(changed)
+  const again = cluster && retrace(cluster.model, cluster.properties, violation)
+  const { shrunkFrom } = violation
+  return again && { spec: changed, violation: { ...again, ...(shrunkFrom !== undefined && { shrunkFrom }) } }
+}
+
+/** A finding without the steps that it does not need. */
+export function withoutNeedlessSteps(
+  { build, shouldStop }: BlameContext,
+  { spec, violation }: SearchFinding,
+  statesMax = droppingMax,
+): SearchFinding {
+  const cluster = build(spec)
+  const options = { how: "dropping", statesMax, shouldStop } as const
+  return { spec, violation: cluster ? shorten(cluster.model, cluster.properties, violation, options) : violation }
+}
+
+/**
+ * A violation belongs to a known bug if the fix of that bug removes it. Almost any fix derails a long trace,
+ * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects. One that needs
+ * both a known bug and a user's rule belongs to that rule, and is returned without further fixes.
+ */
+export function blame(blameContext: BlameContext, found: SearchFinding): BlamedFinding {
+  const { build, knownDefects } = blameContext
+  const { fixedBugs } = found.spec
+  const { property, healing } = found.violation
+  const suspects = knownDefects
+    .filter(({ id, onlyStalls }) => !fixedBugs.includes(id) && !(onlyStalls && healing === undefined))
+    .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
+    .map(({ id }) => id)
+  if (suspects.length === 0) return found
+  const reproduceWithFixes = (finding: SearchFinding, ids: readonly string[]) =>
+    reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
+  const whole = reproduceWithFixes(found, suspects)
+  if (whole !== undefined) return whole
+  const short = withoutNeedlessSteps(blameContext, found)
+  const remaining = reproduceWithFixes(short, suspects)
+  if (remaining !== undefined) return remaining
+  const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
+  // Each try builds a model. So after the likeliest suspect, the others are halved.
+  let [cleared, enough] = isRemovedBy(suspects.slice(0, 1)) ? [0, 1] : [1, suspects.length]
+  while (cleared + 1 < enough) {
+    const middle = (cleared + enough) >> 1
+    if (isRemovedBy(suspects.slice(0, middle))) enough = middle
+    else cleared = middle
+  }
+  const knownBug = suspects[enough - 1] as string
+  // A control that was cut short is no evidence against the user's rule.
+  const isKnown = failsWithOriginalRules(build, short, knownBug, blameContext.shouldStop) || blameContext.shouldStop()
+  return isKnown ? { ...short, knownBug } : short
+}

@@ -1,0 +1,87 @@
+import { type Model, type RunFocus, retrace, sampleRuns, type Violation } from "../../engine/index.ts"
+import type { Step } from "../../engine/step.ts"
+import { hasStoredTrace, readStoredTrace } from "../../formats/trace/stored.ts"
+import {
+  type BuiltCluster,
+  type ClusterBuilder,
+  type ClusterSpec,
+  countSpentBudgets,
+  type SearchFinding,
+} from "../clusters/build.ts"
+import { runBoundedSearch } from "../exhaustive/bounded-search.ts"
+import type { BoundedSearch } from "../exhaustive/sweep.ts"
+
+/**
+ * The effort of one control, which has only the few faults of one counterexample. The first round takes about a second. The second is
+ * rare, because a control that finds nothing ends the check, and it must not blame a harmless rule.
+ */
+const rounds = [
+  { runsFromTrace: 60, freshRuns: 120, evaluations: 10_000, states: 100_000 },
+  { runsFromTrace: 300, freshRuns: 600, evaluations: 50_000, states: 300_000 },
+] as const
+
+/**
+ * Whether the original rules violate the same property in the same cluster, with the faults of a finding under changed rules. Only then
+ * can a known bug explain that finding. A harmless rule may elect another leader, so the same steps need not work.
+ */
+export function failsWithOriginalRules(
+  build: ClusterBuilder,
+  { spec, violation }: SearchFinding,
+  bugId: string,
+  shouldStop: () => boolean,
+): boolean {
+  const original = build({ ...spec, originalRules: true })
+  if (original === undefined) return false
+  // Without a changed rule, both are the same model.
+  if (original === build(spec)) return true
+  if (retrace(original.model, original.properties, violation) !== undefined) return true
+  const stored = hasStoredTrace(`bugs/${bugId}`) ? readStoredTrace(`bugs/${bugId}`).steps : []
+  if (failsWithSameFaultTypes(original, violation, stored)) return true
+
+  const budgets = Object.fromEntries(countSpentBudgets(original.model, violation.steps))
+  const narrowed: ClusterSpec = { ...spec, budgets, originalRules: true }
+  const cluster = build(narrowed) ?? original
+  const properties = cluster.properties.filter(({ name }) => name === violation.property)
+  const favoured = Object.keys(budgets)
+  for (const [round, limits] of rounds.entries()) {
+    const someRunFails = (runs: number, focus: RunFocus): boolean => {
+      const options = { strategy: "events", seed: 1 + round, from: 0, to: runs, focus, shouldStop } as const
+      return sampleRuns(cluster.model, properties, options).violation !== undefined
+    }
+    if (someRunFails(limits.runsFromTrace, { favoured, opening: violation.steps })) return true
+    if (someRunFails(limits.freshRuns, { favoured })) return true
+    const bounded: BoundedSearch = {
+      of: "faults",
+      number: 0,
+      spec: narrowed,
+      evaluationsMax: limits.evaluations,
+      statesMax: limits.states,
+    }
+    const { violation: found, searched } = runBoundedSearch({ ...cluster, properties }, bounded, shouldStop)
+    if (found !== undefined) return true
+    if (searched?.isComplete) return false
+  }
+  return false
+}
+
+/** Whether the steps of the bug's own trace violate that property in this cluster, without another fault type. */
+function failsWithSameFaultTypes(
+  { model, properties }: BuiltCluster,
+  { property, steps }: Violation,
+  stored: readonly Step[],
+): boolean {
+  const again = retrace(model, properties, { property, steps: stored })
+  const spent = countSpentBudgets(model, steps)
+  return (
+    again !== undefined &&
+    [
+      ...countSpentBudgets(
+        model,
+        again.steps.filter((step) => isFault(model, step)),
+      ).keys(),
+    ].every((budget) => spent.has(budget))
+  )
+}
+
+const isFault = ({ actions }: Model<object>, { action }: Step): boolean =>
+  actions.find((one) => one.name === action)?.kind === "fault"

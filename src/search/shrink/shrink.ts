@@ -1,0 +1,160 @@
+import { findSafetyViolation } from "../../engine/first-unsafe.ts"
+import { sampleRuns, shorten } from "../../engine/index.ts"
+import { newPropertyChecker } from "../../engine/property-checker.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
+import {
+  type BuiltCluster,
+  budgetsIn,
+  type ClusterBuilder,
+  type ClusterSpec,
+  countSpentBudgets,
+  listClusterSettings,
+  type SearchFinding,
+} from "../clusters/build.ts"
+import { type BlameContext, blame, reproduceIn, withoutNeedlessSteps } from "../known-bugs/blame.ts"
+import type { SearchPlan } from "../plan.ts"
+import type { NumberedFinding } from "../tally.ts"
+import { shrinkByEvents } from "./events.ts"
+import { expandSubsteps, withPromptMessages } from "./timing.ts"
+
+/** What shrinking may cost: runs in each smaller cluster, smaller clusters to try, rounds of `shrinkByEvents`, and states for the steps. */
+const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as const
+
+/**
+ * Shrinks the cluster of a finding, and then its steps. Fewer faults and processes leave fewer states, so the steps then shrink
+ * faster and further. The finding has all fixes, so that it cannot turn into a known bug on the way.
+ */
+export function shrinkFinding(plan: SearchPlan, blameContext: BlameContext, found: NumberedFinding): SearchFinding {
+  const fixedBugs = plan.knownDefects.map(({ id }) => id)
+  const mayNeedKnownBug = found.trace !== undefined || replacedRules(plan.system).length > 0
+  const fixed = mayNeedKnownBug ? reproduceIn(blameContext.build, found, { fixedBugs }) : found
+  if (fixed !== undefined) return shrinkWithAllFixes(plan, blameContext, fixed)
+  // A stored trace is short already. Without all fixes, a shorter trace could show only a known bug, so it is blamed again.
+  const shrunk = found.trace === undefined ? shrinkClusterAndSteps(plan, blameContext, found) : undefined
+  return shrunk && blame(blameContext, shrunk).knownBug === undefined
+    ? shrunk
+    : dropNeedlessFixes(blameContext.build, found)
+}
+
+function shrinkWithAllFixes(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
+  const shrunk = shrinkClusterAndSteps(plan, blameContext, found)
+  const unsafe = findEarlierSafetyViolation(blameContext.build, shrunk, found.spec.fixedBugs)
+  return unsafe === undefined ? shrunk : shrinkClusterAndSteps(plan, blameContext, unsafe)
+}
+
+/** Shrinking checks one property. A shrunk run that does not heal may violate a graver one first. */
+function findEarlierSafetyViolation(
+  build: ClusterBuilder,
+  shrunk: SearchFinding,
+  fixedBugs: readonly string[],
+): SearchFinding | undefined {
+  const finding = shrunk.violation.healing && reproduceIn(build, shrunk, { fixedBugs })
+  if (finding === undefined) return undefined
+  const { model, properties } = build(finding.spec) as BuiltCluster
+  const { steps, healing = [] } = finding.violation
+  const violation = findSafetyViolation(model, newPropertyChecker(properties), [...steps, ...healing])
+  return violation && { ...finding, violation }
+}
+
+function shrinkClusterAndSteps(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
+  const { build } = blameContext
+  const { fixedBugs } = found.spec
+  const narrow = withOwnBudgets(build, withoutNeedlessSteps(blameContext, found, limits.states))
+  const small = withOwnBudgets(build, shrinkCluster(plan, blameContext, narrow))
+  const coarse = shrinkByEvents(plan, blameContext, withPromptMessages(plan, build, small), limits.eventRounds)
+  // Without `vary`, a user expects a trace of the scenario as it is written.
+  const home = (plan.variations.length === 0 && reproduceInScenario(blameContext, small, coarse)) || coarse
+  const released = fixedBugs.length === 0 ? undefined : reproduceIn(build, home, { fixedBugs: [] })
+  const shortest = released && shrinkSteps(blameContext, released)
+  if (shortest !== undefined && reproduceIn(build, shortest, { fixedBugs }) !== undefined) return shortest
+  return dropNeedlessFixes(build, shrinkSteps(blameContext, home))
+}
+
+/** The same finding with only the budgets that its steps spend. */
+export function withOwnBudgets(build: ClusterBuilder, finding: SearchFinding): SearchFinding {
+  const cluster = build(finding.spec)
+  if (cluster === undefined) return finding
+  const spent = countSpentBudgets(cluster.model, finding.violation.steps)
+  const budgets = Object.keys(budgetsIn(cluster.config))
+    .map((name) => [name, spent.get(name) ?? 0] as const)
+    .filter(([, times]) => times > 0)
+  return reproduceIn(build, finding, { budgets: Object.fromEntries(budgets) }) ?? finding
+}
+
+/** The shorter of two traces in the scenario itself: the one that was found, and the shortest one of a coarser model. */
+function reproduceInScenario(
+  blameContext: BlameContext,
+  fine: SearchFinding,
+  coarse: SearchFinding,
+): SearchFinding | undefined {
+  const { build } = blameContext
+  const spec = { picks: [], fixedBugs: fine.spec.fixedBugs }
+  const others =
+    coarse === fine && coarse.spec.settings === undefined
+      ? []
+      : [expandSubsteps(build, shrinkSteps(blameContext, coarse))]
+  return [fine.violation.steps, ...others]
+    .flatMap((steps) => reproduceIn(build, { spec, violation: { ...fine.violation, steps } }, {}) ?? [])
+    .map((finding) => withoutNeedlessSteps(blameContext, finding))
+    .toSorted((a, b) => a.violation.length - b.violation.length)[0]
+}
+
+/** The same finding without the fixes that it does not need. */
+export function dropNeedlessFixes(build: ClusterBuilder, finding: SearchFinding): SearchFinding {
+  if (finding.spec.fixedBugs.length === 0) return finding
+  const without = (best: SearchFinding, id: string): SearchFinding =>
+    reproduceIn(build, best, { fixedBugs: best.spec.fixedBugs.filter((one) => one !== id) }) ?? best
+  return reproduceIn(build, finding, { fixedBugs: [] }) ?? finding.spec.fixedBugs.reduce(without, finding)
+}
+
+/** Tries the other alternatives of each list, the smallest first. The steps may fit there, or a few runs may find other steps. */
+function shrinkCluster(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
+  const { variations, seed } = plan
+  const { build, shouldStop } = blameContext
+  let best = found
+  let searchesLeft: number = limits.clusters
+
+  function search(spec: ClusterSpec): SearchFinding | undefined {
+    if (searchesLeft === 0) return undefined
+    searchesLeft -= 1
+    const { model, properties } = build(spec) as BuiltCluster
+    const judged = properties.filter(({ name }) => name === found.violation.property)
+    const { violation } = sampleRuns(model, judged, { seed, from: 0, to: limits.runs, strategy: "events", shouldStop })
+    return violation && withoutNeedlessSteps(blameContext, { spec, violation })
+  }
+
+  for (const [list, alternatives] of variations.entries()) {
+    const { spec } = best
+    const picks = spec.picks.length > 0 ? spec.picks : variations.map(() => 0)
+    const size = measureCluster(plan, build, spec)
+    const smaller = alternatives
+      .map((_, index) => ({ ...spec, picks: picks.with(list, index) }))
+      .map((other) => ({ other, size: shouldStop() ? size : measureCluster(plan, build, other) }))
+      .filter((one) => one.size < size)
+      .toSorted((a, b) => a.size - b.size)
+    for (const { other } of smaller) {
+      const moved = reproduceIn(build, best, other) ?? search(other)
+      if (moved === undefined) continue
+      best = moved
+      break
+    }
+  }
+  return best
+}
+
+/**
+ * How many different steps the protocol has. That grows with the processes, the partitions and the detail. Of two such clusters,
+ * the one with fewer settings is smaller.
+ */
+function measureCluster(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSpec): number {
+  const actions = build(spec)?.model.actions.filter(({ kind }) => kind === "protocol")
+  const steps = actions?.reduce((sum, { choices }) => sum + choices.length, 0) ?? Number.POSITIVE_INFINITY
+  return steps + listClusterSettings(plan, spec).length / 1_000
+}
+
+/** Shrinks the steps of a finding, and tries to prove that no trace is shorter. */
+export function shrinkSteps({ build, shouldStop }: BlameContext, { spec, violation }: SearchFinding): SearchFinding {
+  const { model, properties } = build(spec) as BuiltCluster
+  const options = { how: "thorough", statesMax: limits.states, shouldStop } as const
+  return { spec, violation: shorten(model, properties, violation, options) }
+}

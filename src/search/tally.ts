@@ -1,0 +1,140 @@
+import type { Property, RunTally } from "../engine/index.ts"
+import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
+
+/** What some jobs of a search have done. Tallies add up, whichever thread or shard made them. */
+export interface SearchTally {
+  readonly runs: number
+  readonly steps: number
+  /** States on the longest run. */
+  readonly depth: number
+  readonly healed: { readonly runs: number; readonly steps: number }
+  /** How often each action ran. */
+  readonly taken: Readonly<Record<string, number>>
+  /** How often the runs spent each budget. */
+  readonly spent: Readonly<Record<string, number>>
+  /** By action that a run tried: in how many jobs it was possible. */
+  readonly possible: Readonly<Record<string, number>>
+  /** By property: the runs that checked it or, for a goal, reached it. */
+  readonly judged: Readonly<Record<string, number>>
+  /** By property: a cluster that has it. */
+  readonly specByProperty: Readonly<Record<string, ClusterSpec>>
+  /** By cluster, as the numbers of its alternatives: its runs. */
+  readonly clusters: Readonly<Record<string, number>>
+  /** The searches of the sweep that were searched, by their numbers. */
+  readonly boundedSearches: readonly BoundedSearchResult[]
+  /** What was done with each stored trace. */
+  readonly traces?: Readonly<Record<string, "replayed" | "skipped">> | undefined
+  /** By changed rule that had an effect: the runs that showed it. */
+  readonly differingRuns?: Readonly<Record<string, number>>
+  /** The runs that continued from a difference. They are not among `runs`. */
+  readonly directedRuns?: number
+  /** The first finding of each known bug. */
+  readonly met: Readonly<Record<string, NumberedFinding>>
+  /** By property of the user: a known bug that has violated it. */
+  readonly ownViolations?: Readonly<Record<string, string>>
+  /** The first finding of no known bug. */
+  readonly broken: NumberedFinding | null
+}
+
+export interface BoundedSearchResult {
+  /** One of the two sweeps, or the search of the scenario as it is written. */
+  readonly of: "faults" | "quorum" | "scenario"
+  readonly number: number
+  readonly states: number
+  /** The search covered every run of up to this many steps. */
+  readonly steps: number
+  /** Whether the search visited all its states. */
+  readonly isComplete: boolean
+}
+
+/** A finding with the number of its job. */
+export interface NumberedFinding extends SearchFinding {
+  readonly job: number
+  /** The stored trace whose replay led to it. */
+  readonly trace?: string
+}
+
+export const emptyTally: SearchTally = {
+  runs: 0,
+  steps: 0,
+  depth: 0,
+  healed: { runs: 0, steps: 0 },
+  taken: {},
+  spent: {},
+  possible: {},
+  judged: {},
+  specByProperty: {},
+  clusters: {},
+  boundedSearches: [],
+  met: {},
+  broken: null,
+}
+
+export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
+  return {
+    runs: a.runs + b.runs,
+    steps: a.steps + b.steps,
+    depth: Math.max(a.depth, b.depth),
+    healed: { runs: a.healed.runs + b.healed.runs, steps: a.healed.steps + b.healed.steps },
+    taken: mergeRecords(a.taken, b.taken, plus),
+    spent: mergeRecords(a.spent, b.spent, plus),
+    possible: mergeRecords(a.possible, b.possible, plus),
+    judged: mergeRecords(a.judged, b.judged, plus),
+    specByProperty: { ...b.specByProperty, ...a.specByProperty },
+    clusters: mergeRecords(a.clusters, b.clusters, plus),
+    boundedSearches: b.boundedSearches.length === 0 ? a.boundedSearches : [...a.boundedSearches, ...b.boundedSearches],
+    traces: b.traces === undefined ? a.traces : { ...a.traces, ...b.traces },
+    differingRuns: mergeRecords(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
+    directedRuns: (a.directedRuns ?? 0) + (b.directedRuns ?? 0),
+    met: mergeRecords(a.met, b.met, earlier),
+    ownViolations: mergeRecords(a.ownViolations ?? {}, b.ownViolations ?? {}, (x, y) =>
+      y.localeCompare(x, "en") < 0 ? y : x,
+    ),
+    broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
+  }
+}
+
+const plus = (a: number, b: number): number => a + b
+
+const earlier = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (b.job < a.job ? b : a)
+
+function mergeRecords<T>(
+  a: Readonly<Record<string, T>>,
+  b: Readonly<Record<string, T>>,
+  join: (a: T, b: T) => T,
+): Readonly<Record<string, T>> {
+  const all = new Map(Object.entries(a))
+  for (const [name, value] of Object.entries(b)) all.set(name, all.has(name) ? join(all.get(name) as T, value) : value)
+  return Object.fromEntries(all)
+}
+
+/** The counts of some runs by name, because each cluster has other actions and properties. */
+export function tallyRuns({ model, properties }: BuiltCluster, spec: ClusterSpec, made: RunTally): SearchTally {
+  const { runs, steps, depth, healed } = made
+  const goals = properties.filter(({ kind }) => kind === "sometimes")
+  const runsOf = (property: Property<object>): number =>
+    made.reached[goals.indexOf(property)] ?? (property.kind === "afterHealing" ? healed.runs : runs)
+  const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))
+  const tried = model.actions.filter(({ name }) => made.tried.includes(name))
+  return {
+    ...emptyTally,
+    runs,
+    steps,
+    depth,
+    healed,
+    clusters: { [spec.picks.join()]: runs },
+    taken,
+    spent: sumSpentBudgets(model, taken),
+    possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),
+    judged: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
+    specByProperty: Object.fromEntries(properties.map(({ name }) => [name, spec])),
+  }
+}
+
+/** How often each budget was spent, given how often each action ran. */
+export function sumSpentBudgets({ actions }: BuiltCluster["model"], taken: SearchTally["taken"]): SearchTally["spent"] {
+  const spent = new Map<string, number>()
+  for (const { name, spends } of actions)
+    if (spends !== undefined) spent.set(spends, (spent.get(spends) ?? 0) + (taken[name] ?? 0))
+  return Object.fromEntries(spent)
+}

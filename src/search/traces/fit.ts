@@ -1,0 +1,100 @@
+import { sameData } from "../../engine/data.ts"
+import { tryOverrides } from "../../formats/spec/variations.ts"
+import { listStoredTraces, readStoredTrace, type StoredTrace } from "../../formats/trace/stored.ts"
+import { cached } from "../../support/collections.ts"
+import { partAt } from "../../support/validate.ts"
+import { budgetsIn, type ClusterSpec, listClusterSettings } from "../clusters/build.ts"
+import type { SearchPlan } from "../plan.ts"
+import { newNearestCluster } from "./nearest-cluster.ts"
+
+/** A stored trace, and the cluster of the scenario that comes closest to its own configuration. */
+export interface FittedTrace {
+  readonly trace: StoredTrace
+  readonly spec: ClusterSpec
+}
+
+/** A trace to replay, or the name of one that does not fit. */
+export type ReplayTask = FittedTrace | { readonly skipped: string }
+
+/** The stored traces of a plan. They are read when they are needed. */
+export interface FittedTraces {
+  names(): readonly string[]
+  /** Undefined where the scenario has no cluster of that size. */
+  fitted(name: string): FittedTrace | undefined
+}
+
+/** A trace brings its steps and its timing. The rules are always those of the scenario. */
+export function newFittedTraces(plan: SearchPlan): FittedTraces {
+  const { system, goal, withoutTraces = "all" } = plan
+  const isOff = withoutTraces === "all" || goal !== undefined || system.storedTraces === undefined
+  const known = new Map<string, FittedTrace | undefined>()
+  let names: readonly string[] | undefined
+  let nearest: ReturnType<typeof newNearestCluster> | undefined
+  return {
+    names: () => (names ??= isOff ? [] : listStoredTraces(system.name).filter((one) => !withoutTraces.includes(one))),
+    fitted: (name) =>
+      cached(known, name, () => {
+        nearest ??= newNearestCluster(plan)
+        const trace = readStoredTrace(name)
+        return fitTrace(plan, trace, nearest(trace.config))
+      }),
+  }
+}
+
+function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]): FittedTrace | undefined {
+  const { system, config } = plan
+  const { sizes = [], narrowings = {} } = system.storedTraces ?? {}
+  const own = pickTraceSettings(plan, trace)
+  const cluster = tryOverrides(system, config, listClusterSettings(plan, { picks, settings: own, fixedBugs: [] }))
+  const both = (key: string) => [cluster, trace.config].map((one) => partAt(one, key.split("."))) as [never, never]
+  if (cluster === undefined || !sizes.every((key) => sameData(...both(key)))) return undefined
+  const narrowed = Object.entries(narrowings).flatMap(([key, narrow]) => {
+    const [allowed, wanted] = both(key)
+    const value = allowed === undefined || wanted === undefined ? allowed : narrow(allowed, wanted, cluster as never)
+    return sameData(value, allowed) ? [] : [[key, value] as const]
+  })
+  const settings = { ...own, ...Object.fromEntries(narrowed) }
+  const allowed = budgetsIn(cluster)
+  const budgets = Object.entries(budgetsIn(trace.config)).map(
+    ([name, times]) => [name, Math.min(times, allowed[name] ?? 0)] as const,
+  )
+  const fixedBugs = selectFixes(plan, trace)
+  return {
+    trace,
+    spec: { picks, settings, budgets: Object.fromEntries(budgets), fixedBugs },
+  }
+}
+
+/** A trace's values of `tracesMaySet`. An undefined one undoes what an alternative has set. */
+function pickTraceSettings(
+  { config, tracesMaySet = [] }: SearchPlan,
+  trace: StoredTrace,
+): Readonly<Record<string, unknown>> {
+  const keys = tracesMaySet.flatMap((key) => {
+    const path = key.split(".")
+    const star = path.indexOf("*")
+    if (star < 0) return [path]
+    return Object.keys(partAt(trace.config, path.slice(0, star)) ?? {}).map((name) => path.with(star, name))
+  })
+  return Object.fromEntries(
+    keys
+      .filter((path) => partAt(trace.config, path) !== undefined || partAt(config, path) === undefined)
+      .map((path) => [path.join("."), partAt(trace.config, path)]),
+  )
+}
+
+/**
+ * The known bug that a trace shows, and those whose rules it does not have. Any other fix could derail its steps. The trace of a property
+ * may show any known bug, so it gets all fixes.
+ */
+function selectFixes({ knownDefects, config: own }: SearchPlan, { name, config }: StoredTrace): readonly string[] {
+  const isOfBug = /^(bugs|real)\//.test(name)
+  return knownDefects
+    .filter(
+      ({ id, correction }) =>
+        !isOfBug ||
+        name.endsWith(`/${id}`) ||
+        correction.every(({ path }) => partAt(config, path) !== partAt(own, path)),
+    )
+    .map(({ id }) => id)
+}

@@ -1,0 +1,60 @@
+import { propertiesNamed, retrace, type Violation, withParentProperties } from "../../engine/index.ts"
+import { ruleChoicesIn } from "../../formats/spec/choices.ts"
+import type { KnownBug } from "../../formats/spec/known-bugs.ts"
+import { propertiesByName, type System } from "../../formats/spec/system.ts"
+import { toOverrides, tryOverrides } from "../../formats/spec/variations.ts"
+import type { StoredTrace } from "../../formats/trace/stored.ts"
+import { formatPath } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
+import { type BuiltCluster, budgetsIn, countSpentBudgets } from "../clusters/build.ts"
+import type { SearchPlan } from "../plan.ts"
+
+/** Whether a cluster checks the property of a trace, and has the budgets for its faults and requests. */
+export function allowsTrace({ config, model, properties }: BuiltCluster, { property, steps }: StoredTrace): boolean {
+  const budgets = budgetsIn(config)
+  return (
+    propertiesNamed(properties, [property]).some(({ kind }) => kind !== "sometimes") &&
+    [...countSpentBudgets(model, steps)].every(([name, times]) => times <= (budgets[name] ?? 0))
+  )
+}
+
+/** Follows a trace. If it names a parent property such as `cluster-heals`, the violation names the part. */
+export function replayStored({ model, properties }: BuiltCluster, trace: StoredTrace): Violation | undefined {
+  const violation = retrace(model, withParentProperties(properties), trace)
+  if (violation === undefined) return undefined
+  return propertiesNamed(properties, [trace.property])
+    .map(({ name }) => retrace(model, properties, { ...violation, property: name }))
+    .find((one) => one !== undefined)
+}
+
+/**
+ * Whether a bug's trace violates its property in its own cluster, under the rules of another configuration. With the rules of the latest
+ * release none does, as a test shows.
+ */
+export function hasRegressed(system: System, trace: StoredTrace, rulesFrom: unknown): boolean {
+  const rules = ruleChoicesIn(system, trace.config).filter(
+    ({ path }) => partAt(rulesFrom, path) !== partAt(trace.config, path),
+  )
+  // With another setting, such as for unclean elections, the property may not be guaranteed at all.
+  const hasOtherSetting = rules.some(({ path, labels }) => labels?.[String(partAt(trace.config, path))] === "setting")
+  if (hasOtherSetting || !trace.name.startsWith("bugs/")) return false
+  const values = Object.fromEntries(rules.map(({ id, path }) => [id, partAt(rulesFrom, path)]))
+  const config = tryOverrides(system, trace.config, toOverrides(values))
+  return config !== undefined && retrace(system.model(config), propertiesByName(system, config), trace) !== undefined
+}
+
+/**
+ * The known bugs that may explain why a trace violates its property. The fix of a current bug often removes an old bug too, and
+ * would hide its return. So where it has returned, only the listed bugs of old releases remain.
+ */
+export function findSuspects(
+  { system, knownDefects }: SearchPlan,
+  trace: StoredTrace,
+  config: unknown,
+): readonly KnownBug[] {
+  if (!hasRegressed(system, trace, config)) return knownDefects
+  const released = new Map(ruleChoicesIn(system, config).map(({ id, values }) => [id, values[0]]))
+  return knownDefects.filter(({ correction }) =>
+    correction.some(({ path }) => partAt(config, path) !== released.get(formatPath(path))),
+  )
+}

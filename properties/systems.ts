@@ -120,7 +120,7 @@ export const systems: readonly System[] = [
     exemptions: { ...recordExemptions, controllerDiskLosses: exemptAfterLostMajority },
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
-    revision: () => 9,
+    revision: () => 10,
     quorum: planQuorumSearch,
     notes: listTimingNotes,
     watched: withAcks1,

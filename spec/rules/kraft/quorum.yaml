@@ -393,7 +393,7 @@
     A controller that has read of its removal from the voters no longer starts an election.
   details: >-
     Others may need it, because nobody without that record wins its vote. Of two voters neither can lead then. Under
-    `stands` it starts an election until its removal is committed.
+    `stands` it starts an election, or resumes one after a restart, until its removal is committed.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99

@@ -18,6 +18,7 @@ import {
   withoutElectionState,
 } from "./processes.variants.ts"
 import { isCommitQuorum, isElectionQuorum } from "./quorums.ts"
+import { withdrawsOnceRemoved } from "./vote.variants.ts"
 import {
   areConnected,
   type KraftQuorumState,
@@ -145,7 +146,14 @@ export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: Vote
   if (known.hasSkippedRecord) delete draft.quorum[id]?.hasSkippedRecord
   const before = forgetsElections(kraft) ? withoutElectionState(known) : known
   const { epoch, leader, votedFor } = before
-  changeVoter(draft, id, { isUp: true, onDisk: null, epoch, leader, votedFor, ...afterRestart(kraft, id, before) })
+  changeVoter(draft, id, {
+    isUp: true,
+    onDisk: null,
+    epoch,
+    leader,
+    votedFor,
+    ...afterRestart(kraft, draft, id, before),
+  })
   if (leader === id && staysActive(kraft, draft, id)) resumeLeadership(kraft, draft, id)
 }
 
@@ -153,9 +161,15 @@ export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: Vote
  * What a controller does with the election state on its disk. A leader has lost what it knew of its followers, so it resigns
  * (QuorumState.initialize).
  */
-function afterRestart(kraft: Kraft, id: VoterId, { epoch, votedFor, leader }: Voter): Partial<Voter> {
+function afterRestart(
+  kraft: Kraft,
+  state: KraftQuorumState,
+  id: VoterId,
+  { epoch, votedFor, leader }: Voter,
+): Partial<Voter> {
   if (leader === id) return leaderWithoutResigning(kraft) ?? { role: "resigned" }
-  if (votedFor === id && leader === null) return { role: "candidate", votes: [id], epoch }
+  if (votedFor === id && leader === null && !withdrawsOnceRemoved(kraft, state, id))
+    return { role: "candidate", votes: [id], epoch }
   return { role: leader === null ? "unattached" : "follower" }
 }
 

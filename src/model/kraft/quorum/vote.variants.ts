@@ -29,6 +29,10 @@ export function standsUntilRemoved({ rules }: Kraft, state: KraftQuorumState, id
   return committed.voters?.includes(id) === true && listedKey(committed, id) === ownKey(state, id)
 }
 
+/** Part of the same fix: a candidate does not resume its election at a restart if its removal was committed in between. */
+export const withdrawsOnceRemoved = (kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean =>
+  !votersOf(state, id).includes(id) && kraft.rules.removedVoter === "stands" && !standsUntilRemoved(kraft, state, id)
+
 /** A fix that no release has: an observer gives up a leader from which it cannot fetch, as a voter does at its fetch timeout. */
 export function timesOutAsObserver({ rules }: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   if (votersOf(state, id).includes(id) || rules.observerPreVote !== "granted") return false

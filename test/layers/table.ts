@@ -55,6 +55,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "The search of `check`: strategies, coverage, known bugs and shrinking",
   ],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
+  ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],
   ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
   [
     "wire",

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -64,6 +65,7 @@ try {
     )
   if (isWanted("start-up")) report("start-up", [...startTable(dist, rounds), "", machine].join("\n"), values.write)
   if (isWanted("adapter")) report("adapter", [...adapterTable(dist, rounds), "", machine].join("\n"), values.write)
+  if (isWanted("drafts")) report("drafts", [draftsTable(dist), machine].join("\n"), values.write)
   if (isWanted("survive"))
     report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"), values.write)
   if (isWanted("serve")) report("serve", [...(await serveTable(dist, rounds)), "", machine].join("\n"), values.write)
@@ -73,6 +75,12 @@ try {
     report("judging", [...judgeTable(dist, directory, rounds), "", machine].join("\n"), values.write)
 } finally {
   rmSync(directory, { recursive: true, force: true })
+}
+
+/** immer runs in production mode, without its checks for development. */
+function draftsTable(dist: string): string {
+  const args = [join(dist, "scripts/bench/drafts.js"), String(rounds)]
+  return execFileSync(process.execPath, args, { encoding: "utf8", env: { ...process.env, NODE_ENV: "production" } })
 }
 
 function ourRow({ one, runs }: { readonly one: OurCase; readonly runs: readonly OurRun[] }): BenchmarkRow {

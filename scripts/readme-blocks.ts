@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process"
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
@@ -44,6 +44,7 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     { name: "layers", page: "docs/internals/layers.md", text: layersTable() },
     { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
     { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
+    { name: "suite", page: "README.md", text: suiteExcerpt() },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
     { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
@@ -56,6 +57,14 @@ export function quickBlocks(): readonly ReadmeBlock[] {
       text: ["```text", failure(), "```"].join("\n"),
     },
   ]
+}
+
+/** The property and the test of a suite, without its imports and its twin. */
+function suiteExcerpt(): string {
+  const source = readFileSync(join(packageRoot, "properties/suites/no-split-brain.test.ts"), "utf8")
+  const excerpt = /^const noSplitBrain.*?fc\.assert.*?^\}\)$/ms.exec(source)?.[0]
+  if (excerpt === undefined) throw new Error("the suite has no property noSplitBrain followed by an fc.assert")
+  return ["```typescript", excerpt, "```"].join("\n")
 }
 
 const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>

@@ -45,8 +45,8 @@ describe("the README", () => {
     expect(read(path)).toBe(text)
   })
 
-  test("has at most 100 lines", () => {
-    expect(readme.trimEnd().split("\n").length).toBeLessThanOrEqual(100)
+  test("has at most 135 lines", () => {
+    expect(readme.trimEnd().split("\n").length).toBeLessThanOrEqual(135)
   })
 
   test("leads to every page through the index, and to each finding through their table", () => {

@@ -80,7 +80,7 @@ export const systems: readonly System[] = [
     replaceableRules: replaceableClusterRules,
     exemptions: { ...recordExemptions, serverDiskLosses: exemptAfterFork(["high-watermark-never-falls"]) },
     assumes: javaClients,
-    revision: () => 9,
+    revision: () => 10,
     notes: listTimingNotes,
     watched: withAcks1,
     watchedNotices: acks1Notices,

@@ -37,7 +37,7 @@ length: 3
 affected: every release with ZooKeeper
 fixed: 4.0.0
 fix: >-
-  Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read.
+  Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read, and the controller epoch is the same.
 harm: operations
 takes: Partitions are added during a reassignment
 workaround: Let the reassignment end first
@@ -58,7 +58,7 @@ source:
   lines: [319, 368]
 sure: medium
 because: >-
-  The code reads the assignment in one thread and writes the whole of it later, without a version, while the controller works in another. It has not been reproduced on a running cluster.
+  The code reads the assignment in one thread and writes the whole of it later, without a version, while the controller works in another. The write includes the topic id, so it can also give a recreated topic the id of the deleted one. It has not been reproduced on a running cluster.
 real:
   is: cannot be staged
   because: "Step 3: DeleteControllerNode is not an event that replay can cause on real servers."

@@ -106,8 +106,9 @@
   details: >-
     The broker rejects the request if the topic is being reassigned. But its write checks neither the node's version
     nor the controller epoch. So it can undo a reassignment that has begun in between. The controller continues with
-    the assignment that it remembers, but the next controller finds the old one. Under `conditional` the write fails
-    if somebody has changed the node.
+    the assignment that it remembers, but the next controller finds the old one. A late write can also give a recreated
+    topic the id of the deleted one. Under `conditional` the write fails if somebody has changed the node, or another
+    controller was elected.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99

@@ -12,7 +12,7 @@ export const topicsBehaviour = {
   ),
   expansionWrite: choice(
     { unconditional: "current", conditional: "unreleased" },
-    "How the controller's broker adds partitions on request. `conditional`: it writes the assignment of the topic only if nobody has changed it. `unconditional`: it writes back what it has read before, as all releases do, which can undo a reassignment.",
+    "How the controller's broker adds partitions on request. `conditional`: it writes the assignment of the topic only if nobody has changed it, and no other controller was elected. `unconditional`: it writes back what it has read before, as all releases do, which can undo a reassignment.",
   ),
   expansionInDeletion: choice(
     { undone: "current", ignored: "older" },

@@ -38,7 +38,7 @@ export function buildOperations(
  * Writes of the controller succeed together or not at all, and only if no other controller has been elected since
  * (KAFKA-6082).
  */
-function fenceWrites(kafka: ZkKafka, controller: ZkController, writes: readonly ZkWrite[]): ZkOperation {
+export function fenceWrites(kafka: ZkKafka, controller: ZkController, writes: readonly ZkWrite[]): ZkOperation {
   const fence: ZkWrite = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
   return { op: "multi", operations: writesUnfenced(kafka) ? writes : [fence, ...writes] }
 }

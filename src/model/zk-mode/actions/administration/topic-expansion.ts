@@ -19,6 +19,7 @@ import { assignmentIn } from "../../controller/assignments.ts"
 import { liveBrokers } from "../../controller/context.ts"
 import { checksVersionOfTopic } from "../../controller/read-results.ts"
 import type { StoredTopic } from "../../controller/state.ts"
+import { fenceWrites } from "../../controller/zookeeper-operations.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
@@ -56,7 +57,9 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
       }
       const { version, ...stored } = known
       const data = addAllPartitions(kafka, topic, stored, liveBrokers(controller))
-      writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data, version }])
+      // The version is not enough: it starts at 0 again if another controller deletes and recreates the topic.
+      const write = fenceWrites(kafka, controller, [{ op: "setData", path: paths.topic(topic), data, version }])
+      writeToZooKeeper(draft, broker, [write])
     },
   })
 

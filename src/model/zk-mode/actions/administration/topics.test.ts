@@ -4,6 +4,8 @@ import { oneControllerActs } from "../../../../../properties/kafka/one-controlle
 import { clusterHeals } from "../../../../../test/cluster-heals.ts"
 import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
 import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { sameData } from "../../../../engine/data.ts"
+import type { Step } from "../../../../engine/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
 import { paths } from "../../paths.ts"
@@ -165,6 +167,25 @@ describe("an expanded topic", () => {
   test("cannot be expanded again", () => {
     expect(() => ask("ExpandTopic", "orders", expanded)).toThrow("not enabled")
   })
+})
+
+test.each([
+  ["unconditional", true],
+  ["conditional", false],
+])("a replaced controller's late %s expansion brings a deleted topic id back: %s", (expansionWrite, isViolated) => {
+  const topics = { orders: { partitions: 1, expandsTo: 2, replicationFactor: 2, minInsyncReplicas: 1 } }
+  const small = clusterOf({ zookeeper: { servers: 1 }, kafka: { brokers: 2, topics, expansionWrite } }, budgets)
+  const old = controllerOf(small.initial)
+  const client = `broker${old}`
+  let state = run(small, small.initial, ["ExpandTopic", { broker: old, topic: "orders" }])
+  if (expansionWrite === "unconditional")
+    state = run(small, state, ["ServeRequest", { server: 1, client }], ["HandleZooKeeper", { broker: old }])
+  const hold = (step: Step) => step.action === "ServeRequest" && sameData(step.choice, { server: 1, client })
+  state = runUntil(small, run(small, state, ["DeleteControllerNode", {}]), { hold })
+  const request = { broker: controllerOf(state), topic: "orders" }
+  state = runUntil(small, run(small, state, ["DeleteTopic", request]), { hold })
+  state = runUntil(small, run(small, state, ["CreateTopic", { ...request, startIndex: 0 }]), { hold })
+  expect(deletedTopicsStayDeleted.broken(runUntil(small, state)) !== null).toBe(isViolated)
 })
 
 describe("a tool that drops the topic id", () => {

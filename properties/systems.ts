@@ -195,7 +195,7 @@ export const systems: readonly System[] = [
     knownSettings: groupSettings,
     newerFeatures: newerGroupFeatures,
     model: consumerGroups,
-    revision: () => 4,
+    revision: () => 5,
     notes: describeClients,
     promptGroups: Object.keys(promptInGroups),
     storedTraces: groupsFitting,

@@ -23,6 +23,7 @@ export const exactlyOnceSystem: System = system({
   newerFeatures: newerGroupFeatures,
   model: exactlyOnce,
   assumes: "Clients are assumed to be like Java's.",
+  revision: () => 1,
   promptGroups: Object.keys(promptInExactlyOnce),
   storedTraces: groupsFitting,
   sweep: ({ prompt }) => ({

@@ -20,9 +20,9 @@ test.each([
 
 test.each(["JoinGroup", "SyncGroup"])("a consumer times out if a late %s displaces its retry", (kind) => {
   // Its metadata stays the same, so its second JoinGroup starts no rebalance.
-  const sticky = { assignors: ["sticky"] }
+  const kafkajs = { client: "kafkajs" }
   const run = new GroupRun(
-    { consumers: { a: sticky, b: { ...sticky, starts: "later" } }, budgets: { records: 0, lateRequests: 1 } },
+    { consumers: { a: kafkajs, b: { ...kafkajs, starts: "later" } }, budgets: { records: 0, lateRequests: 1 } },
     "requests",
   )
   const handle = (...names: string[]): void => {

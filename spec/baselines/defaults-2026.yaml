@@ -543,6 +543,7 @@
 
 - models: [consumer-groups, exactly-once]
   later:
+    group.secondAssignment: { was: unchecked, now: unchecked }
     group.epochZero: { was: accepted, now: accepted }
     group.revokedAndWanted: { was: returned, now: returned }
     group.secondRevocation: { was: keepsEpoch, now: keepsEpoch }

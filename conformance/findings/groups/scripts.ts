@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../../src/real-servers/waiting.ts"
+import { invariant } from "../../../src/support/errors.ts"
 import { errorName } from "../../../src/wire/kafka/errors.ts"
 import { until } from "../fixture.ts"
 import type { GroupScript, JavaConsumer, JavaConsumerGroup } from "./java-consumers.ts"
@@ -169,6 +170,36 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
       await a.close()
       await b.close()
       return staysUnowned(2, group.start("c", isControl ? classic : modern, instance))
+    },
+  },
+  "second-assignment": {
+    says: "A leader's second assignment in one generation is ignored without an error. The run sends the requests itself.",
+    control: "the leader, which is a script in that run, rejoins with other metadata",
+    async perform(group, isControl) {
+      await (await startAlone(group, "a", classic)).close()
+      const { cluster, name: groupId } = group
+      const options = { timeout: 60_000 }
+      async function join(memberId: string, metadata: string) {
+        const protocols = [{ name: "script", metadata: Buffer.from(metadata) }]
+        const timeouts = { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 60_000 }
+        const request = { groupId, memberId, protocolType: "script", protocols, ...timeouts }
+        const response = await cluster.ask(1, "JoinGroup", request, options)
+        invariant(response, "JoinGroup got no response")
+        return response
+      }
+      const { memberId } = await join("", "same")
+      async function sync(generationId: number, assignment: string): Promise<string> {
+        const assignments = [{ memberId, assignment: Buffer.from(assignment) }]
+        const request = { groupId, memberId, generationId, protocolType: "script", protocolName: "script", assignments }
+        const response = await cluster.ask(1, "SyncGroup", request, options)
+        invariant(response, "SyncGroup got no response")
+        return Buffer.from(response.assignment).toString()
+      }
+      const first = await join(memberId, "same")
+      const second = await join(memberId, isControl ? "other" : "same")
+      // The SyncGroup of the first attempt arrives late.
+      await sync(first.generationId, "two partitions")
+      return (await sync(second.generationId, "three partitions")) === "two partitions"
     },
   },
   "unwatched-partition": {

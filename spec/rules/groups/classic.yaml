@@ -88,6 +88,16 @@
   choice: group.partitionsWhileAway
   status: modelled
 
+- id: groups.second-assignment
+  says: >-
+    If the leader sends two assignments in one generation, the members get the first, and the leader gets no error.
+  details: >-
+    The second is written to the log too if the first is not committed yet. Under `rebalances` the group then
+    rebalances, as it does if the second differs from a committed one.
+  source: { document: Apache Kafka 4.1.0, section: GroupMetadataManager.classicGroupSyncToClassicGroup }
+  choice: group.secondAssignment
+  status: modelled
+
 - id: groups.replaced-sync
   says: >-
     The group still waits for a SyncGroup from the old id of a replaced static member.

@@ -5,13 +5,18 @@ import type { ConsumerCodec } from "./coordinator/operation.ts"
 
 const parseList = (text = ""): readonly string[] => (text === "" ? [] : text.split(","))
 
-/** The metadata of a classic member. Real clients send bytes; the model's send text that a trace can show. */
+/**
+ * The metadata of a classic member. Real clients send bytes; the model's send text that a trace can show.
+ * `generation` is that of the claims. No assignor reads `joinedGeneration`, but the coordinator notices when it changes.
+ */
 export const encodeMetadata = (
   topics: readonly TopicName[],
   owned: readonly PartitionName[],
   claims: readonly PartitionName[],
   generation: number,
-): string => `${topics}|${owned}|${claims}|${generation}`
+  joinedGeneration = generation,
+): string =>
+  `${topics}|${owned}|${claims}|${generation}${joinedGeneration === generation ? "" : `|${joinedGeneration}`}`
 
 export function readMetadata(
   text: string,

@@ -73,6 +73,7 @@ export function groupCoordinatorActions(setup: GroupSetup): readonly Action<Grou
         "groups.rebalance-at-downgrade",
         "groups.partitions-while-away",
         "groups.replaced-sync",
+        "groups.second-assignment",
         "groups.current-target-at-downgrade",
         "groups.absent-member",
         "groups.unrevoked-at-downgrade",

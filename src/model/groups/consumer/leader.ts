@@ -16,10 +16,10 @@ export function buildProtocols(it: ConsumerView): readonly MemberProtocol[] {
     const claims = name === "sticky" ? (own.applied ?? []) : own.owned
     const generation = name === "sticky" || claimsLastAssignedGeneration(it) ? own.appliedIn : own.epoch
     // kafkajs sends the same metadata in every round.
-    return {
-      name,
-      metadata: encodeMetadata(own.topics, own.owned, claims, settings.client === "kafkajs" ? -1 : generation),
-    }
+    if (settings.client === "kafkajs") return { name, metadata: encodeMetadata(own.topics, own.owned, claims, -1) }
+    // The subscription has the member's generation with every assignor (ConsumerCoordinator.metadata).
+    const joinedGeneration = claimsLastAssignedGeneration(it) ? generation : own.epoch
+    return { name, metadata: encodeMetadata(own.topics, own.owned, claims, generation, joinedGeneration) }
   })
 }
 

@@ -36,6 +36,10 @@ export const coordinatorBehaviour = z.strictObject({
     { missed: "current", noticed: "unreleased" },
     "Whether a classic group rebalances when a static member returns, and a subscribed partition is assigned to nobody.",
   ),
+  secondAssignment: choice(
+    { unchecked: "current", rebalances: "unreleased" },
+    "What a classic group does when its leader sends a second assignment in one generation. `unchecked`: the members get the first one.",
+  ),
   absentMember: choice(
     { admitted: "current", refused: "unreleased" },
     "What happens when a static member returns with its old id after a classic rebalance has ended without it. `refused`: UNKNOWN_MEMBER_ID.",

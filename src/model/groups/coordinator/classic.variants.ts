@@ -55,6 +55,20 @@ export const rebalancesAtSync = (
 ): boolean =>
   group.state === "Stable" && memberId === group.leader && assignments.length === 0 && seesUnassigned(op, group, [])
 
+/** The fix of `second-assignment`. The group knows the first assignment only once it is committed, so until then any second one counts. */
+export function rebalancesAtSecondAssignment(
+  rules: CoordinatorRules,
+  { leader, state, members }: ClassicGroupMetadata,
+  sender: ClassicMember,
+  { assignments }: SyncGroup,
+): boolean {
+  if (sender.memberId !== leader) return false
+  const differs = ({ memberId, assignment }: ClassicMember): boolean =>
+    assignments.some((one) => one.memberId === memberId && one.assignment !== assignment)
+  const mayConflict = state === "Stable" ? members.some(differs) : sender.awaitingSync !== null
+  return mayConflict && rules.secondAssignment === "rebalances"
+}
+
 const topicsOf = ({ codec }: GroupOperation, member: ClassicMember): readonly string[] =>
   codec.subscriptionOf(metadataOf(member, null))?.topics ?? []
 

@@ -1,4 +1,4 @@
-import { hidesLeadership, rebalancesAtSync } from "./classic.variants.ts"
+import { hidesLeadership, rebalancesAtSecondAssignment, rebalancesAtSync } from "./classic.variants.ts"
 import { type ClassicGroupMetadata, type ClassicMember, validateMember } from "./group.ts"
 import { generationOf } from "./group.variants.ts"
 import { type GroupOperation, type GroupReply, release, writeGroup } from "./operation.ts"
@@ -35,7 +35,7 @@ export function syncClassicGroup(op: GroupOperation, group: ClassicGroupMetadata
   const member = validateGeneration(group, request)
   if (typeof member === "string") return member
   group.pendingSync = group.pendingSync.filter((id) => id !== member.memberId)
-  if (rebalancesAtSync(op, group, request)) {
+  if (rebalancesAtSync(op, group, request) || rebalancesAtSecondAssignment(op.rules, group, member, request)) {
     rebalance(op, group)
     return "REBALANCE_IN_PROGRESS"
   }

@@ -65,7 +65,7 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
   ...brokerActions(kraft),
   ...alterPartitionActions(kraft),
   ...replicationActions(kraft.kafka),
-  shrinkIsrJointly(kraft.kafka, () => kraft.rules.eligibleLeaderReplicas === "on"),
+  shrinkIsrJointly(kraft.kafka),
   ...withReplacedBrokers(kraft.kafka, budgets, clientActions(kraft.kafka)),
   ...whileActive(kraft, voters, [
     ...administrationActions(kraft),

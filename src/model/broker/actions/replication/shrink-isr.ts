@@ -60,7 +60,7 @@ export function shrinkIsrActions(kafka: Kafka): Action<DataPlane>[] {
  * Followers that pass the lag limit together leave in one change (Partition.maybeShrinkIsr). If the ISR then is below
  * min.insync.replicas, all of them join the ELR. Without an ELR, single changes have the same result, so this step is left out.
  */
-export function shrinkIsrJointly(kafka: Kafka, hasElr: () => boolean): Action<DataPlane> {
+export function shrinkIsrJointly(kafka: Kafka): Action<DataPlane> {
   const findOutOfSync = (state: Visible<DataPlane>, { leader, partition }: LedPartition): readonly BrokerId[] => {
     const isr = state.replicas[replicaName(leader, partition)]?.leadership?.isr ?? []
     return isr.filter((follower) => follower !== leader && cannotCatchUp(kafka, state, { leader, follower, partition }))
@@ -69,7 +69,7 @@ export function shrinkIsrJointly(kafka: Kafka, hasElr: () => boolean): Action<Da
     kind: "protocol",
     cites,
     choices: kafka.brokers.flatMap((leader) => kafka.partitions.map((partition) => ({ leader, partition }))),
-    guard: (state, led) => findOutOfSync(state, led).length > 1 && hasElr(),
+    guard: (state, led) => findOutOfSync(state, led).length > 1 && kafka.hasElr?.() === true,
     effect: (draft, led) => removeFromIsr(kafka, draft, led, findOutOfSync(draft, led)),
   })
 }

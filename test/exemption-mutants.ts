@@ -16,6 +16,10 @@ export interface ExemptionMutant {
   readonly config: { readonly budgets: Readonly<Record<string, number>> } & Readonly<Record<string, unknown>>
   /** The budget of the exempt fault. The violation must come after it. */
   readonly after: string
+  /** Its key under `allowedLosses`, if that is not the budget. */
+  readonly exemption?: string
+  /** Set if the original rules violate the property without the exemption. */
+  readonly needsExemption?: true
   readonly property: string
   readonly rules?: Rules
   /** Set if its searches take less than a second. */
@@ -23,7 +27,7 @@ export interface ExemptionMutant {
   readonly set?: readonly string[]
 }
 
-/** The scenario of a mutant. It has the exemptions of the general scenarios. */
+/** The scenario of a mutant. It has all narrow exemptions of its model. */
 export function scenarioOf(
   { model, config, rules, set = [] }: Omit<ExemptionMutant, "beyond" | "after" | "property">,
   more: object = {},
@@ -46,9 +50,9 @@ export function scenarioOf(
   )
 }
 
-/** Searches for a violation that comes after the exempt fault, with the exemptions of the general scenarios. */
-function search(mutant: ExemptionMutant) {
-  const { system, model, properties, allowedLosses } = scenarioOf(mutant)
+/** Searches for a violation that comes after the exempt fault, by default with all narrow exemptions. */
+function search(mutant: ExemptionMutant, more: object = {}) {
+  const { system, model, properties, allowedLosses } = scenarioOf(mutant, more)
   const isBeforeFault = (state: object) => budgetLeft(state, mutant.after) === budgetLeft(model.initial, mutant.after)
   const checked = withAllowedLosses(system, model, propertiesNamed(properties, [mutant.property]), allowedLosses)
   expect(checked).toHaveLength(1)
@@ -64,7 +68,9 @@ export function testExemptionMutants(isQuick: boolean): void {
   const mutants = exemptionMutants.filter((one) => (one.isQuick === true) === isQuick)
   test.each(mutants.map((one) => [one.property, one.beyond, one] as const))("%s checks %s", (property, _, mutant) => {
     expect(search(mutant).violation?.property).toBe(property)
-    expect(search({ ...mutant, rules: {}, set: [] }).verdict).toBe("holds")
+    const original = { ...mutant, rules: {}, set: [] }
+    expect(search(original).verdict).toBe("holds")
+    if (mutant.needsExemption) expect(search(original, { allowedLosses: {} }).verdict).toBe("violated")
   })
 }
 
@@ -96,11 +102,11 @@ const withZooKeeper = (topics: object, budgets: Record<string, number>, kafka: o
   },
 })
 
-const controllers = (budgets: Record<string, number>) =>
+const controllers = (budgets: Record<string, number>, more: object = {}) =>
   kraft(
     topic(1, 1),
     budgets,
-    { kraft: { grain: "voters", controllers: 3, spareControllers: 0 } },
+    { kraft: { grain: "voters", controllers: 3, spareControllers: 0, ...more } },
     { brokers: 1, clients: 0 },
   )
 
@@ -114,7 +120,7 @@ const electsAnybody: Rules = {
   electLeader: (input, original) => original(input) ?? input.activeBrokers[0] ?? null,
 }
 
-const electsLastKnownLeader: Rules = {
+export const electsLastKnownLeader: Rules = {
   electLeader: (input, original) =>
     original(input) ?? input.activeBrokers.find((broker) => broker === input.lastKnownLeader) ?? null,
 }
@@ -129,6 +135,16 @@ const truncatesToHighWatermark: Rules = {
   truncate: (input, original) => (input.reason === "newLeaderEpoch" ? input.highWatermark : original(input)),
 }
 
+/** Elects a replica outside the ISR, even if a member could lead. */
+const prefersUncleanWinner: Rules = {
+  electLeader: (input, original) =>
+    input.activeBrokers.find((broker) => input.leader !== null && !input.isr.includes(broker)) ?? original(input),
+}
+
+const unclean = { brokers: 3, uncleanElection: "on" }
+const laggingReplica = { records: 1, slowFollowers: 1, controlledShutdowns: 1 }
+const staticVoters = (budgets: Record<string, number>) =>
+  controllers({ ...budgets, controllerCrashes: 1, controllerDiskLosses: 1 }, { voterIdentity: "number" })
 const durable = "acknowledged-records-are-durable"
 const oneLoss = { records: 1, controlledShutdowns: 1, brokerCrashes: 1, lostTails: 1 }
 const uncleanElection = { records: 1, controlledShutdowns: 3, uncleanElections: 1 }
@@ -195,6 +211,24 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     property: "replicas-agree",
     set: ["kafka.truncation=highWatermark"],
   },
+  ...[kraft(topic(3, 1), laggingReplica, {}, unclean), withZooKeeper(topic(3, 1), laggingReplica, unclean)].map(
+    (cluster) => ({
+      beyond: `an automatic unclean election while an in-sync replica could lead, in the model ${cluster.model}`,
+      model: cluster.model,
+      config: { ...cluster.config, prompt: cluster.config.prompt.filter((group) => group !== "fetches") },
+      after: "controlledShutdowns",
+      exemption: "automaticUncleanElections",
+      property: "acknowledged-records-survive",
+      rules: prefersUncleanWinner,
+    }),
+  ),
+  {
+    beyond: "a record that too few replicas had stored, and that a disk has lost",
+    ...kraft(topic(2, 2), { records: 1, brokerCrashes: 2, lostTails: 1 }),
+    after: "lostTails",
+    property: durable,
+    rules: { acknowledge: (input, original) => (input.isr.length === 1 ? "acknowledge" : original(input)) },
+  },
   {
     beyond: "a record that a replaced process never had",
     ...withZooKeeper(topic(2, 1), { records: 1, secondBrokers: 1, sessionExpiries: 1, brokerCrashes: 1 }),
@@ -241,6 +275,25 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     ...controllers({ topicsDeleted: 1, controllerCrashes: 1, controllerDiskLosses: 1 }),
     after: "controllerDiskLosses",
     property: "committed-metadata-is-durable",
+    rules: leaderCommitsAlone,
+  },
+  {
+    beyond: "metadata that a static voter with its disk votes away",
+    ...staticVoters({ electionTimeouts: 1 }),
+    after: "controllerDiskLosses",
+    property: "committed-metadata-stays",
+    rules: {
+      kraftVote: (input, original) =>
+        original(input.candidateLastRecord.offset < 0 ? { ...input, candidateLastRecord: input.lastRecord } : input),
+    },
+  },
+  {
+    beyond: "metadata that a majority of the static voters never had",
+    ...staticVoters({ topicsDeleted: 1 }),
+    needsExemption: true,
+    isQuick: true,
+    after: "controllerDiskLosses",
+    property: "committed-metadata-stays",
     rules: leaderCommitsAlone,
   },
   {
@@ -298,6 +351,14 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     beyond: "two lock holders whose sessions are alive",
     ...ensemble({ locks: 3, abandonedSessions: 1, sessionExpiries: 1 }, { servers: 1, clients: 2, attachedTo: 1 }),
     after: "sessionExpiries",
+    property: "one-client-holds-the-lock",
+    set: ["zookeeper.lockOwner=client"],
+  },
+  {
+    beyond: "two lock holders whose sessions are alive after a network partition",
+    ...ensemble({ locks: 3, abandonedSessions: 1, cuts: 1 }, { servers: 1, clients: 2, attachedTo: 1 }),
+    after: "cuts",
+    needsExemption: true,
     property: "one-client-holds-the-lock",
     set: ["zookeeper.lockOwner=client"],
   },

@@ -5,9 +5,10 @@ import { systems } from "../systems.ts"
 testExemptionMutants(true)
 
 test("each exemption of a model has a mutant", () => {
-  const exemptions = systems.flatMap(({ exemptions = {} }) => Object.values(exemptions))
-  const covered = exemptionMutants.map(
-    ({ model, after }) => systems.find(({ name }) => name === model)?.exemptions?.[after],
-  )
-  expect(exemptions.filter((one) => !covered.includes(one))).toEqual([])
+  const exemptions = systems.flatMap(({ exemptions = {} }) => Object.entries(exemptions))
+  const covered = exemptionMutants.map(({ model, after, exemption = after }) => [
+    exemption,
+    systems.find(({ name }) => name === model)?.exemptions?.[exemption],
+  ])
+  for (const exemption of exemptions) expect(covered).toContainEqual(exemption)
 })

@@ -1,9 +1,7 @@
-// What `affected` exempts after a fault of ZooKeeper or of the KRaft quorum. Each exemption begins only once the fault has done harm.
+// What `affected` exempts after a fault of ZooKeeper. Each exemption begins only once the fault has done harm.
 import { isAmong, unless } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
-import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { authoritativeTree, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { hasLostMajority } from "../kraft/quorum/durability.ts"
 import { hasForked } from "../zookeeper/committed.ts"
 
 /** What each server does on its own holds even in a forked ensemble. The durability of writes has its own exemptions. */
@@ -61,9 +59,3 @@ export const ensembleExemptions = {
   ]),
   memberChanges: exemptAfterMemberChange,
 }
-
-const needControllers = ["cluster-heals", "bootstrap-answers-agree", "partitions-come-back", "leaders-know-their-isr"]
-
-/** KIP-853 covers lost disks on a minority of the voters. Without a majority, no leader is elected again. */
-export const exemptAfterLostMajority: NarrowExemption<KraftCluster> = (property) =>
-  isAmong(property, needControllers) ? unless(property, hasLostMajority) : property

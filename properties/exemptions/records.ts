@@ -2,7 +2,7 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
 import { recordKey } from "../../src/model/broker/fault-history.ts"
-import type { AffectedRecord, LossCause, ReadRecord } from "../../src/model/broker/history.ts"
+import type { AcknowledgedRecord, AffectedRecord, LossCause } from "../../src/model/broker/history.ts"
 import { type PartitionName, type Replica, replicaName } from "../../src/model/broker/index.ts"
 import { mapValues } from "../../src/model/tables.ts"
 import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
@@ -11,9 +11,11 @@ import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
 type RecordFilter = (state: KafkaClusterState, lost: ReadonlyMap<string, AffectedRecord>) => KafkaClusterState
 
 const withoutRecords: RecordFilter = (state, lost) => {
-  const keep = <T extends ReadRecord>(records: readonly T[], partition: PartitionName): readonly T[] =>
-    records.filter((record) =>
-      [record, null].every((entry) => !lost.has(recordKey({ ...record, partition }, record.offset, entry))),
+  const keep = <T extends AcknowledgedRecord>(records: readonly T[], partition: PartitionName): readonly T[] =>
+    records.filter(
+      (record) =>
+        record.isThin ||
+        [record, null].every((entry) => !lost.has(recordKey({ ...record, partition }, record.offset, entry))),
     )
   const { acknowledged, consumed } = state.history
   const history = { ...state.history, acknowledged: mapValues(acknowledged, keep), consumed: mapValues(consumed, keep) }
@@ -50,6 +52,7 @@ const withoutStaleTails: RecordFilter = (state, lost) => {
 
 /** The properties that a lost record violates. */
 const filters: Readonly<Record<string, RecordFilter>> = {
+  "acknowledged-records-are-durable": withoutRecords,
   "acknowledged-records-survive": withoutRecords,
   "in-sync-replicas-hold-acknowledged-records": withoutRecords,
   "eligible-replicas-are-complete": withoutRecords,
@@ -62,7 +65,9 @@ const filters: Readonly<Record<string, RecordFilter>> = {
 function exemptRecords(cause: LossCause): NarrowExemption<KafkaClusterState> {
   return <S extends KafkaClusterState>(property: Property<S>): Property<S> => {
     const filter = filters[property.name]
-    if (filter === undefined) return property
+    // The guarantee itself decides what the other faults may cost.
+    const isBuiltIn = property.name === "acknowledged-records-are-durable" && cause !== "automaticUncleanElection"
+    if (filter === undefined || isBuiltIn) return property
     const without = (state: S, { history }: S): S =>
       filter(
         state,
@@ -81,5 +86,6 @@ function exemptRecords(cause: LossCause): NarrowExemption<KafkaClusterState> {
 
 export const recordExemptions = {
   uncleanElections: exemptRecords("uncleanElection"),
+  automaticUncleanElections: exemptRecords("automaticUncleanElection"),
   secondBrokers: exemptRecords("secondBroker"),
 }

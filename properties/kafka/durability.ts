@@ -4,7 +4,7 @@
 // Sources: "Replication" in Kafka's design documentation, and KIP-966.
 
 import { type Always, always, type Property, type Where } from "../../src/engine/index.ts"
-import { recordKey } from "../../src/model/broker/fault-history.ts"
+import { isAffectedByFault, recordKey } from "../../src/model/broker/fault-history.ts"
 import type { AcknowledgedRecord, AffectedRecord } from "../../src/model/broker/history.ts"
 import { type Replica, replicaName, topicOf } from "../../src/model/broker/index.ts"
 import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
@@ -30,11 +30,12 @@ function toleratesDataLoss(config: AnyClusterConfig): boolean {
 }
 
 /** Whether fewer than min.insync.replicas replicas of a partition have failed, and no administrator has changed what protects it. */
-function hasFewFailures(state: KafkaClusterState, { topicId, partition }: AffectedRecord): boolean {
-  const { failedBrokers = [], alteredTopics = [], reassigned, uncleanEpochs = {} } = state.history
+function hasFewFailures(state: KafkaClusterState, { topicId, partition, offset }: AffectedRecord): boolean {
+  const { failedBrokers = [], alteredTopics = [], reassigned, uncleanLogEnds = {} } = state.history
   const topic = topicOf(partition)
   if (alteredTopics.includes(topic) || reassigned[partition]?.topicId === topicId) return false
-  if (uncleanEpochs[`${topicId}/${partition}`] !== undefined) return false
+  // The winner of an unclean election is the only replica that is known to have its log.
+  if (offset < (uncleanLogEnds[`${topicId}/${partition}`] ?? 0)) return false
   const { replicas = [] } = storedPartitions(state).find((one) => one.partition === partition) ?? {}
   const { minInsyncReplicas = 1 } = storedMetadata(state).topics[topic] ?? {}
   return (
@@ -47,7 +48,8 @@ export type LossJudge = (state: KafkaClusterState, affected: AffectedRecord) => 
 
 export function createLossJudge(config: AnyClusterConfig): LossJudge {
   return (state, affected) =>
-    affected.causes.includes("uncleanElection") || !toleratesDataLoss(config) || !hasFewFailures(state, affected)
+    isAffectedByFault(affected) &&
+    (affected.causes.includes("uncleanElection") || !toleratesDataLoss(config) || !hasFewFailures(state, affected))
 }
 
 /** Returns a function that finds the first acknowledged or consumed record that is lost although the guarantee covers it. */
@@ -60,7 +62,7 @@ function createLossFinder(
     const { affected, deletedBelow } = state.history
     if (record.offset < (deletedBelow[`${stored.topicId}/${stored.partition}`] ?? 0)) return true
     const known = affected?.[recordKey(stored, record.offset, record)]
-    return (known !== undefined && mayBeLost(state, known)) || hasLostMetadata(state)
+    return (known !== undefined && !record.isThin && mayBeLost(state, known)) || hasLostMetadata(state)
   }
   return (state) => {
     for (const stored of storedPartitions(state)) {

@@ -154,10 +154,11 @@ test("after retention, only the copy of a deleted record may come late", () => {
   expect(recordsKeepTheirOrder.broken(endsWith(2))).toMatchObject({ record: 2, after: 3 })
 })
 
-test.each<{ that: string; lost?: Record<string, number>; fetched?: number; counts: boolean }>([
-  { that: "has lost records of that epoch", lost: { "2/1/orders-0": 1 }, counts: true },
-  { that: "has lost records of an earlier epoch", lost: { "2/1/orders-0": 0 }, counts: false },
-  { that: "has lost records of another partition", lost: { "2/1/orders-1": 1 }, counts: false },
+test.each<{ that: string; lost?: Record<string, number[]>; fetched?: number; counts: boolean }>([
+  { that: "has lost that record", lost: { "1/orders-0/0/1": [2] }, counts: true },
+  { that: "has lost another record of that epoch", lost: { "1/orders-0/0/2": [2] }, counts: false },
+  { that: "never had a record that another one has lost", lost: { "1/orders-0/0/1": [1] }, counts: false },
+  { that: "has lost records of another partition", lost: { "1/orders-1/0/1": [2] }, counts: false },
   { that: "was deleted after it had fetched the record", fetched: 1, counts: true },
   { that: "does not exist, and has not fetched the record", fetched: 0, counts: false },
 ])("a replica that $that counts for min.insync.replicas: $counts", ({ lost, fetched, counts }) => {
@@ -166,7 +167,7 @@ test.each<{ that: string; lost?: Record<string, number>; fetched?: number; count
   const hasty = applyEffect(model.initial, ({ history, replicas }) => {
     Object.assign(replicas["1/orders-0"] ?? {}, { highWatermark: 1, leaderEpoch: 1 })
     Object.assign(replicas["1/orders-0"]?.leadership?.followers ?? {}, { 2: fetched ?? 0 })
-    if (lost) Object.assign(history, { lossy: [2], lostEpochs: lost })
+    if (lost) Object.assign(history, { lossy: [2], lostEpochs: { "2/1/orders-0": 1 }, lostCopies: lost })
     else replicas["2/orders-0"] = null
   })
   const state = runUntil(model, run(model, hasty, produce), ({ action }) => action !== "HandleProduce")

@@ -11,7 +11,7 @@ import { applyEachAlternative, type Variations } from "./variations.ts"
 /** The key `allowedLosses` of a scenario. */
 export const allowedLossesSchema = z.record(z.string(), z.array(z.string())).meta({
   description:
-    "Faults and requests that violate properties by design, as a map from budget to a list. `affected` exempts only what that fault has cost, such as the records that the winner of an unclean election lacks. A property name skips that property in the rest of the run. `all` means every property, and `except NAME` keeps one checked.",
+    "Faults and requests that violate properties by design, as a map from budget to a list. `affected` exempts only what that fault has cost, such as the records that the winner of an unclean election lacks. A property name skips that property in the rest of the run. `all` means every property, and `except NAME` keeps one checked. The key `automaticUncleanElections` stands for the elections of unclean.leader.election.enable. It has no budget, and takes only `affected`.",
 })
 
 /** By budget: the properties that it may break. */
@@ -21,7 +21,11 @@ export type AllowedLosses = Readonly<Record<string, readonly string[]>>
 const narrowEntry = "affected"
 
 /** Whether the entries of a budget skip no whole property. */
-export const isNarrow = (entries: readonly string[]): boolean => entries.length === 1 && entries[0] === narrowEntry
+export const isNarrow = (entries: readonly string[]): boolean =>
+  entries.includes(narrowEntry) && entries.every((entry) => entry === narrowEntry || exceptionIn(entry) !== undefined)
+
+/** Whether a key of `allowedLosses` stands for faults that a setting allows, so that no budget counts them. */
+export const isUnbudgeted = (key: string): boolean => key === "automaticUncleanElections"
 
 /** Fails with BAD_SPEC where a budget or a property does not exist. */
 export function checkAllowedLosses(
@@ -34,7 +38,10 @@ export function checkAllowedLosses(
   if (Object.keys(losses).length === 0) return
   const properties = applyEachAlternative(system, config, variations).flatMap((one) => propertiesByName(system, one))
   const valid = {
-    budget: keysAt(shapeOf(system.config), ["budgets"]),
+    budget: [
+      ...keysAt(shapeOf(system.config), ["budgets"]),
+      ...Object.keys(system.exemptions ?? {}).filter(isUnbudgeted),
+    ],
     property: ["all", ...new Set(properties.filter(({ kind }) => kind !== "sometimes").map(({ name }) => name))],
   }
   const problemOf = (what: keyof typeof valid, name: string, at: DataPath): readonly InputProblem[] => {
@@ -49,8 +56,14 @@ export function checkAllowedLosses(
     const says = `${at.join(".")}: the model ${system.name} does not define ${narrowEntry} for ${budget}${others}. List the properties instead`
     return [{ ...document.place(at, "value"), says }]
   }
+  const problemOfUnbudgeted = (key: string, names: readonly string[]): readonly InputProblem[] => {
+    if (!isUnbudgeted(key) || names.length === 0 || isNarrow(names)) return []
+    const says = `allowedLosses.${key}: it has no budget, so it cannot skip properties. Write [${narrowEntry}]`
+    return [{ ...document.place(["allowedLosses", key], "value"), says }]
+  }
   const problems = Object.entries(losses).flatMap(([budget, names]) => [
     ...problemOf("budget", budget, ["allowedLosses", budget]),
+    ...problemOfUnbudgeted(budget, names),
     ...names.flatMap((name, index) =>
       name === narrowEntry
         ? problemOfNarrow(budget, ["allowedLosses", budget, index])
@@ -67,7 +80,7 @@ export function withAllowedLosses(
   properties: readonly Property<object>[],
   losses: AllowedLosses,
 ): readonly Property<object>[] {
-  const allowed = Object.entries(losses).filter(([budget]) => budgetLeft(initial, budget) > 0)
+  const allowed = Object.entries(losses).filter(([budget]) => isUnbudgeted(budget) || budgetLeft(initial, budget) > 0)
   return properties.map((given) => {
     const applicable = allowed.filter(([, names]) => !isAmong(given, listExceptions(names)))
     const property = applicable

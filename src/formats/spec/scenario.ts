@@ -8,7 +8,7 @@ import { type InputProblem, inputError } from "../../support/problem.ts"
 import { type SchemaShape, shapeOf } from "../../support/shape.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
-import { type AllowedLosses, checkAllowedLosses } from "./allowed-losses.ts"
+import { type AllowedLosses, checkAllowedLosses, isUnbudgeted } from "./allowed-losses.ts"
 import { findUserChoices, type UserChoices } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
 import { collectFixes, isSetBy, type KnownBug, readKnownBugs } from "./known-bugs.ts"
@@ -145,9 +145,13 @@ export function withConfig(scenario: Scenario, config: unknown, model = scenario
 /** A scenario that should pass: its known bugs are fixed, and no fault with an allowed loss happens. */
 export function withoutExpectedFailures(scenario: Scenario): Scenario {
   const { system, config, knownDefects, allowedLosses } = scenario
-  const harmless = toOverrides(Object.fromEntries(Object.keys(allowedLosses).map((name) => [`budgets.${name}`, 0])))
+  const budgets = Object.keys(allowedLosses).filter((key) => !isUnbudgeted(key))
+  const unbudgeted = Object.fromEntries(Object.entries(allowedLosses).filter(([key]) => isUnbudgeted(key)))
+  const harmless = toOverrides(Object.fromEntries(budgets.map((name) => [`budgets.${name}`, 0])))
   const changed = applyOverrides(system, config, [...collectFixes(knownDefects), ...harmless])
-  return changed === config ? scenario : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: {} }
+  return changed === config
+    ? scenario
+    : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: unbudgeted }
 }
 
 /** A scenario with no exemption for known bugs or allowed losses. */

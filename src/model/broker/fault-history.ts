@@ -33,7 +33,11 @@ const sortedWith = <T extends string | number>(list: readonly T[] = [], item: T)
 /** Whether a run has lost data, or still can. */
 const mayLoseData = (state: DataPlane): boolean =>
   ["lostTails", "lostDisks", "secondBrokers"].some((name) => hasBudget(state, name)) ||
-  state.history.affected !== undefined
+  Object.values(state.history.affected ?? {}).some(isAffectedByFault)
+
+/** Whether anything but the setting unclean.leader.election.enable has affected a record. */
+export const isAffectedByFault = ({ causes }: AffectedRecord): boolean =>
+  causes.some((cause) => cause !== "automaticUncleanElection")
 
 /** Records that a fault has affected the entries of a log for which `isAffected` holds. */
 export function recordAffected(
@@ -61,6 +65,22 @@ export function recordAffected(
   }
 }
 
+/** Records that a broker had the entries of a log from `start` on, until its disk lost them. */
+export function recordLostCopies(
+  { history }: Draft<DataPlane>,
+  place: Place,
+  log: Replica["log"],
+  broker: BrokerId,
+  start: number,
+): void {
+  for (const [offset, entry] of log.entries()) {
+    if (offset < start) continue
+    const key = recordKey(place, offset, entry)
+    history.lostCopies ??= {}
+    history.lostCopies[key] = sortedWith(history.lostCopies[key], broker)
+  }
+}
+
 /** Records a failure of a KRaft broker. With ELR, only an unclean stop counts, because the broker stays eligible after any other. */
 export function recordFailure(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, how: "unclean" | "other"): void {
   if (kafka.hasElr === undefined || kafka.isServed || !mayLoseData(draft) || (how === "other" && kafka.hasElr())) return
@@ -72,12 +92,13 @@ export function recordAlteredTopic(draft: Draft<DataPlane>, topic: TopicName): v
   if (mayLoseData(draft)) draft.history.alteredTopics = sortedWith(draft.history.alteredTopics, topic)
 }
 
-/** Records an unclean election that an administrator has requested, and the records that its winner lacks at this moment. */
+/** Records an unclean election, and the records that its winner lacks at this moment. */
 export function recordUncleanElection(
   kafka: Kafka,
   draft: Draft<DataPlane>,
   place: Place,
   { leader, leaderEpoch }: { readonly leader: BrokerId; readonly leaderEpoch: number },
+  cause: "uncleanElection" | "automaticUncleanElection" = "uncleanElection",
 ): void {
   if (kafka.isServed) return
   const logOf = (broker: BrokerId): Replica["log"] => {
@@ -86,9 +107,16 @@ export function recordUncleanElection(
   }
   const kept = logOf(leader)
   for (const log of kafka.brokers.map(logOf))
-    recordAffected(draft, place, log, "uncleanElection", (offset) => !sameData(log[offset], kept[offset]))
+    recordAffected(draft, place, log, cause, (offset) => !sameData(log[offset], kept[offset]))
   const { history } = draft
-  history.uncleanEpochs = { ...history.uncleanEpochs, [`${place.topicId}/${place.partition}`]: leaderEpoch }
+  const key = `${place.topicId}/${place.partition}`
+  if (cause === "automaticUncleanElection") {
+    history.automaticUncleanEpochs = { ...history.automaticUncleanEpochs, [key]: leaderEpoch }
+    return
+  }
+  history.uncleanEpochs = { ...history.uncleanEpochs, [key]: leaderEpoch }
+  if (mayLoseData(draft) && kept.length > (history.uncleanLogEnds?.[key] ?? 0))
+    history.uncleanLogEnds = { ...history.uncleanLogEnds, [key]: kept.length }
 }
 
 /** A leader may not know that an unclean election or a second process has replaced it. What it appends from `start` on is affected too. */
@@ -102,6 +130,8 @@ export function recordLateAppend(
   const record = (cause: LossCause): void =>
     recordAffected(draft, { topicId, partition }, current(leader.log), cause, (offset) => offset >= start)
   if (leaderEpoch < (draft.history.uncleanEpochs?.[`${topicId}/${partition}`] ?? 0)) record("uncleanElection")
+  if (leaderEpoch < (draft.history.automaticUncleanEpochs?.[`${topicId}/${partition}`] ?? 0))
+    record("automaticUncleanElection")
   if (draft.newestReplicas !== undefined) record("secondBroker")
 }
 

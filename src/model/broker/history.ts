@@ -19,6 +19,8 @@ export interface AcknowledgedRecord extends CommitAfterLoss {
   readonly topicId: number
   readonly offset: number
   readonly value: number
+  /** Set if fewer than min.insync.replicas replicas had stored it by then. No fault exempts its loss. */
+  readonly isThin?: true
 }
 
 /** A read after a record that the log no longer had, which the client did not notice. */
@@ -42,8 +44,11 @@ export interface ReassignmentHistory {
   readonly added: readonly BrokerId[]
 }
 
-/** A fault that can cost a record: a lost disk or unflushed tail, a second process with a broker's id, or an unclean election. */
-export type LossCause = "disk" | "secondBroker" | "uncleanElection"
+/**
+ * A fault that can cost a record: a lost disk or unflushed tail, a second process with a broker's id, an unclean election that an
+ * administrator has requested, or one that unclean.leader.election.enable allows.
+ */
+export type LossCause = "disk" | "secondBroker" | "uncleanElection" | "automaticUncleanElection"
 
 /** A record of which a fault has taken a copy, or which the winner of an unclean election lacked. */
 export interface AffectedRecord {
@@ -110,8 +115,14 @@ export interface KafkaHistory {
   readonly lossy: readonly BrokerId[]
   /** By `recordKey`. Absent until a fault affects a record. */
   readonly affected?: Readonly<Record<string, AffectedRecord>>
+  /** The brokers whose disks have lost a record, by `recordKey`. Absent until that happens. */
+  readonly lostCopies?: Readonly<Record<string, readonly BrokerId[]>>
   /** The leader epoch of the last unclean election that an administrator requested, by topic id and partition. */
   readonly uncleanEpochs?: Readonly<Record<string, number>>
+  /** The same for the unclean elections that a topic's settings allow. */
+  readonly automaticUncleanEpochs?: Readonly<Record<string, number>>
+  /** The longest log with which a broker has won a requested unclean election, by topic id and partition. Absent where no disk can lose data. */
+  readonly uncleanLogEnds?: Readonly<Record<string, number>>
   /**
    * The KRaft brokers that have stopped uncleanly or lost data, in ascending order. Without ELR, also those that stopped cleanly, lagged or
    * were fenced. Absent where no disk can lose data.

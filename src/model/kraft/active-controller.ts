@@ -37,8 +37,8 @@ export function dropResponses(draft: Draft<KraftCluster>, keeps: number): void {
 }
 
 /** Everything up to a version is committed. */
-export function commit({ isServed }: Kafka, draft: Draft<KraftCluster>, version: VersionedMetadata): void {
-  if (!isServed) recordCommit(draft, version)
+export function commit(kafka: Kafka, draft: Draft<KraftCluster>, version: VersionedMetadata): void {
+  if (!kafka.isServed) recordCommit(kafka, draft, version)
   draft.metadataLog.committed = version.offset
   forgetOldVersions(draft)
 }

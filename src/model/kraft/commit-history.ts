@@ -1,12 +1,13 @@
 import type { Draft } from "immer"
 import { sameData } from "../../engine/data.ts"
 import { original } from "../../engine/draft/index.ts"
-import { type BrokerId, type PartitionName, replicaName, targetReplicas, topicOf } from "../broker/index.ts"
+import { type BrokerId, type Kafka, type PartitionName, replicaName, targetReplicas, topicOf } from "../broker/index.ts"
+import { recordAutomaticElections } from "./fault-history.ts"
 import { committedVersion, newestVersion } from "./metadata-log.ts"
 import type { KraftCluster, MetadataImage, VersionedMetadata } from "./state.ts"
 
 /** For the properties: records what the commit of all versions up to this one means. */
-export function recordCommit(draft: Draft<KraftCluster>, { offset, metadata }: VersionedMetadata): void {
+export function recordCommit(kafka: Kafka, draft: Draft<KraftCluster>, { offset, metadata }: VersionedMetadata): void {
   const { versions, committed } = draft.metadataLog
   const isNew = (version: VersionedMetadata): boolean => version.offset > committed && version.offset <= offset
   const all = [committedVersion(draft), ...versions.filter(isNew).map(original)].map((version) => version.metadata)
@@ -14,7 +15,11 @@ export function recordCommit(draft: Draft<KraftCluster>, { offset, metadata }: V
   forgetLostPartitions(draft)
   recordRegistrations(draft, offset)
   recordReassignments(draft, metadata, offset === newestVersion(draft).offset)
-  for (const [index, after] of all.slice(1).entries()) recordLastLeaders(draft, all[index] as MetadataImage, after)
+  for (const [index, after] of all.slice(1).entries()) {
+    const before = all[index] as MetadataImage
+    recordLastLeaders(draft, before, after)
+    recordAutomaticElections(kafka, draft, before, after)
+  }
 }
 
 function recordDeletions({ history }: Draft<KraftCluster>, all: readonly MetadataImage[], last: MetadataImage): void {

@@ -1,3 +1,4 @@
+import type { KafkaHistory } from "../broker/history.ts"
 import type { BrokerId, DataPlane, PartitionName, TopicName } from "../broker/index.ts"
 import type { ControllerMessage } from "../broker/messages.ts"
 import type { Channels } from "../network/state.ts"
@@ -100,8 +101,24 @@ export type KraftControllerMessage =
   | MessageOf<"AlterPartition">
   | (MessageOf<"AlterPartitionResponse"> & { readonly committedAt: number })
 
+/** What a static voter has forgotten with its disk. */
+export interface LostVoterDisk {
+  readonly voter: VoterId
+  readonly epoch: number
+  readonly lastRecord: { readonly epoch: number; readonly offset: number }
+}
+
+/** The facts for the properties, with those of a static quorum. */
+export interface KraftHistory extends KafkaHistory {
+  /** Absent until a static voter loses its disk. */
+  readonly lostVoterDisks?: readonly LostVoterDisk[]
+  /** Set once those losses have let a quorum leader win without committed metadata, or in an epoch that is not new. */
+  readonly hasQuorumForked?: true
+}
+
 /** A Kafka cluster with a KRaft quorum. Brokers talk to the active controller, whichever of the voters that is. */
 export interface KraftCluster extends DataPlane {
+  readonly history: KraftHistory
   readonly metadataLog: MetadataLog
   readonly controller: ActiveController
   /** The controllers, where the quorum has several voters. */

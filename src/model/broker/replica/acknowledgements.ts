@@ -4,6 +4,7 @@ import { send } from "../../network/channels.ts"
 import type { AcknowledgeInput } from "../../rule-inputs.ts"
 import type { AcknowledgeResult } from "../../rules.ts"
 import type { BrokerBehaviour, Kafka } from "../config.ts"
+import { recordKey } from "../fault-history.ts"
 import type { ProduceError } from "../messages.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, WaitingProduce } from "../state.ts"
@@ -73,17 +74,18 @@ function recordAcknowledgement(
   required: number,
 ): void {
   const { offset, value } = produce
+  const holders = leader.replicas.filter((broker) => hasStored(draft, broker, partition, leader, produce))
+  const isThin = holders.length < required
   const acknowledged = draft.history.acknowledged[partition] ?? []
   acknowledged.push({
     topicId: leader.topicId,
     offset,
     value,
     ...findCommitAfterLoss(draft.history, partition, leader, offset),
+    ...(isThin && { isThin }),
   })
   draft.history.acknowledged[partition] = acknowledged
-  const holders = leader.replicas.filter((broker) => hasStored(draft, broker, partition, leader, produce))
-  if (holders.length < required)
-    draft.history.thinAcknowledgements.push({ partition, offset, holders: holders.length, required })
+  if (isThin) draft.history.thinAcknowledgements.push({ partition, offset, holders: holders.length, required })
 }
 
 /** Whether a replica has a record, or had it until its disk lost it or the replica was deleted. */
@@ -91,7 +93,7 @@ function hasStored(
   state: DataPlane,
   broker: BrokerId,
   partition: PartitionName,
-  { topicId, leadership, log }: Replica,
+  { topicId, leadership }: Replica,
   { offset, value }: WaitingProduce,
 ): boolean {
   const name = replicaName(broker, partition)
@@ -103,8 +105,11 @@ function hasStored(
   if (holds(candidate)) return true
   if (leadership === null) return false
   const isInSync = maximalIsr(leadership).includes(broker)
-  const lostEpoch = state.history.lostEpochs[`${broker}/${topicId}/${partition}`]
-  if (isInSync && lostEpoch !== undefined && lostEpoch >= (log[offset]?.epoch ?? -1)) return true
+  const hasLostCopy = [{ value }, null].some((entry) =>
+    state.history.lostCopies?.[recordKey({ topicId, partition }, offset, entry)]?.includes(broker),
+  )
+  // A leader cannot know of that loss. It has no reason to count the copy once the broker has left its ISR.
+  if (hasLostCopy && isInSync) return true
   // The retry of a record from an earlier epoch is acknowledged without a new fetch.
   const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
   return candidate?.topicId !== topicId && hasFetched

@@ -4,6 +4,7 @@ import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion, versionAt } from "../metadata-log.ts"
 import type { ActiveController, KraftCluster, VersionedMetadata } from "../state.ts"
 import { listedKey } from "./directories.ts"
+import { recordElection } from "./fault-history.ts"
 import { isCommitQuorum } from "./quorums.ts"
 import { lastVersionOf, logOf, newRoleState, type Voter, type VoterId, votersOf } from "./voters.ts"
 
@@ -40,6 +41,7 @@ export function becomeLeader(kraft: Kraft, draft: Draft<KraftCluster>, id: Voter
   const log = logOf(draft, id)
   const last = lastVersionOf(draft, id)
   const versions = [...log, { ...last, offset: last.offset + 1, epoch: voter.epoch }] as Draft<VersionedMetadata>[]
+  recordElection(draft, id)
   changeVoter(draft, id, { role: "leader", leader: id })
   // A majority has moved on, so nobody will follow.
   if (voter.epoch < draft.controller.epoch) {

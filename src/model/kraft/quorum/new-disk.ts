@@ -3,6 +3,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, VersionedMetadata } from "../state.ts"
+import { recordLostDisk } from "./fault-history.ts"
 import { listsVoter, newVoter, type Voter, type VoterChoice, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** The start of a log without any record. No leader has it, so the first fetch loads a snapshot. */
@@ -23,6 +24,7 @@ export const newDiskActions = (kraft: Kraft, ids: readonly VoterId[]): Action<Kr
     guard: (state, { voter }) => !voterIn(state, voter).isUp && listsVoter(state, voter, voter),
     effect(draft, { voter }) {
       const { directory = 0, staticVoters } = voterIn(draft, voter)
+      if (hasStaticVoters(kraft)) recordLostDisk(draft, voter)
       const formatted: Voter = hasStaticVoters(kraft)
         ? { ...newVoter(emptyLog(votersOf(draft, voter))), ...(staticVoters && { staticVoters: [...staticVoters] }) }
         : { ...newVoter(emptyLog([])), directory: directory + 1 }

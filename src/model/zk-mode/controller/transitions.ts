@@ -117,11 +117,7 @@ function withoutDeadLeader(
   assignment: readonly BrokerId[],
 ): LeaderAndIsr {
   const { leader, isr } = stored
-  const topic = topicOf(partition)
-  const isUnclean =
-    controller.uncleanTopics?.includes(topic) ??
-    kafka.topicConfigs[topic]?.uncleanElection ??
-    kafka.behaviour.uncleanElection === "on"
+  const isUnclean = isUncleanAllowed(kafka, controller, partition)
   const elected = electLeader(kafka, offlineElection, {
     partition,
     election: "failover",
@@ -135,6 +131,16 @@ function withoutDeadLeader(
   const keepsLeader = keepsDeadLeader(kafka) || (leader !== null && stays(controller, partition, leader))
   const last = emptiesIsr(kafka, isUnclean) ? [] : isr.slice(-1)
   return { leader: keepsLeader ? leader : null, isr: staying.length > 0 ? staying : last }
+}
+
+/** Whether the topic's settings, as the controller knows them, let a replica outside the ISR lead. */
+export function isUncleanAllowed(kafka: ZkKafka, controller: ZkController, partition: PartitionName): boolean {
+  const topic = topicOf(partition)
+  return (
+    controller.uncleanTopics?.includes(topic) ??
+    kafka.topicConfigs[topic]?.uncleanElection ??
+    kafka.behaviour.uncleanElection === "on"
+  )
 }
 
 /**

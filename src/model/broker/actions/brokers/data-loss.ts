@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { current } from "../../../../engine/draft/index.ts"
 import type { Kafka } from "../../config.ts"
-import { recordAffected, recordFailure } from "../../fault-history.ts"
+import { recordAffected, recordFailure, recordLostCopies } from "../../fault-history.ts"
 import type { LossCause } from "../../history.ts"
 import { replicaName } from "../../names.ts"
 import { logEnd, recoverWithoutTail } from "../../replica/log.ts"
@@ -41,6 +41,7 @@ export function loseData(
     const log = kafka.isServed ? [] : [...current(replica.log)]
     const after = damage(replica)
     recordAffected(draft, { topicId, partition }, log, cause, (offset) => after === null || offset >= logEnd(after))
+    recordLostCopies(draft, { topicId, partition }, log, broker, after ? logEnd(after) : 0)
     if (values) recordLost(draft, values.slice(after ? logEnd(after) : 0))
     draft.replicas[name] = after
     const { atRisk, lostEpochs } = draft.history

@@ -1,0 +1,46 @@
+// For the properties: records the unclean elections that unclean.leader.election.enable allows.
+//
+// An election counts only if Kafka's own condition for it holds, whatever the rule that chose the winner.
+import type { Draft } from "immer"
+import { recordUncleanElection } from "../broker/fault-history.ts"
+import { type BrokerId, type Kafka, topicOf } from "../broker/index.ts"
+import { hasOnlineDirectory } from "./controller/directories.ts"
+import { isActive } from "./controller/elections.ts"
+import type { KraftCluster, MetadataImage } from "./state.ts"
+
+/** Call it when the change from one version to the next is committed. An election that a failover loses costs nothing. */
+export function recordAutomaticElections(
+  kafka: Kafka,
+  draft: Draft<KraftCluster>,
+  before: MetadataImage,
+  after: MetadataImage,
+): void {
+  for (const [partition, now] of Object.entries(after.partitions)) {
+    const was = before.partitions[partition]
+    if (was === undefined || was === now) continue
+    // The same batch can fence the winner. It then is the only replica that may lead.
+    const winner = now.leader ?? now.isr[0] ?? now.elr[0]
+    if (winner === undefined || was.isr.includes(winner) || was.elr.includes(winner)) continue
+    const { topicId = 0, uncleanElection = kafka.behaviour.uncleanElection === "on" } =
+      after.topics[topicOf(partition)] ?? {}
+    if (!uncleanElection) continue
+    const canLead = (broker: BrokerId, image = after): boolean =>
+      now.replicas.includes(broker) && isActive(image, broker) && hasOnlineDirectory(image, broker, partition)
+    // A cancelled reassignment that removes the whole ISR puts the first replica there, whether that can lead or not.
+    const isReverted =
+      was.adding.length > 0 &&
+      now.adding.length === 0 &&
+      was.isr.every((one) => was.adding.includes(one)) &&
+      winner === now.replicas[0]
+    const isLastResort =
+      ![...was.isr, ...was.elr].some((one) => canLead(one)) && canLead(winner, now.leader === null ? before : after)
+    if (isReverted || isLastResort)
+      recordUncleanElection(
+        kafka,
+        draft,
+        { topicId, partition },
+        { ...now, leader: winner },
+        "automaticUncleanElection",
+      )
+  }
+}

@@ -223,6 +223,18 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     }),
   ),
   {
+    beyond: "a requested unclean election whose winner is not active",
+    ...kraft(topic(2, 1), { ...uncleanElection, controlledShutdowns: 2 }),
+    after: "uncleanElections",
+    needsExemption: true,
+    isQuick: true,
+    property: "acknowledged-records-survive",
+    rules: {
+      electLeader: (input, original) =>
+        original(input) ?? input.replicas.find((one) => input.isUncleanAllowed && !input.elr.includes(one)) ?? null,
+    },
+  },
+  {
     beyond: "a record that too few replicas had stored, and that a disk has lost",
     ...kraft(topic(2, 2), { records: 1, brokerCrashes: 2, lostTails: 1 }),
     after: "lostTails",

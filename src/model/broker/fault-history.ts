@@ -8,7 +8,7 @@ import { sameData } from "../../engine/data.ts"
 import { current } from "../../engine/draft/index.ts"
 import { hasBudget } from "../budgets.ts"
 import type { Kafka } from "./config.ts"
-import type { AffectedRecord, LossCause } from "./history.ts"
+import type { AffectedRecord, LossCause, UncleanElectionCause } from "./history.ts"
 import { replicaName } from "./names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, TopicName } from "./state.ts"
 
@@ -98,7 +98,7 @@ export function recordUncleanElection(
   draft: Draft<DataPlane>,
   place: Place,
   { leader, leaderEpoch }: { readonly leader: BrokerId; readonly leaderEpoch: number },
-  cause: "uncleanElection" | "automaticUncleanElection" = "uncleanElection",
+  cause: UncleanElectionCause = "uncleanElection",
 ): void {
   if (kafka.isServed) return
   const logOf = (broker: BrokerId): Replica["log"] => {

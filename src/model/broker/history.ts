@@ -44,11 +44,11 @@ export interface ReassignmentHistory {
   readonly added: readonly BrokerId[]
 }
 
-/**
- * A fault that can cost a record: a lost disk or unflushed tail, a second process with a broker's id, an unclean election that an
- * administrator has requested, or one that unclean.leader.election.enable allows.
- */
-export type LossCause = "disk" | "secondBroker" | "uncleanElection" | "automaticUncleanElection"
+/** An unclean election that an administrator has requested, or one that unclean.leader.election.enable allows. */
+export type UncleanElectionCause = "uncleanElection" | "automaticUncleanElection"
+
+/** A fault that can cost a record: a lost disk or unflushed tail, a second process with a broker's id, or an unclean election. */
+export type LossCause = "disk" | "secondBroker" | UncleanElectionCause
 
 /** A record of which a fault has taken a copy, or which the winner of an unclean election lacked. */
 export interface AffectedRecord {

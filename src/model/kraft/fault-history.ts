@@ -1,12 +1,32 @@
-// For the properties: records the unclean elections that unclean.leader.election.enable allows.
+// For the properties: records the unclean elections that an administrator requests, or that unclean.leader.election.enable allows.
 //
 // An election counts only if Kafka's own condition for it holds, whatever the rule that chose the winner.
 import type { Draft } from "immer"
 import { recordUncleanElection } from "../broker/fault-history.ts"
-import { type BrokerId, type Kafka, topicOf } from "../broker/index.ts"
+import { type BrokerId, type Kafka, type PartitionName, topicOf } from "../broker/index.ts"
 import { hasOnlineDirectory } from "./controller/directories.ts"
 import { isActive } from "./controller/elections.ts"
 import type { KraftCluster, MetadataImage } from "./state.ts"
+
+const isAvailable = (image: MetadataImage, broker: BrokerId, partition: PartitionName): boolean =>
+  isActive(image, broker) && hasOnlineDirectory(image, broker, partition)
+
+/** Call it when the controller accepts a request for an unclean election. */
+export function recordRequestedElection(
+  kafka: Kafka,
+  draft: Draft<KraftCluster>,
+  partition: PartitionName,
+  before: MetadataImage,
+  after: MetadataImage,
+): void {
+  const { isr = [], elr = [] } = before.partitions[partition] ?? {}
+  const { leader = null, leaderEpoch = 0 } = after.partitions[partition] ?? {}
+  if (leader === null || !isAvailable(after, leader, partition)) return
+  const clean = (isr.length > 0 ? isr : elr).filter((broker) => isAvailable(after, broker, partition))
+  if (clean.length > 0 && !clean.includes(leader)) return
+  const { topicId = 0 } = after.topics[topicOf(partition)] ?? {}
+  recordUncleanElection(kafka, draft, { topicId, partition }, { leader, leaderEpoch })
+}
 
 /** Call it when the change from one version to the next is committed. An election that a failover loses costs nothing. */
 export function recordAutomaticElections(
@@ -25,7 +45,7 @@ export function recordAutomaticElections(
       after.topics[topicOf(partition)] ?? {}
     if (!uncleanElection) continue
     const canLead = (broker: BrokerId, image = after): boolean =>
-      now.replicas.includes(broker) && isActive(image, broker) && hasOnlineDirectory(image, broker, partition)
+      now.replicas.includes(broker) && isAvailable(image, broker, partition)
     // A cancelled reassignment that removes the whole ISR puts the first replica there, whether that can lead or not.
     const isReverted =
       was.adding.length > 0 &&

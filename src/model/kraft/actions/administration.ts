@@ -1,12 +1,12 @@
 import type { Action } from "../../../engine/model.ts"
 import { topicConfig } from "../../broker/config.ts"
-import { recordAlteredTopic, recordUncleanElection } from "../../broker/fault-history.ts"
+import { recordAlteredTopic } from "../../broker/fault-history.ts"
 import type { PartitionName, TopicName } from "../../broker/index.ts"
-import { topicOf } from "../../broker/names.ts"
 import { partitionsAtMost } from "../../broker/topics-config.ts"
 import { withElection } from "../controller/requested-election.ts"
 import { withSettings } from "../controller/topic-settings.ts"
 import { partitionCount, withMorePartitions, withoutTopic } from "../controller/topics.ts"
+import { recordRequestedElection } from "../fault-history.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reassignmentActions } from "./reassignment.ts"
@@ -81,9 +81,5 @@ export const electUncleanLeader = ({ kafka, rules }: Kraft): Action<KraftCluster
     ["kraft.election", "kraft.requested-election"],
     kafka.partitions.map((partition) => ({ partition })),
     (metadata, { partition }) => withElection(rules, metadata, partition, "unclean"),
-    (draft, { partition }, _, { topics, partitions }) => {
-      const { leader = null, leaderEpoch = 0 } = partitions[partition] ?? {}
-      const { topicId = 0 } = topics[topicOf(partition)] ?? {}
-      if (leader !== null) recordUncleanElection(kafka, draft, { topicId, partition }, { leader, leaderEpoch })
-    },
+    (draft, { partition }, before, after) => recordRequestedElection(kafka, draft, partition, before, after),
   )

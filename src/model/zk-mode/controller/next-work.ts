@@ -5,7 +5,7 @@ import type { ClusterState } from "../state.ts"
 import { bringOnline, continueBrokerChanges } from "./broker-changes.ts"
 import { endShutdown } from "./controlled-shutdown.ts"
 import { startNextEvent, startTask } from "./event-queue.ts"
-import { recordAutomaticElections } from "./fault-history.ts"
+import { recordElection } from "./fault-history.ts"
 import { takeTransitions } from "./offline-replicas.ts"
 import { continueReassignments } from "./reassignment.ts"
 
@@ -14,7 +14,7 @@ export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: Bro
   const controller = draft.controllers[me]
   if (!controller) return
   const transitions = takeTransitions(kafka, controller)
-  recordAutomaticElections(kafka, draft, controller, transitions)
+  for (const transition of transitions) recordElection(kafka, draft, controller, transition, "automaticUncleanElection")
   if (transitions.length > 0) startTask(kafka, draft, me, { kind: "writing", transitions })
   else if (Object.keys(controller.starting).length > 0) {
     bringOnline(kafka, draft, me)

@@ -1,5 +1,4 @@
 import type { Draft } from "immer"
-import { current } from "../../../../engine/draft/index.ts"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import {
@@ -7,16 +6,15 @@ import {
   offlineElection,
   preferredElection,
 } from "../../../broker/decisions/leader-election.ts"
-import { recordUncleanElection } from "../../../broker/fault-history.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { isEligible, replicasOf, viewForPartition } from "../../controller/context.ts"
 import { electLeader } from "../../controller/elect-leader.ts"
 import { startTask } from "../../controller/event-queue.ts"
+import { recordElection } from "../../controller/fault-history.ts"
 import type { StoredPartition, ZkController } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
 import type { ZkKafka } from "../../kafka.ts"
-import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
 import { idleController } from "./serving-controller.ts"
 
@@ -93,10 +91,7 @@ export function elect(
   if (typeof outcome === "string") return outcome
   const stored = controller.states[partition] as StoredPartition
   const next = stateInNewEpoch(kafka, controller, stored, outcome)
-  if (type === "unclean" && next.leader !== null) {
-    const { topicId = 0 } = metadataInZooKeeper(current(draft)).topics[topicOf(partition)] ?? {}
-    recordUncleanElection(kafka, draft, { topicId, partition }, { ...next, leader: next.leader })
-  }
+  if (type === "unclean") recordElection(kafka, draft, controller, { partition, next }, "uncleanElection")
   startTask(kafka, draft, broker, { kind: "writing", transitions: [{ partition, next, expected: stored.version }] })
   return "NONE"
 }

@@ -1,6 +1,6 @@
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
-import { isNarrow } from "../../formats/spec/allowed-losses.ts"
+import { isNarrow, isUnbudgeted } from "../../formats/spec/allowed-losses.ts"
 import { budgetsIn } from "../../search/clusters/build.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
@@ -38,7 +38,7 @@ export function formatKnownBugs(
 
 /** The faults of a scenario after which some properties are not checked, each with those properties. */
 export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
-  Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config))
+  Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config) || isUnbudgeted(budget))
 
 const skipTitle = "Runs with these faults skip some properties"
 const narrowTitle = "What these faults cost is exempt"

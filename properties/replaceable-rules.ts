@@ -22,7 +22,7 @@ const contradictsMajority = (property: string, isQuorum: boolean): boolean =>
 
 const leaderInputs = ["leader", "isr", "minInsyncReplicas", "highWatermark", "logEndOffsets"]
 
-const brokerRules = {
+export const brokerRules = {
   highWatermark: {
     restatedBy: [],
     contradicts: (_, offset: number, original: number) => offset > original,

@@ -47,7 +47,7 @@ import { kraftProperties } from "./published/kraft/index.ts"
 import { publishedTxnProperties } from "./published/transactions/index.ts"
 import { zabProperties } from "./published/zab/index.ts"
 import { replaceableClusterRules, replaceableKraftRules, replaceableZooKeeperRules } from "./replaceable-rules.ts"
-import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
+import { clusterFitting, ensembleFitting, groupsFitting, kraftFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
 import { writeLostWithDisk } from "./zookeeper/durability.ts"
@@ -127,7 +127,7 @@ export const systems: readonly System[] = [
     watched: withAcks1,
     watchedNotices: acks1Notices,
     promptGroups: ["checkpoints", "clients", "elections", "control", "fetches"],
-    storedTraces: clusterFitting,
+    storedTraces: kraftFitting,
     sweep: (config) =>
       planClusterSweep(config, [
         ["control", "elections"],

@@ -1,5 +1,7 @@
 import { sameData } from "../src/engine/data.ts"
+import type { Step } from "../src/engine/index.ts"
 import type { Narrowing, TraceFitting } from "../src/formats/spec/system.ts"
+import { brokerRules } from "./replaceable-rules.ts"
 
 const atMost: Narrowing = (allowed: number, wanted: number) => Math.min(allowed, wanted)
 const union: Narrowing = (allowed: string[], wanted: string[]) => [...new Set([...wanted, ...allowed])]
@@ -43,6 +45,35 @@ export const clusterFitting: TraceFitting = {
     // It only says what `prompt: [control]` includes.
     diskReports: (allowed: string, wanted: string, { prompt }: { prompt: string[] }) =>
       prompt.includes("control") ? allowed : wanted,
+  },
+}
+
+interface ZooKeeperModeTrace {
+  readonly config: { readonly prompt: readonly string[] }
+  readonly steps: readonly Step[]
+}
+
+/** With ZooKeeper, a session belongs to a client such as `broker2`, and an administrator's request goes to some broker. */
+function toKraftStep({ action, choice }: Step): Step {
+  const { broker: _, ...request } = choice as { readonly broker?: number; readonly client?: string }
+  if (/^Expire.*Session$/.test(action))
+    return { action, choice: { broker: Number(request.client?.replace("broker", "")) } }
+  return { action, choice: /^Elect|Reassign|Replicas$|Topic$/.test(action) ? request : choice }
+}
+
+/** Most bugs of replication are older than KRaft. Their traces carry over if the controller acts within other steps. */
+export const kraftFitting: TraceFitting = {
+  ...clusterFitting,
+  borrowed: {
+    model: "cluster",
+    rules: Object.keys(brokerRules),
+    port({ config, steps }: ZooKeeperModeTrace) {
+      if (!config.prompt.includes("control") || !steps.some(({ action }) => action === "HandleFetch")) return undefined
+      return {
+        config: { ...config, prompt: config.prompt.filter((group) => group !== "zookeeper") },
+        steps: steps.map(toKraftStep),
+      }
+    },
   },
 }
 

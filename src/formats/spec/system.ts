@@ -1,5 +1,6 @@
 import type * as z from "zod"
 import { type Model, type Property, withParentProperties } from "../../engine/index.ts"
+import type { Step } from "../../engine/step.ts"
 import type { DataPath } from "../../support/problem.ts"
 
 /** Maps a Kafka or ZooKeeper setting to the model's configuration. */
@@ -50,6 +51,13 @@ export interface TraceFitting {
   readonly sizes: readonly string[]
   /** The settings that a trace may restrict. */
   readonly narrowings: Readonly<Record<string, Narrowing>>
+  /** Another model with some of the same rules. If a user replaces one of those, that model's traces are replayed too. */
+  readonly borrowed?: {
+    readonly model: string
+    readonly rules: readonly string[]
+    /** A trace in this model's terms, if it has such a form. */
+    port(trace: never): { readonly config: unknown; readonly steps: readonly Step[] } | undefined
+  }
 }
 
 /** Functions that replace decisions of a model, by the rule's name. Each gets the decision's input and the original rule. */

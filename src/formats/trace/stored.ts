@@ -13,6 +13,7 @@ import { newestBaseline, traceSchema } from "./trace.ts"
 export interface StoredTrace extends Pick<Violation, "property" | "steps" | "healing" | "loop"> {
   /** Its path below `traces`, without the extension: `bugs/KIP-101`. */
   readonly name: string
+  readonly model: string
   /** The complete configuration. */
   readonly config: unknown
 }
@@ -41,6 +42,7 @@ function parse(name: string): StoredTrace {
   const { model, config = {}, property, steps, healing = [], loop = [] } = checkDocument(document, traceSchema)
   return {
     name,
+    model,
     config: fillDefaults(config, readBaselineValues(newestBaseline, model, config)),
     property,
     steps,

@@ -145,7 +145,7 @@ export { type HistoryFileOptions, type HistoryFormat, historyInFile } from "./or
 export type { HistoryReport, HistoryViolation, ToldOperation } from "./oracle/history/report.ts"
 export type { JudgeHistoryOptions } from "./oracle/history/report-on.ts"
 export type { SweepReport } from "./search/exhaustive/sweep.ts"
+export type { SearchOptions } from "./search/plan.ts"
 export type { Counterexample, MetDefect, SearchReport } from "./search/report.ts"
-export type { SearchOptions } from "./search/search.ts"
 export * from "./serve/index.ts"
 export { type ErrorCode, errorCodes, QuorateError } from "./support/errors.ts"

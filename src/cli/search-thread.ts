@@ -7,8 +7,8 @@ import { withAllowedLosses } from "../formats/spec/allowed-losses.ts"
 import { extendSystem } from "../formats/spec/extension.ts"
 import { withConditionalForms } from "../formats/spec/property-names.ts"
 import type { System } from "../formats/spec/system.ts"
-import { newClusterBuilder } from "../search/clusters/build.ts"
-import { type JobOrder, newWorker } from "../search/job.ts"
+import { newSearchContext } from "../search/context.ts"
+import { type Job, runJob } from "../search/job.ts"
 import type { SearchPlan } from "../search/plan.ts"
 import { invariant, QuorateError } from "../support/errors.ts"
 import { loadModule } from "./input/module.ts"
@@ -49,14 +49,10 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
 
 /** Does the jobs that arrive at a port. The first thread does a job that fails here in its turn, and reports the error. */
 function doJobs(plan: SearchPlan, jobs: MessagePort): void {
-  const work = newWorker(plan, {
-    build: newClusterBuilder(plan),
-    knownDefects: plan.knownDefects,
-    shouldStop: () => false,
-  })
-  jobs.on("message", (order: JobOrder) => {
+  const context = newSearchContext(plan)
+  jobs.on("message", (job: Job) => {
     try {
-      jobs.postMessage(work(order))
+      jobs.postMessage(runJob(context, job))
     } catch {
       jobs.close()
     }

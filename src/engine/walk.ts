@@ -138,15 +138,7 @@ export function isEnabled<S>(state: S, { definition, choice }: EnabledStep<S>): 
 
 /** Takes the steps of a trace one after another, without those that are not enabled, and returns the steps taken. */
 export function takeEnabledSteps<S extends object>(model: Model<S>, steps: readonly Step[]): readonly EnabledStep<S>[] {
-  const enabled: EnabledStep<S>[] = []
-  let state = initialState(model)
-  for (const step of steps) {
-    const known = findStep(model, state, step)
-    if (known === undefined || !isEnabled(state, known)) continue
-    state = take(state, known)
-    enabled.push(known)
-  }
-  return enabled
+  return followSteps(model, steps).steps
 }
 
 /** The error for a bug in an action: names the action, the function that failed, and the choice. */
@@ -155,4 +147,28 @@ export function actionError<S>({ name }: Action<S>, part: string, choice: unknow
   const message = cause instanceof Error ? cause.message : String(cause)
   const at = choice === undefined ? "" : ` at ${JSON.stringify(choice)}`
   return new QuorateError("BAD_MODEL", `action ${name}: its ${part} failed${at}: ${message}`, { cause })
+}
+
+/** The steps of a run with their states. `states` begins with the initial state, so it has one item more. */
+export interface RunPath<S> {
+  readonly steps: EnabledStep<S>[]
+  readonly states: S[]
+}
+
+export const newPath = <S extends object>(model: Model<S>): RunPath<S> => ({ steps: [], states: [initialState(model)] })
+
+/** Extends a path by those of the steps that are possible. */
+export function followSteps<S extends object>(
+  model: Model<S>,
+  steps: readonly Step[],
+  path = newPath(model),
+): RunPath<S> {
+  for (const step of steps) {
+    const state = path.states.at(-1) as S
+    const found = findStep(model, state, step)
+    if (found === undefined || !isEnabled(state, found)) continue
+    path.states.push(take(state, found))
+    path.steps.push(found)
+  }
+  return path
 }

@@ -1,6 +1,6 @@
 import type fc from "fast-check"
 import type { ExhaustiveOptions, ExploreOptions, RunOptions } from "../engine/index.ts"
-import type { SearchOptions } from "../search/search.ts"
+import type { SearchOptions } from "../search/plan.ts"
 import type { OptionNames } from "../support/known-options.ts"
 import type { TraceDirOption } from "./traces.ts"
 

@@ -4,8 +4,8 @@ import type { CheckResult } from "../commands/check/outcome.ts"
 import type { Property, Step } from "../engine/index.ts"
 import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
 import { storyText } from "../formats/trace/story-text.ts"
+import type { SearchOptions } from "../search/plan.ts"
 import type { SearchReport } from "../search/report.ts"
-import type { SearchOptions } from "../search/search.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { applyChanges, foreignProperties } from "./changed-scenario.ts"
@@ -144,6 +144,10 @@ function assertDecided(scenario: Scenario, report: ScenarioReport, { properties 
   if (scenario.properties.length + properties.length === 0)
     throw failure("checked nothing: the scenario has no property")
   if (report.idleRules !== undefined) throw idleRulesError("assertScenario", report.idleRules)
+  if (report.rareRules !== undefined)
+    throw failure(
+      `is undecided: these rules made a difference in too few runs: ${report.rareRules.join(", ")}. Make more runs, or allow the faults that they need`,
+    )
   if (report.verdict === "undecided" && report.engine !== "random")
     throw failure("is undecided: the exhaustive search ended early. Raise run.maxStates, or lower the budgets")
   const defined = scenario.system.extension?.properties ?? []

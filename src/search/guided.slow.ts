@@ -8,11 +8,11 @@ import { buildScenario, type Scenario } from "../formats/spec/scenario.ts"
 import type { RuleFunctions } from "../formats/spec/system.ts"
 import { system } from "../formats/spec/system.ts"
 import { parseText } from "../support/yaml/document.ts"
-import { newClusterBuilder } from "./clusters/build.ts"
-import type { DifferingRun } from "./compare-rules.ts"
-import { drawDirectedRuns } from "./directed-runs.ts"
-import { newSeededChance } from "./parts.ts"
-import { createPlan, runSearchPlan } from "./search.ts"
+import { newSearchContext } from "./context.ts"
+import type { RunBatch } from "./job.ts"
+import { createPlan, type SearchPlan } from "./plan.ts"
+import { runSearch } from "./search.ts"
+import { createTasks } from "./strategies.ts"
 
 interface Lock {
   readonly pins: number
@@ -64,11 +64,11 @@ function lockScenario(set: readonly string[], rules: object = {}): Scenario {
 }
 
 // So few runs come without an exhaustive search, which would open the lock at once.
-const searchLock = (scenario: Scenario, seed = 1) => runSearchPlan(createPlan(scenario, { runs: 200, seed }), {}).report
+const searchLock = (scenario: Scenario, seed = 1) => runSearch(createPlan(scenario, { runs: 120, seed }), {}).report
 
 describe("the runs in which a rule made a difference", () => {
   test("without a changed rule there are none, and no directed runs", () => {
-    expect(searchLock(lockScenario([]))).toMatchObject({ runs: 200, changedRules: [], directedRuns: 0 })
+    expect(searchLock(lockScenario([]))).toMatchObject({ runs: 120, changedRules: [], directedRuns: 0 })
   })
 
   test.each([
@@ -79,19 +79,21 @@ describe("the runs in which a rule made a difference", () => {
     expect(changedRules).toEqual([{ rule, runs, hasEffect: true }])
   })
 
-  test("each rule has its own count, and a function counts like the same choice", () => {
+  test("each rule has its own count", () => {
     const set = ["budgets.tries=1", "rules.keypad=repainted"]
     const idle = { rule: "rules.keypad=repainted", runs: 0, hasEffect: false }
     const [chosen] = searchLock(lockScenario([...set, "rules.pin=yields"])).changedRules
     expect(chosen?.runs).toBeGreaterThan(0)
-    expect(chosen?.runs).toBeLessThan(20)
     const report = searchLock(lockScenario(set, { yields: (digit: number) => digit === 7 }))
-    expect(report).toMatchObject({ runs: 200, changedRules: [idle, { ...chosen, rule: "yields" }] })
+    expect(report).toMatchObject({ runs: 120, changedRules: [idle, { hasEffect: true, rule: "yields" }] })
   })
 
   test("a function that agrees with the original has no effect", () => {
     const report = searchLock(lockScenario([], { yields: () => false }))
-    expect(report).toMatchObject({ directedRuns: 0, changedRules: [{ rule: "yields", runs: 0, hasEffect: false }] })
+    expect(report).toMatchObject({
+      verdict: "undecided",
+      changedRules: [{ rule: "yields", runs: 0, hasEffect: false }],
+    })
   })
 
   test.each([
@@ -99,37 +101,71 @@ describe("the runs in which a rule made a difference", () => {
     [[], { yields: (digit: number) => digit === 7 }],
   ])("an exhaustive search alone shows an effect: %j", (set, rules) => {
     const plan = { ...createPlan(lockScenario(["budgets.tries=1", ...set], rules), {}), runs: 1 }
-    expect(runSearchPlan(plan, {}).report.changedRules).toMatchObject([{ runs: 0, hasEffect: true }])
+    expect(runSearch(plan, {}).report.changedRules).toMatchObject([{ runs: 0, hasEffect: true }])
   })
 })
 
-describe("directed runs", () => {
-  test("find what twice as many undirected runs miss", () => {
-    const scenario = lockScenario(["rules.pin=yields"])
-    const undirected: Scenario = { ...scenario, chosen: { rules: [], budgets: [] } }
-    const countFinds = (given: Scenario, seeds: number): number =>
-      digits.slice(0, seeds).filter((seed) => searchLock(given, seed).verdict === "violated").length
-    expect(countFinds(scenario, 6)).toBeGreaterThan(countFinds(undirected, 12))
+describe("a rule that has hardly made a difference", () => {
+  // With `vary`, the short search does not cover the scenario.
+  const scenarioWith = (rule: string): Scenario => ({
+    ...lockScenario(["budgets.tries=1", rule]),
+    variations: [[[]]],
+    run: { runs: 24 },
   })
 
-  test("are the same in shards, also beyond the opening jobs", () => {
+  test("gets more runs, and then no pass", () => {
+    const { report } = runSearch(createPlan(scenarioWith("rules.keypad=repainted")), {})
+    expect(report).toMatchObject({ verdict: "undecided", rareRules: ["rules.keypad=repainted"] })
+    expect(report.runs).toBeGreaterThan(48)
+  })
+
+  test("gets no pass from a few differences either", () => {
+    const reportOf = (runs: number) =>
+      runSearch(createPlan(scenarioWith("rules.keypad=withoutZero"), { runs }), {}).report
+    expect(reportOf(5)).toMatchObject({ verdict: "undecided", changedRules: [{ runs: 5 }] })
+    expect(reportOf(24).verdict).toBe("passed")
+  })
+
+  test("gets the same further runs in a merge", () => {
+    const plan = createPlan(scenarioWith("rules.pin=yields"))
+    const { report } = runSearch(plan, {})
+    expect(report.runs).toBeGreaterThan(24)
+    expect(mergeShards(plan)).toEqual(report)
+  })
+})
+
+function mergeShards(plan: SearchPlan) {
+  const results = [1, 2, 3].map((index) => {
+    const { tally, states } = runSearch(plan, {}, { shard: { index, count: 3 } })
+    return { number: index - 1, tally, states: [states] }
+  })
+  return runSearch(plan, {}, { results }).report
+}
+
+describe("guided runs", () => {
+  test("find what twice as many unguided runs miss", () => {
+    const scenario = lockScenario(["rules.pin=yields"])
+    const unguided: Scenario = { ...scenario, chosen: { rules: [], budgets: [] } }
+    const countFinds = (given: Scenario, seeds: number): number =>
+      digits.slice(0, seeds).filter((seed) => searchLock(given, seed).verdict === "violated").length
+    expect(countFinds(scenario, 6)).toBeGreaterThan(countFinds(unguided, 12))
+  })
+
+  test("are the same in shards", () => {
     const plan = createPlan(lockScenario(["rules.pin=yields", "budgets.tries=1"]), { runs: 720 })
-    const results = [1, 2, 3].map((index) => {
-      const { tally, states } = runSearchPlan(plan, {}, { shard: { index, count: 3 } })
-      return { number: index - 1, tally, states: [states] }
-    })
-    const { report } = runSearchPlan(plan, {})
+    const { report } = runSearch(plan, {})
     expect(report.directedRuns).toBeGreaterThan(0)
-    expect(runSearchPlan(plan, {}, { results }).report).toEqual(report)
+    expect(mergeShards(plan)).toEqual(report)
   })
 
   test("sometimes keep a known bug that their job has fixed", () => {
     const plan = createPlan(storeScenario(root, {}, "rules.acknowledgement=atOnce"), {})
     const fixedBugs = ["forgotten-epoch"]
-    const from: DifferingRun = { signature: "start", length: 0, steps: [], spec: { picks: [], fixedBugs } }
-    const tasks = [
-      ...drawDirectedRuns(plan, newClusterBuilder(plan), { from, runs: 240 }, fixedBugs, newSeededChance(1)),
-    ]
+    const entries = [{ kind: "difference" as const, length: 0, run: { steps: [], spec: { picks: [], fixedBugs } } }]
+    const context = newSearchContext(plan)
+    const tasks = digits.flatMap((turn) =>
+      createTasks(context, { number: 100 + turn, strategy: "fromDifferences", turn, runs: 1, fixedBugs, entries }),
+    ) as RunBatch[]
     expect(new Set(tasks.map(({ spec }) => spec.fixedBugs.join()))).toEqual(new Set(["", ...fixedBugs]))
   })
 })

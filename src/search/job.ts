@@ -1,28 +1,30 @@
-import { mixHash, sampleRuns, type Violation } from "../engine/index.ts"
-import type { RunPath } from "../engine/random/path.ts"
+// Does one job: makes its runs, replays and exhaustive searches, and decides whether a violation is a known bug.
+
+import type { Violation } from "../engine/index.ts"
+import { newSampler, type RunRecipe } from "../engine/random/sample.ts"
+import type { Step } from "../engine/step.ts"
+import { followSteps, newPath, type RunPath } from "../engine/walk.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
+import { observeCalls, type RuleCall } from "../formats/spec/rule-decisions.ts"
 import { invariant } from "../support/errors.ts"
-import { listChangedRules } from "./changed-rules.ts"
-import type { BuiltCluster } from "./clusters/build.ts"
-import { type DifferingRun, RuleComparison } from "./compare-rules.ts"
-import { drawDirectedRuns } from "./directed-runs.ts"
+import { isGuided, listChangedRules } from "./changed-rules.ts"
+import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
+import type { SearchContext } from "./context.ts"
+import type { CorpusEntry, Observation, RunCoverage } from "./corpus.ts"
+import { newProbe, type RuleObservation, withoutObservation } from "./coverage/probe.ts"
 import { runBoundedSearch } from "./exhaustive/bounded-search.ts"
 import type { BoundedSearch } from "./exhaustive/sweep.ts"
-import { allotRuns, type JobGuidance } from "./guidance.ts"
-import { type JobTasks, newJobs } from "./jobs.ts"
-import { type BlameContext, blame } from "./known-bugs/blame.ts"
-import { newSeededChance, type RunBatch } from "./parts.ts"
-import type { SearchPlan } from "./plan.ts"
+import { blame } from "./known-bugs/blame.ts"
+import type { Slot } from "./schedule.ts"
+import { createTasks } from "./strategies.ts"
 import { addTallies, emptyTally, type SearchTally, tallyRuns } from "./tally.ts"
-import type { FittedTrace } from "./traces/fit.ts"
 import { allowsTrace, findSuspects, replayStored } from "./traces/replay.ts"
 
-/** A job to do, and the known bugs that are fixed in it from the start. */
-export interface JobOrder {
-  readonly number: number
+/** All that a thread needs besides the plan. */
+export interface Job extends Slot {
+  /** The known bugs that are fixed from its start. */
   readonly fixedBugs: readonly string[]
-  /** Without it, the job makes no directed runs. */
-  readonly guidance?: JobGuidance | undefined
+  readonly entries: readonly CorpusEntry[]
 }
 
 export interface JobResult {
@@ -30,128 +32,143 @@ export interface JobResult {
   readonly tally: SearchTally
   /** Hashes of the states that its runs reached. Null stands for too many. */
   readonly states: readonly (BigUint64Array | null)[]
-  /** Runs in which a changed rule made a difference, for later jobs to continue. */
-  readonly kept?: readonly DifferingRun[]
+  readonly coverage?: readonly RunCoverage[]
 }
 
-/** A job, or its part up to a violation. */
-interface Attempt {
-  readonly tally: SearchTally
-  readonly states?: BigUint64Array | undefined
-  readonly violation?: Violation | undefined
-  /** The known bugs that may explain the violation. All if it is absent. */
-  readonly suspects?: readonly KnownBug[] | undefined
+export interface PlannedRun extends RunRecipe {
+  /** It begins in the state after so many `parentSteps`. */
+  readonly prefixLength?: number
 }
 
-/** Returns a function that does a job. When it hits a known bug, it fixes that one and continues. */
-export function newWorker(
-  plan: SearchPlan,
-  blameContext: BlameContext,
-  tasksOf: JobTasks = newJobs(plan, blameContext.build),
-): (order: JobOrder) => JobResult {
-  const { build, shouldStop } = blameContext
+/** A few random runs in one cluster. */
+export interface RunBatch {
+  readonly spec: ClusterSpec
+  readonly runs: readonly PlannedRun[]
+  readonly parentSteps?: readonly Step[]
+  /** Set if the corpus has not seen those steps in this cluster. */
+  readonly isParentNew?: boolean
+  /** Directed runs check no liveness property, and are counted apart from the plan's runs. */
+  readonly isDirected?: true
+}
 
-  function clusterOf(job: RunBatch | BoundedSearch): BuiltCluster {
-    const cluster = build(job.spec, "runs" in job)
+/** Runs, an exhaustive search, or the name of a stored trace to replay. */
+export type Task = RunBatch | BoundedSearch | { readonly trace: string }
+
+/** Does the tasks of a job up to the first new violation. After a known bug, the task continues with that bug fixed. */
+export function runJob(context: SearchContext, job: Job, tasks = createTasks(context, job)): JobResult {
+  const { plan, build, traces, shouldStop } = context
+  const states: BigUint64Array[] = []
+  const coverage: RunCoverage[] = []
+  let tally = emptyTally
+  const count = (more: Partial<SearchTally>): void => {
+    tally = addTallies(tally, { ...emptyTally, ...more })
+  }
+
+  /** Counts a violation. If it is a known bug, returns the cluster with its fix. */
+  function attribute(found: SearchFinding, trace?: string, suspects?: readonly KnownBug[]): ClusterSpec | undefined {
+    const { spec, violation } = found
+    const { knownBug, ...blamed } = blame(context, found, suspects)
+    const finding = { ...blamed, job: job.number, ...(trace !== undefined && { trace }) }
+    count({ specByProperty: { [violation.property]: spec }, ...(knownBug === undefined && { finding }) })
+    if (knownBug === undefined) return undefined
+    const isOwn = plan.system.extension?.properties.some(({ name }) => name === violation.property)
+    count({ knownBugs: { [knownBug]: finding }, ownViolations: isOwn ? { [violation.property]: knownBug } : {} })
+    return { ...spec, fixedBugs: [...spec.fixedBugs, knownBug] }
+  }
+
+  /** With 0 runs, it only notes that these rules have an effect. */
+  function countDifferences(observations: readonly RuleObservation[], runs: number): void {
+    const rules = observations.filter(({ kind }) => kind === "difference").map(({ rule }) => [rule, runs])
+    if (rules.length > 0) count({ differingRuns: Object.fromEntries(rules) })
+  }
+
+  function addCoverage(spec: ClusterSpec, path: RunPath<object>, observations: readonly Observation[]): void {
+    if (observations.length === 0 || !isGuided(plan)) return
+    const loss = path.steps.findIndex(({ definition }) => (definition.spends ?? "") in plan.allowedLosses)
+    const steps = path.steps.map(({ action, choice }) => ({ action, choice }))
+    coverage.push({ run: { spec, steps }, observations, lengthBeforeLoss: loss < 0 ? steps.length + 1 : loss })
+  }
+
+  /** Follows steps that are no run, and offers them to the corpus. */
+  function observeSteps(spec: ClusterSpec, { model }: BuiltCluster, steps: readonly Step[]): void {
+    if (!isGuided(plan)) return
+    const path = newPath(model)
+    const observations = newProbe(context, spec, false)(path, () => followSteps(model, steps, path))
+    countDifferences(observations, 0)
+    addCoverage(spec, path, observations)
+  }
+
+  function makeRuns(batch: RunBatch): void {
+    const { spec, runs, parentSteps = [], isDirected } = batch
+    const cluster = build(spec, true)
     invariant(cluster, "a job has settings that fit together")
-    return cluster
-  }
-
-  function makeRuns(job: RunBatch, from: number, comparison?: RuleComparison): Attempt {
-    const { spec, strategy, depth, seed, runs: to, focus = {} } = job
-    const cluster = clusterOf(job)
-    const isFrequent = plan.variations.length === 0 && spec.budgets === undefined
-    const isDirected = focus.prefix !== undefined
-    const onRun = comparison && !isDirected ? (path: RunPath<object>) => comparison.addRun(spec, path) : undefined
-    const options = { strategy, depth, seed, from, to, shouldStop, isFrequent, focus, onRun }
-    const { tally, violation } = sampleRuns(cluster.model, cluster.properties, options)
-    const counts = tallyRuns(cluster, spec, tally)
-    if (isDirected) {
-      // Their repeated prefixes would distort the coverage.
-      const specByProperty = violation === undefined ? {} : { [violation.property]: spec }
-      return { tally: { ...emptyTally, specByProperty, spent: counts.spent, directedRuns: counts.runs }, violation }
-    }
-    const salt = saltOf(spec.picks)
-    const states = tally.states?.map((hash) => hash ^ salt)
-    return { tally: counts, states, violation }
-  }
-
-  function sweepCell(bounded: BoundedSearch, comparison?: RuleComparison): Attempt {
-    const { searched, violation } = runBoundedSearch(clusterOf(bounded), bounded, shouldStop)
-    if (violation !== undefined) comparison?.addTrace(bounded.spec, violation.steps)
-    return { tally: { ...emptyTally, boundedSearches: searched === undefined ? [] : [searched] }, violation }
-  }
-
-  function replay({ trace, spec }: FittedTrace, comparison?: RuleComparison): Attempt {
-    if (shouldStop()) return { tally: emptyTally }
-    const cluster = build(spec)
-    if (cluster === undefined || !allowsTrace(cluster, trace)) return skip(trace.name)
-    comparison?.addTrace(spec, trace.steps)
-    const violation = replayStored(cluster, trace)
-    const specByProperty = violation === undefined ? {} : { [violation.property]: spec }
-    const tally: SearchTally = { ...emptyTally, specByProperty, traces: { [trace.name]: "replayed" } }
-    return { tally, violation, suspects: violation && findSuspects(plan, trace, cluster.config) }
-  }
-
-  function attempt(
-    task: RunBatch | BoundedSearch | FittedTrace,
-    runsMade: number,
-    comparison?: RuleComparison,
-  ): Attempt {
-    if ("trace" in task) return replay(task, comparison)
-    if ("runs" in task) return makeRuns(task, runsMade, comparison)
-    return sweepCell(task, comparison)
-  }
-
-  return ({ number, fixedBugs, guidance }) => {
-    const comparison = listChangedRules(plan).length > 0 ? new RuleComparison(plan, build) : undefined
-    let tally = emptyTally
-    const states: BigUint64Array[] = []
-
-    function finish(task: RunBatch | BoundedSearch | FittedTrace, runsMade = 0): void {
-      const { spec } = task
-      const {
-        violation,
-        suspects: knownDefects = blameContext.knownDefects,
-        ...made
-      } = attempt(task, runsMade, comparison)
-      tally = addTallies(tally, made.tally)
-      if (made.states !== undefined) states.push(made.states)
-      if (violation === undefined) return
-      const { knownBug, ...finding } = blame({ ...blameContext, knownDefects }, { spec, violation })
-      const found = { ...finding, job: number, ...("trace" in task && { trace: task.trace.name }) }
-      const isOwn = plan.system.extension?.properties.some(({ name }) => name === violation.property)
-      tally = addTallies(tally, {
-        ...emptyTally,
-        ...(isOwn && knownBug !== undefined && { ownViolations: { [violation.property]: knownBug } }),
-        ...(knownBug === undefined ? { broken: found } : { met: { [knownBug]: found } }),
+    const { model } = cluster
+    const observe = newProbe(context, spec, true)
+    const hasChangedRule = listChangedRules(plan).length > 0
+    const all = hasChangedRule ? cluster.properties.map(withoutObservation) : cluster.properties
+    const properties = all.filter(({ kind }) => !isDirected || kind === "always" || kind === "alwaysNext")
+    // A walk that remembers results would hide the calls of a rule.
+    const isFrequent = !hasChangedRule && plan.variations.length === 0 && spec.budgets === undefined
+    const sampler = newSampler(model, properties, { shouldStop, isFrequent })
+    const parent = newPath(model)
+    const longestPrefix = Math.max(0, ...runs.map(({ prefixLength = 0 }) => prefixLength))
+    const shared = batch.isParentNew ? parentSteps : parentSteps.slice(0, longestPrefix)
+    const inherited = shared.length === 0 ? [] : observe(parent, () => followSteps(model, shared, parent))
+    if (batch.isParentNew) addCoverage(spec, parent, inherited)
+    let violation: Violation | undefined
+    for (const { prefixLength = 0, ...recipe } of runs) {
+      if (violation !== undefined || shouldStop()) break
+      const path = { steps: parent.steps.slice(0, prefixLength), states: parent.states.slice(0, prefixLength + 1) }
+      const observations = observe(path, () => {
+        violation = sampler.run(recipe, hasChangedRule ? path : undefined)
       })
-      if (knownBug !== undefined)
-        finish(
-          { ...task, spec: { ...spec, fixedBugs: [...spec.fixedBugs, knownBug] } },
-          runsMade + (made.tally.directedRuns ?? made.tally.runs),
-        )
+      const ofPrefix = inherited.filter(({ length }) => length < prefixLength)
+      countDifferences([...ofPrefix, ...observations], isDirected ? 0 : 1)
+      if (violation === undefined) addCoverage(spec, path, observations)
     }
-
-    for (const task of tasksOf(number, fixedBugs)) {
-      if ("skipped" in task) tally = addTallies(tally, skip(task.skipped).tally)
-      else finish(task)
-      if (tally.broken !== null) break
-    }
-    if (comparison === undefined) return { number, tally, states }
-    const kept = comparison.keptRuns()
-    const chance = newSeededChance(mixHash(mixHash(plan.seed, 4), number))
-    const allotments = guidance === undefined || tally.broken !== null ? [] : allotRuns(guidance, kept, tally.runs)
-    for (const allotment of allotments)
-      for (const task of drawDirectedRuns(plan, build, allotment, [...fixedBugs, ...Object.keys(tally.met)], chance)) {
-        if (tally.broken !== null || shouldStop()) break
-        finish(task)
-      }
-    return { number, tally: { ...tally, differingRuns: comparison.countRuns() }, states, kept }
+    const made = sampler.tally()
+    const counts = tallyRuns(cluster, spec, made)
+    count(isDirected ? { spent: counts.spent, directedRuns: made.runs } : counts)
+    const salt = saltOf(spec.picks)
+    if (!isDirected && made.states !== null) states.push(made.states.map((hash) => hash ^ salt))
+    const fixed = violation && attribute({ spec, violation })
+    if (fixed) makeRuns({ ...batch, spec: fixed, runs: runs.slice(made.runs) })
   }
-}
 
-const skip = (name: string): Attempt => ({ tally: { ...emptyTally, traces: { [name]: "skipped" } } })
+  function searchExhaustively(search: BoundedSearch): void {
+    const { spec } = search
+    const cluster = build(spec)
+    invariant(cluster, "a job has settings that fit together")
+    const noteEffect = ({ rule, differs }: RuleCall): void => {
+      if (differs && !(rule in tally.differingRuns)) count({ differingRuns: { [rule]: 0 } })
+    }
+    const { searched, violation } = observeCalls(noteEffect, () => runBoundedSearch(cluster, search, shouldStop))
+    if (searched !== undefined) count({ boundedSearches: [searched] })
+    if (violation !== undefined) observeSteps(spec, cluster, violation.steps)
+    const fixed = violation && attribute({ spec, violation })
+    if (fixed) searchExhaustively({ ...search, spec: fixed })
+  }
+
+  function replayTrace(name: string, fitted = traces.fitted(name)): void {
+    const cluster = fitted && build(fitted.spec)
+    const fits = fitted !== undefined && cluster !== undefined && allowsTrace(cluster, fitted.trace)
+    count({ traces: { [name]: fits ? "replayed" : "skipped" } })
+    if (!fits) return
+    const { spec, trace } = fitted
+    observeSteps(spec, cluster, trace.steps)
+    const violation = replayStored(cluster, trace)
+    const fixed = violation && attribute({ spec, violation }, name, findSuspects(plan, trace, cluster.config))
+    if (fixed) replayTrace(name, { trace, spec: fixed })
+  }
+
+  for (const task of tasks) {
+    if (tally.finding !== null || shouldStop()) break
+    if ("runs" in task) makeRuns(task)
+    else if ("trace" in task) replayTrace(task.trace)
+    else searchExhaustively(task)
+  }
+  return { number: job.number, tally, states, coverage }
+}
 
 /** The hashes of a walk begin at 0 in every model. This keeps those of different clusters apart. */
 const saltOf = (picks: readonly number[]): bigint =>

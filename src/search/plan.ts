@@ -1,9 +1,12 @@
-import type { Property } from "../engine/index.ts"
+import { checkOptions } from "../engine/check-options.ts"
+import type { Property, Watch } from "../engine/index.ts"
+import { type Chance, hashName, mixHash, newChance, newSeededRandom } from "../engine/index.ts"
 import type { ChangedRule } from "../formats/spec/chosen.ts"
 import { goalToProperty } from "../formats/spec/goal.ts"
-import { selectByNames, withNotices } from "../formats/spec/property-names.ts"
+import { selectByNames, withNotices, withOwnNames } from "../formats/spec/property-names.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
+import type { StrategyName } from "./strategies.ts"
 
 /** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
 export interface SearchPlanData
@@ -11,8 +14,8 @@ export interface SearchPlanData
     Scenario,
     "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses" | "tracesMaySet"
   > {
-  /** The rule choices that differ from the release's. The search is directed at them, and at the replaced rules of its system. */
-  readonly chosenRules?: readonly ChangedRule[]
+  /** The rule choices that differ from the release's. The search is guided by them, and by the replaced rules of its system. */
+  readonly chosenRules: readonly ChangedRule[]
   /** A goal to look for, instead of a violated property. */
   readonly goal?: string | undefined
   /** Whether it leaves out the liveness properties. */
@@ -26,13 +29,63 @@ export interface SearchPlanData
   readonly depth: number | undefined
   /** Whether the search continues after those runs, until it is stopped. */
   readonly isEndless: boolean
-  /** Whether it may make as many runs again, if the first ones have missed a goal. */
-  readonly insistsOnGoals: boolean
+  /** Whether it adds runs if the planned ones have missed a goal, or a changed rule has hardly made a difference. */
+  readonly mayAddRuns: boolean
+  /** For the benchmark of the strategies. */
+  readonly onlyStrategy?: StrategyName
 }
 
 export interface SearchPlan extends SearchPlanData {
   readonly system: System
 }
+
+/** Options of `search`. `runs`, `seed` and `depth` default to the values under `run` in the scenario. */
+export interface SearchOptions extends Partial<Watch> {
+  readonly runs?: number | undefined
+  readonly seed?: number | undefined
+  readonly depth?: number | undefined
+  /** Your own properties, checked in addition to the scenario's. */
+  readonly properties?: readonly Property<never>[]
+  /** Continues after `runs`, with more runs and a deeper sweep, until `shouldStop` returns true. */
+  readonly isEndless?: boolean
+}
+
+type PlanOptions = Omit<SearchOptions, "properties"> &
+  Partial<Pick<SearchPlan, "propertyNames" | "goal" | "isSafetyOnly">>
+type PlannedScenario = Pick<Scenario, "system" | "config"> & Partial<Scenario>
+
+const usualRuns = 1_000
+
+/** Resolves the options of a search against its scenario. The rest of the search reads only the plan. */
+export function createPlan(scenario: PlannedScenario, options: PlanOptions = {}): SearchPlan {
+  const { system, config, run = {}, variations = [], knownDefects = [], allowedLosses = {} } = scenario
+  const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth } = options
+  const { goal, isEndless = false, isSafetyOnly = false } = options
+  checkOptions({ runs, seed, depth })
+  return {
+    system,
+    config,
+    variations,
+    allowedLosses,
+    knownDefects: goal === undefined ? knownDefects : [],
+    unexcusedDefects: scenario.unexcusedDefects ?? [],
+    chosenRules: scenario.chosen?.rules ?? [],
+    propertyNames:
+      options.propertyNames ?? (scenario.propertyNames ? withOwnNames(scenario.propertyNames, system) : null),
+    goal,
+    isSafetyOnly,
+    tracesMaySet: scenario.tracesMaySet ?? [],
+    // A user who asks for fewer runs than usual wants a quick answer.
+    withoutTraces: runs < (run.runs ?? usualRuns) ? "all" : [],
+    runs: isSafetyOnly ? Math.min(runs, run.runs ?? usualRuns) : runs,
+    seed,
+    depth,
+    isEndless,
+    mayAddRuns: options.runs === undefined && !isEndless && !isSafetyOnly,
+  }
+}
+
+export const listKnownBugs = ({ knownDefects }: SearchPlan): readonly string[] => knownDefects.map(({ id }) => id)
 
 /** The properties that are checked in a cluster. */
 export function selectPlanProperties(plan: SearchPlan, config: unknown): readonly Property<object>[] {
@@ -45,3 +98,7 @@ export function selectPlanProperties(plan: SearchPlan, config: unknown): readonl
   const selected = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
   return plan.isSafetyOnly ? selected.filter(({ kind }) => kind !== "afterHealing") : selected
 }
+
+/** Random decisions that depend only on the seed of the search, their purpose, and the number of their job. */
+export const deriveChance = (seed: number, purpose: string, number: number): Chance =>
+  newChance(newSeededRandom(mixHash(mixHash(seed, hashName(purpose)), number)))

@@ -1,23 +1,24 @@
 import { sameData } from "../engine/data.ts"
-import { type Coverage, isOutOfBudget, type Property, type RandomReport, type Violation } from "../engine/index.ts"
+import {
+  type Coverage,
+  isOutOfBudget,
+  type Model,
+  type Property,
+  type RandomReport,
+  type Violation,
+} from "../engine/index.ts"
+import type { DistinctStates } from "../engine/random/distinct-states.ts"
 import { buildRandomReport } from "../engine/random/random-report.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
 import { invariant } from "../support/errors.ts"
 import { partAt } from "../support/validate.ts"
 import type { ChangedRuleReport } from "./changed-rules.ts"
-import {
-  type BuiltCluster,
-  type ClusterBuilder,
-  listClusterSettings,
-  listFixSettings,
-  type SearchFinding,
-} from "./clusters/build.ts"
-import { type ResultCollector, statesSeenMax } from "./collect.ts"
+import { listRareRules, reportChangedRules } from "./changed-rules.ts"
+import { type BuiltCluster, listClusterSettings, listFixSettings, type SearchFinding } from "./clusters/build.ts"
+import type { SearchContext } from "./context.ts"
 import type { SweepReport } from "./exhaustive/sweep.ts"
-import type { SearchPlan } from "./plan.ts"
 import { dropNeedlessFixes, withOwnBudgets } from "./shrink/shrink.ts"
 import type { BoundedSearchResult, SearchTally } from "./tally.ts"
-import { newFittedTraces } from "./traces/fit.ts"
 
 /** A violation, with the configuration and the model needed to replay it. */
 export interface Counterexample extends Pick<BuiltCluster, "config" | "model" | "properties"> {
@@ -52,13 +53,12 @@ export interface StoredTraceReport {
   readonly violated: string | null
 }
 
-export function reportStoredTraces(plan: SearchPlan, { traces = {}, broken }: SearchTally): StoredTraceReport | null {
-  const names = newFittedTraces(plan).names()
+function reportStoredTraces(names: readonly string[], { traces, finding }: SearchTally): StoredTraceReport | null {
   const untried = names.filter((name) => traces[name] === undefined)
   const skipped = names.filter((name) => traces[name] === "skipped")
   return names.length === 0
     ? null
-    : { replayed: names.length - skipped.length - untried.length, skipped, untried, violated: broken?.trace ?? null }
+    : { replayed: names.length - skipped.length - untried.length, skipped, untried, violated: finding?.trace ?? null }
 }
 
 /** The report of `search`. Its counts are sums over all clusters. */
@@ -76,7 +76,9 @@ export interface SearchReport extends RandomReport {
   readonly knownDefects: readonly MetDefect[]
   /** The rules that differ from the release's, and how often each made a difference. */
   readonly changedRules: readonly ChangedRuleReport[]
-  /** The runs that continued from such a difference, in addition to `runs`. */
+  /** Those among them that made a difference in too few runs for a pass. Absent if there are none, and after a violation. */
+  readonly rareRules?: readonly string[]
+  /** The runs that only looked for new differences, in addition to `runs`. */
   readonly directedRuns: number
   /** Absent after a violation, and if the search was stopped. */
   readonly unused?: UnusedCheckInput
@@ -84,15 +86,12 @@ export interface SearchReport extends RandomReport {
   readonly counterexample?: Counterexample
 }
 
-export function buildCounterexample(
-  plan: SearchPlan,
-  build: ClusterBuilder,
-  { spec, violation }: SearchFinding,
-): Counterexample {
+export function buildCounterexample({ plan, build }: SearchContext, found: SearchFinding): Counterexample {
+  const { spec, violation } = found
   const cluster = build(spec)
   invariant(cluster, "a finding has settings that fit together")
   const { config, model, properties } = cluster
-  const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan, spec)]
+  const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan.knownDefects, spec.fixedBugs)]
     .filter(({ path }, at, all) => all.slice(at + 1).every((later) => !sameData(later.path, path)))
     .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))
     .map(({ text }) => text)
@@ -100,69 +99,97 @@ export function buildCounterexample(
 }
 
 /** A known bug with a trace that has no budget and no fix that it does not need. */
-export function reportKnownBugHit(
-  plan: SearchPlan,
-  build: ClusterBuilder,
-  { id, says }: KnownBug,
-  found: SearchFinding,
-): MetDefect {
-  return {
-    id,
-    says,
-    ...buildCounterexample(plan, build, dropNeedlessFixes(build, withOwnBudgets(build, found))),
-  }
+export function reportKnownBugHit(context: SearchContext, { id, says }: KnownBug, found: SearchFinding): MetDefect {
+  const { build } = context
+  return { id, says, ...buildCounterexample(context, dropNeedlessFixes(build, withOwnBudgets(build, found))) }
 }
 
-/** How a search ended, besides its tally. */
-export interface SearchEnding {
+/** A report, and what a shard hands to `merge`. */
+export interface SearchResult {
+  readonly report: SearchReport
   readonly properties: readonly Property<object>[]
-  readonly isStopped: boolean
-  readonly violation: Violation | undefined
+  readonly tally: SearchTally
+  readonly states: BigUint64Array | null
 }
 
-/** The part of a report that random runs have too. `own` is the scenario's own cluster. */
-export function reportRandomRuns(
-  { seed }: SearchPlan,
-  own: BuiltCluster,
-  { tally, states }: ResultCollector,
-  ending: SearchEnding,
+interface SearchEnding {
+  readonly tally: SearchTally
+  readonly states: DistinctStates
+  /** The finding of the tally, after shrinking. */
+  readonly finding: SearchFinding | null
+  readonly isStopped: boolean
+  readonly isShard: boolean
+}
+
+/** Distinct states are counted up to this number, which limits memory. */
+export const statesSeenMax = 1_000_000
+
+export function reportSearch(context: SearchContext, ending: SearchEnding): SearchResult {
+  const { plan } = context
+  const { tally, states, finding, isStopped, isShard } = ending
+  const { boundedSearches } = tally
+  const cut = isStopped && finding?.violation.shortest !== true ? { shrinkingStopped: true } : {}
+  const counterexample =
+    finding && buildCounterexample(context, { ...finding, violation: { ...finding.violation, ...cut } })
+  const properties = collectProperties(context, tally)
+  const reportSweep = (of: "faults" | "quorum"): SweepReport | null =>
+    boundedSearches.some((one) => one.of === of) ? context.sweep(of).reportOn(boundedSearches) : null
+  const short = boundedSearches.find(({ of }) => of === "scenario")
+  const rareRules = finding === null && !isShard ? listRareRules(plan, tally) : []
+  const report: SearchReport = {
+    ...reportRandomRuns(context, ending, properties, counterexample?.violation),
+    clusters: Object.keys(tally.clusters).length,
+    sweep: reportSweep("faults"),
+    quorumSweep: reportSweep("quorum"),
+    shortSearch: short ? { states: short.states, steps: short.steps, isComplete: short.isComplete } : null,
+    changedRules: reportChangedRules(context, tally),
+    ...(rareRules.length > 0 && { rareRules, verdict: "undecided" }),
+    directedRuns: tally.directedRuns,
+    storedTraces: reportStoredTraces(context.traces.names(), tally),
+    knownDefects: plan.knownDefects.flatMap((bug) => {
+      const found = tally.knownBugs[bug.id]
+      return found === undefined ? [] : reportKnownBugHit(context, bug, found)
+    }),
+    ...(counterexample && { counterexample }),
+  }
+  return { report, properties, tally, states: isShard ? states.hashes() : null }
+}
+
+/** The part of a report that the other strategies have too. */
+function reportRandomRuns(
+  { plan: { seed }, ownCluster }: SearchContext,
+  { tally, states, isStopped }: SearchEnding,
+  properties: readonly Property<object>[],
+  violation: Violation | undefined,
 ): RandomReport {
-  const { runs, steps, depth, judged, healed } = tally
-  const { properties, isStopped, violation } = ending
+  const { checked, healed } = tally
   const goals = properties
     .filter(({ kind }) => kind === "sometimes")
-    .map(({ name }) => [name, judged[name] ?? 0] as const)
+    .map(({ name }) => [name, checked[name] ?? 0] as const)
   const report = buildRandomReport(properties, { seed, statesSeenMax }, violation, {
-    runs,
-    steps,
-    depth,
+    ...tally,
     isStopped,
     distinct: states.count(),
     isFull: states.isFull(),
     reached: new Map(goals.filter(([, times]) => times > 0)),
-    coverage: { ...reportActions(tally, own), goals: Object.fromEntries(goals), healed },
+    coverage: { ...reportActions(tally, ownCluster().model), goals: Object.fromEntries(goals), healed },
   })
   // Not every cluster has every property.
-  return { ...report, properties: report.properties.map((one) => ({ ...one, runs: judged[one.name] ?? 0 })) }
+  return { ...report, properties: report.properties.map((one) => ({ ...one, runs: checked[one.name] ?? 0 })) }
 }
 
 /** The properties of the scenario's own cluster, the properties of the others, and their goals as far as runs have reached them. */
-export function collectProperties(
-  { specByProperty, judged }: SearchTally,
-  own: BuiltCluster,
-  build: ClusterBuilder,
-): readonly Property<object>[] {
+function collectProperties({ ownCluster, build }: SearchContext, tally: SearchTally): readonly Property<object>[] {
+  const { specByProperty, checked } = tally
+  const own = ownCluster()
   const others = Object.entries(specByProperty)
     .filter(([name]) => own.properties.every((one) => one.name !== name))
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, spec]) => build(spec, true)?.properties.filter((one) => one.name === name) ?? [])
-  return [...own.properties, ...others.filter(({ name, kind }) => kind !== "sometimes" || (judged[name] ?? 0) > 0)]
+  return [...own.properties, ...others.filter(({ name, kind }) => kind !== "sometimes" || (checked[name] ?? 0) > 0)]
 }
 
-function reportActions(
-  { taken, possible }: SearchTally,
-  { model }: BuiltCluster,
-): Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget"> {
+function reportActions({ taken, possible }: SearchTally, model: Model<object>): Omit<Coverage, "goals" | "healed"> {
   const names = [...new Set([...model.actions.map(({ name }) => name), ...Object.keys(taken).sort()])]
   const withoutBudget = model.actions
     .filter((action) => isOutOfBudget(action, model.initial) && !taken[action.name])

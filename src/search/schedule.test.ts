@@ -1,77 +1,92 @@
 import { expect, test } from "vitest"
+import { newSearchContext } from "./context.ts"
+import { type JobPool, newDispatcher } from "./dispatch.ts"
 import { listCombinations } from "./exhaustive/combinations.ts"
-import type { JobOrder, JobResult } from "./job.ts"
-import { createJobList } from "./job-list.ts"
+import type { Job, JobResult } from "./job.ts"
 import type { SearchPlan } from "./plan.ts"
-import { type JobPool, runJobs } from "./schedule.ts"
+import { jobsInRound, newSchedule, selectJobs } from "./schedule.ts"
+import { newRound } from "./search.ts"
+import { strategies } from "./strategies.ts"
 import { emptyTally, type NumberedFinding } from "./tally.ts"
 
-const plan = {
+const unguided = {
   system: {},
-  runs: 2_400,
+  seed: 1,
+  runs: 9_000,
   variations: [],
+  chosenRules: [],
   isEndless: false,
   knownDefects: [{ id: "often" }, { id: "seldom" }],
 } as unknown as SearchPlan
-const never = () => false
+const plans = { unguided, guided: { ...unguided, chosenRules: [{ id: "rule", value: "new", usual: "old" }] } }
 
-/** Hits one bug in every fifth job and another in job 61, and notes its fixes as its clusters. */
+/** Hits one bug in every fifth job and another in job 61. Its result shows all that the job has learned. */
 const workUntil =
-  (broken?: number) =>
-  ({ number, fixedBugs }: JobOrder): JobResult => {
-    const met = [...(number % 5 === 3 ? ["often"] : []), ...(number === 61 ? ["seldom"] : [])].filter(
-      (id) => !fixedBugs.includes(id),
-    )
-    const tally = {
-      ...emptyTally,
-      clusters: Object.fromEntries(fixedBugs.map((id) => [id, 1])),
-      met: Object.fromEntries(met.map((id) => [id, {} as NumberedFinding])),
-      broken: number === broken ? ({ job: number } as NumberedFinding) : null,
-    }
-    return { number, tally, states: [] }
+  (violating?: number, isGuided = false) =>
+  (job: Job): JobResult & { job: Job } => {
+    const { number, fixedBugs } = job
+    const hit = [...(number % 5 === 3 ? ["often"] : []), ...(number === 61 ? ["seldom"] : [])]
+    const finding = { job: number } as NumberedFinding
+    const knownBugs = Object.fromEntries(hit.filter((id) => !fixedBugs.includes(id)).map((id) => [id, finding]))
+    const run = { spec: { picks: [number % 3], fixedBugs }, steps: [] }
+    const observations = [{ kind: "input", features: [number % 17], length: number % 29 }] as const
+    const tally = { ...emptyTally, knownBugs, finding: number === violating ? finding : null }
+    return { number, job, tally, states: [], coverage: isGuided ? [{ run, observations, lengthBeforeLoss: 99 }] : [] }
   }
 
-/** Threads that answer late and out of order, and lose some jobs. */
-function unreliableCrew(work: (order: JobOrder) => JobResult): JobPool {
-  const queue: JobOrder[] = []
+/** Threads that respond late and out of order, and lose some jobs. */
+function unreliablePool(work: (job: Job) => JobResult): JobPool {
+  const queue: Job[] = []
   let calls = 0
   return {
     isFree: () => queue.length < 7,
-    give: (order) => void (order.number % 13 === 0 || queue.push(order)),
+    give: (job) => void (job.number % 13 === 0 || queue.push(job)),
     receive: () =>
-      calls++ % 3 === 0 || queue.length === 0 ? undefined : work(queue.splice(calls % queue.length, 1)[0] as JobOrder),
+      calls++ % 3 === 0 || queue.length === 0 ? undefined : work(queue.splice(calls % queue.length, 1)[0] as Job),
   }
 }
 
-test.each([undefined, 2, 150])(
-  "threads and shards give the results of one thread, with a violation in job %s",
-  (broken) => {
-    const work = workUntil(broken)
-    const alone = [...runJobs(work, createJobList(plan), never)]
-    expect(alone).toHaveLength(broken === undefined ? 210 : broken + 1)
-    expect([...runJobs(work, createJobList(plan), never, unreliableCrew(work))]).toEqual(alone)
-    const shards = [1, 2, 3, 4, 5, 6, 7].flatMap((index) => [
-      ...runJobs(work, createJobList(plan, { index, count: 7 }), never),
-    ])
-    expect(shards.slice(0, alone.length)).toEqual(alone)
-  },
-)
+function run(plan: SearchPlan, work = workUntil(), index = 1, count = 1, pool?: JobPool) {
+  const context = newSearchContext(plan)
+  const runJobs = newDispatcher(context, newRound, pool, (_, job) => work(job))
+  const results = [...runJobs(selectJobs(context.schedule, { index, count }))] as ReturnType<typeof work>[]
+  return results.map(({ job }) => job)
+}
+
+test.each(
+  Object.entries(plans).flatMap(([name, plan]) => [undefined, 2, 650].map((job) => [name, job, plan] as const)),
+)("%s: threads and shards give the results of one thread, with a violation in job %s", (_, violating, plan) => {
+  const work = workUntil(violating, plan === plans.guided)
+  const alone = run(plan, work)
+  expect(alone).toHaveLength(violating === undefined ? newSearchContext(plan).schedule.length : violating + 1)
+  expect(run(plan, work, 1, 1, unreliablePool(work))).toEqual(alone)
+  expect([1, 2, 3].flatMap((index) => run(plan, work, index, 3)).slice(0, alone.length)).toEqual(alone)
+})
 
 test("a frequent bug is soon fixed, and a rare one can be hit to the end", () => {
-  const fixedBugs = [...runJobs(workUntil(), createJobList(plan), never)].map(({ tally }) =>
-    Object.keys(tally.clusters).join(),
-  )
-  expect([5, 6, 203, 204].map((number) => fixedBugs[number])).toEqual(["", "often", "often", "often,seldom"])
+  const fixed = run(unguided).map((job) => job.fixedBugs.join())
+  expect([5, 8, jobsInRound].map((number) => fixed[number])).toEqual(["", "often", ""])
+  expect(new Set(fixed.slice(200, 220))).toEqual(new Set(["often", "often,seldom"]))
 })
 
-test("shards of a search without an end take turns", () => {
-  const numbers = (index: number) => {
-    const list = createJobList({ ...plan, isEndless: true }, { index, count: 3 })
-    return Array.from({ length: 70 }, (_, position) => list.numberAt(position)).filter(list.isOwn)
-  }
-  const all = [1, 2, 3].flatMap(numbers).toSorted((a, b) => a - b)
-  expect(all.slice(0, 120)).toEqual(Array.from({ length: 120 }, (_, number) => number))
+test("shards of an endless search take rounds in turn", () => {
+  const numbers = run({ ...unguided, isEndless: true }, workUntil(4 * jobsInRound), 2, 3).map(({ number }) => number)
+  expect([numbers[0], ...numbers.slice(jobsInRound - 1)]).toEqual([jobsInRound, 2 * jobsInRound - 1, 4 * jobsInRound])
 })
+
+test.each(["single", "varied", "guided", "goals"] as const)(
+  "%s: the shares add up to 100, and the jobs make exactly the planned runs",
+  (mode) => {
+    expect(Object.values(strategies).reduce((sum, { shares }) => sum + (shares[mode] ?? 0), 0)).toBe(100)
+    for (const runs of [1, 12, 13, 1_130, 5_000]) {
+      const { length, slotAt } = newSchedule({ ...unguided, runs }, mode)
+      const slots = Array.from({ length }, (_, number) => slotAt(number)).filter(
+        (one) => !strategies[one.strategy].isExtra,
+      )
+      expect(slots.reduce((sum, slot) => sum + slot.runs, 0)).toBe(runs)
+    }
+  },
+)
 
 test("the sweep has each pair and each triple once, and begins with the pairs of the first kinds", () => {
   const all = listCombinations(6).map((ranks) => ranks.join(""))

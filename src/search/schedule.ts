@@ -1,67 +1,66 @@
-import type { DifferingRun } from "./compare-rules.ts"
-import type { JobOrder, JobResult } from "./job.ts"
-import { type JobList, openingJobs } from "./job-list.ts"
+// Turns the shares of the strategies into an order of jobs.
 
-/** Other threads that do jobs. The search never waits for them, and does a job itself if its result is late. */
-export interface JobPool {
-  /** Whether another thread can take a job now. The counts are of jobs. */
-  isFree(jobs: { readonly made: number; readonly left: number }): boolean
-  give(order: JobOrder): void
-  /** A result that has arrived. */
-  receive(): JobResult | undefined
+import type { Shard } from "../engine/index.ts"
+import type { SearchPlan } from "./plan.ts"
+import { type SearchMode, type StrategyName, strategies, strategyNames } from "./strategies.ts"
+
+/** Building a model takes as long as two runs. More runs in a job would leave time for fewer clusters. */
+const runsInJob = 12
+
+/** A default check fits one round, including its overtime. */
+export const jobsInRound = 500
+
+/** A job's place in the schedule. */
+export interface Slot {
+  readonly number: number
+  readonly strategy: StrategyName
+  /** How many earlier jobs have the same strategy. */
+  readonly turn: number
+  /** Its part of the plan's runs. */
+  readonly runs: number
 }
 
-/** Jobs that may begin beyond the first unfinished one. */
-const aheadMax = 512
-
-/** Does the jobs of a list up to the first violation of no known bug, and yields the results of its own ones in order. */
-export function* runJobs(
-  work: (order: JobOrder) => JobResult,
-  list: JobList,
-  shouldStop: () => boolean,
-  pool?: JobPool,
-): Iterable<JobResult> {
-  const done = new Map<number, JobResult>()
-  const firstHitIn = new Map<string, number>()
-  const kept: (readonly DifferingRun[])[] = []
-  let begun = 0
-  let made = 0
-  let lastNumber = Number.POSITIVE_INFINITY
-  const isWanted = (position: number): boolean => position < list.length && list.numberAt(position) <= lastNumber
-  const mayBegin = (): boolean => isWanted(begun) && begun < made + aheadMax && list.needs(list.numberAt(begun)) <= made
-
-  function orderAt(position: number): JobOrder {
-    const number = list.numberAt(position)
-    return { number, fixedBugs: list.fixedIn(number, firstHitIn), guidance: list.guidanceIn(number, kept) }
-  }
-
-  function note(result: JobResult): void {
-    const { number, tally } = result
-    if (number >= list.numberAt(made) && !done.has(number)) done.set(number, result)
-    if (tally.broken !== null) lastNumber = Math.min(lastNumber, number)
-  }
-
-  while (isWanted(made) && !shouldStop()) {
-    while (mayBegin() && pool?.isFree({ made, left: list.length - made })) {
-      pool.give(orderAt(begun))
-      begun += 1
-    }
-    if (mayBegin()) {
-      note(work(orderAt(begun)))
-      begun += 1
-    } else {
-      // Repeat the oldest unfinished job instead of waiting for its thread.
-      note(work(orderAt(made)))
-    }
-    for (let result = pool?.receive(); result !== undefined; result = pool?.receive()) note(result)
-    for (let result = done.get(list.numberAt(made)); result && isWanted(made); result = done.get(list.numberAt(made))) {
-      for (const id of Object.keys(result.tally.met)) if (!firstHitIn.has(id)) firstHitIn.set(id, result.number)
-      if (made < openingJobs) kept.push(result.kept ?? [])
-      done.delete(result.number)
-      made += 1
-      if (list.isOwn(result.number)) yield result
-    }
-  }
-  // The search was stopped. What the threads have finished beyond a gap still counts.
-  if (isWanted(made)) yield* [...done.values()].filter(({ number }) => list.isOwn(number))
+export interface Schedule {
+  /** The number of jobs that make the plan's runs. The schedule continues beyond them. */
+  readonly length: number
+  slotAt(number: number): Slot
 }
+
+/** The schedule repeats one cycle, in which each strategy has as many jobs as its share, evenly spaced. */
+export function newSchedule(plan: SearchPlan, mode: SearchMode): Schedule {
+  const names = plan.onlyStrategy === undefined ? strategyNames : [plan.onlyStrategy]
+  const cycle = names
+    .flatMap((strategy) => {
+      const { shares, isExtra } = strategies[strategy]
+      const share = shares[mode] ?? 0
+      // Even a short check has each type of runs, but no sweep.
+      const delay = isExtra ? 0.5 : 0
+      return Array.from({ length: share }, (_, turn) => ({ strategy, share, turn, time: (turn + delay) / share }))
+    })
+    .toSorted((a, b) => a.time - b.time)
+  const withRuns = cycle.flatMap(({ strategy }, position) => (strategies[strategy].isExtra ? [] : position))
+  const fullJobs = Math.ceil(plan.runs / runsInJob) - 1
+  const last = Math.floor(fullJobs / withRuns.length) * cycle.length + (withRuns[fullJobs % withRuns.length] ?? 0)
+  const length = plan.isEndless ? Number.POSITIVE_INFINITY : last + 1
+  return {
+    length,
+    slotAt(number) {
+      const { strategy, share, turn } = cycle[number % cycle.length] as (typeof cycle)[number]
+      const runs = number === length - 1 ? plan.runs - fullJobs * runsInJob : runsInJob
+      return { number, strategy, turn: Math.floor(number / cycle.length) * share + turn, runs }
+    },
+  }
+}
+
+/** The jobs from `from` up to `to`, which is not included. After each round, it leaves `skippedJobs` to other shards. */
+export interface JobRange {
+  readonly from: number
+  readonly to: number
+  readonly skippedJobs?: number
+}
+
+/** The jobs of a shard. An endless search cannot be cut into parts, so its shards take rounds in turn. */
+export const selectJobs = ({ length }: Schedule, { index, count }: Shard = { index: 1, count: 1 }): JobRange =>
+  Number.isFinite(length)
+    ? { from: Math.floor((length * (index - 1)) / count), to: Math.floor((length * index) / count) }
+    : { from: (index - 1) * jobsInRound, to: length, skippedJobs: (count - 1) * jobsInRound }

@@ -1,143 +1,126 @@
-import { checkOptions } from "../engine/check-options.ts"
-import type { Property, Shard, Violation, Watch } from "../engine/index.ts"
-import { withOwnNames } from "../formats/spec/property-names.ts"
-import type { Scenario } from "../formats/spec/scenario.ts"
-import { invariant } from "../support/errors.ts"
-import { reportChangedRules } from "./changed-rules.ts"
-import { newClusterBuilder } from "./clusters/build.ts"
-import { ResultCollector } from "./collect.ts"
-import { newSweep } from "./exhaustive/sweep.ts"
-import { type JobResult, newWorker } from "./job.ts"
-import { createJobList } from "./job-list.ts"
-import type { BlameContext } from "./known-bugs/blame.ts"
-import type { SearchPlan } from "./plan.ts"
-import {
-  buildCounterexample,
-  collectProperties,
-  reportKnownBugHit,
-  reportRandomRuns,
-  reportStoredTraces,
-  type SearchReport,
-} from "./report.ts"
-import { type JobPool, runJobs } from "./schedule.ts"
-import { shrinkFinding } from "./shrink/shrink.ts"
-import type { SearchTally } from "./tally.ts"
+// The search behind `check`. It tries many small clusters of one scenario, and shrinks the first violation that is no known bug.
+//
+// A search is a sequence of numbered jobs. The schedule gives each job a strategy, in the shares of the table in `strategies.ts`. Most jobs make
+// a dozen random runs. If the user has changed a rule, the runs also report their coverage: which kinds of input that rule saw, and where it
+// decided differently from the original. `corpus.ts` keeps the runs with rare coverage, and later jobs continue from their saved states.
+//
+// Invariants:
+// 1. The result of a job depends only on the plan and on its `Job`, which is plain data. So any thread can do it, or do it again.
+// 2. A `Job` depends only on the plan, and on the results of a fixed set of earlier jobs of its round, which is a block of some hundred jobs.
+//    `dispatch.ts` creates each job once, in order, after the round has learned exactly those results. So threads and shards change no result.
+// 3. Results are counted in the order of their jobs, up to the first violation. Only a search that is stopped counts results beyond a gap.
+// 4. Every run stays within the scenario's limits, and every violation is replayed from the initial state before it is reported.
+// 5. Coverage only chooses runs. It never excuses a violation.
 
-/** Options of `search`. `runs`, `seed` and `depth` default to the values under `run` in the scenario. */
-export interface SearchOptions extends Partial<Watch> {
-  readonly runs?: number | undefined
-  readonly seed?: number | undefined
-  readonly depth?: number | undefined
-  /** Your own properties, checked in addition to the scenario's. */
-  readonly properties?: readonly Property<never>[]
-  /** Continues after `runs`, with more runs and a deeper sweep, until `shouldStop` returns true. */
-  readonly isEndless?: boolean
-}
+import { isNotice, type Shard, type Watch } from "../engine/index.ts"
+import { newDistinctStates } from "../engine/random/distinct-states.ts"
+import { isGuided, listRareRules } from "./changed-rules.ts"
+import { newSearchContext, type SearchContext } from "./context.ts"
+import { Corpus } from "./corpus.ts"
+import { type JobPool, newDispatcher, type Round } from "./dispatch.ts"
+import { type Job, type JobResult, runJob } from "./job.ts"
+import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
+import { reportSearch, type SearchResult, statesSeenMax } from "./report.ts"
+import { newSchedule, selectJobs } from "./schedule.ts"
+import { shrinkFinding } from "./shrink/shrink.ts"
+import { strategies } from "./strategies.ts"
+import { addTallies, emptyTally, type NumberedFinding } from "./tally.ts"
 
 /** What only the command line needs. */
 export interface SearchSharing {
-  readonly crew?: JobPool | undefined
+  readonly pool?: JobPool | undefined
   readonly shard?: Shard | undefined
-  /** The results of all shards. They take the place of the jobs. */
+  /** For `merge`: the results of all shards, which take the place of the planned jobs. */
   readonly results?: Iterable<JobResult> | undefined
-  /** Receives the first violation before it is shrunk. */
-  readonly onViolation?: (property: string, tally: SearchTally) => void
-  /** Asked before that. Shrinking a stall can take minutes, which is wasted if the caller reports another violation. */
-  readonly isSuperseded?: ((violation: Violation) => boolean) | undefined
+  /** Receives the violation as soon as it is found. Shrinking a stall can take minutes, which is wasted if the caller reports another one. */
+  readonly shouldShrink?: (finding: NumberedFinding, runs: number) => boolean
 }
 
-/** A report, and what a shard hands to `merge`. */
-export interface MixedSearchResult {
-  readonly report: SearchReport
-  readonly properties: readonly Property<object>[]
-  readonly tally: SearchTally
-  readonly states: BigUint64Array | null
-}
+/** A goal may be unreachable, and a rule may never matter. So each of the two may extend the search to this multiple of the planned work. */
+const overtimeFactor = 3
 
-const usualRuns = 1_000
-
-export function createPlan(scenario: Scenario, options: Omit<SearchOptions, "properties">): SearchPlan {
-  const {
-    system,
-    config,
-    variations,
-    knownDefects,
-    unexcusedDefects = [],
-    allowedLosses,
-    tracesMaySet = [],
-    run,
-  } = scenario
-  const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
-  checkOptions({ runs, seed, depth })
-  const propertyNames = scenario.propertyNames && withOwnNames(scenario.propertyNames, system)
-  const insistsOnGoals = options.runs === undefined && !isEndless
-  // A user who asks for fewer runs than usual wants a quick answer.
-  const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []
-  return {
-    system,
-    config,
-    variations,
-    knownDefects,
-    unexcusedDefects,
-    allowedLosses,
-    propertyNames,
-    runs,
-    seed,
-    depth,
-    isEndless,
-    insistsOnGoals,
-    tracesMaySet,
-    withoutTraces,
-    chosenRules: scenario.chosen?.rules ?? [],
-  }
-}
-
-export function runSearchPlan(
-  plan: SearchPlan,
-  watch: Partial<Watch>,
-  { crew, shard, results, onViolation, isSuperseded }: SearchSharing = {},
-): MixedSearchResult {
+export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: SearchSharing = {}): SearchResult {
+  const { pool, shard, results, shouldShrink } = sharing
   let isStopped = false
-  const shouldStop = (): boolean => {
-    isStopped ||= watch.shouldStop?.() === true
-    return isStopped
+  const shouldStop = (): boolean => (isStopped ||= watch.shouldStop?.() === true)
+  const context = newSearchContext(plan, shouldStop)
+  const { schedule } = context
+  const states = newDistinctStates(statesSeenMax)
+  let tally = emptyTally
+
+  function count(result: JobResult): void {
+    tally = addTallies(tally, result.tally)
+    for (const hashes of result.states) states.addAll(hashes)
+    const { runs, steps, depth } = tally
+    watch.onProgress?.({ runs, steps, depth, distinct: states.count(), generated: runs + steps, frontier: 0 })
   }
-  const build = newClusterBuilder(plan)
-  const blameContext: BlameContext = { build, knownDefects: plan.knownDefects, shouldStop }
-  const own = build({ picks: [], fixedBugs: [] }, true)
-  invariant(own, "a scenario has a valid configuration")
-  const work = newWorker(plan, blameContext)
-  const collected = new ResultCollector(plan, watch)
-  collected.add(results ?? runJobs(work, createJobList(plan, shard), shouldStop, crew))
-  if (plan.insistsOnGoals && shard === undefined) collected.reachGoals(own, work, shouldStop)
-  const { tally, states } = collected
-  const reported = tally.broken !== null && isSuperseded?.(tally.broken.violation) ? null : tally.broken
-  if (reported !== null) onViolation?.(reported.violation.property, tally)
-  const shrunk = reported ? shrinkFinding(plan, blameContext, reported) : tally.broken
-  const cut = isStopped && shrunk?.violation.shortest !== true ? { shrinkingStopped: true } : {}
-  const counterexample =
-    shrunk && buildCounterexample(plan, build, { ...shrunk, violation: { ...shrunk.violation, ...cut } })
-  const properties = collectProperties(tally, own, build)
-  const knownDefects = plan.knownDefects.flatMap((bug) => {
-    const found = tally.met[bug.id]
-    return found === undefined ? [] : [reportKnownBugHit(plan, build, bug, found)]
-  })
-  const sweepOf = (of: "faults" | "quorum") =>
-    tally.boundedSearches.some((bounded) => bounded.of === of)
-      ? newSweep(plan, build, of).reportOn(tally.boundedSearches)
-      : null
-  const whole = tally.boundedSearches.find(({ of }) => of === "scenario")
-  const report = {
-    ...reportRandomRuns(plan, own, collected, { properties, isStopped, violation: counterexample?.violation }),
-    clusters: Object.keys(tally.clusters).length,
-    sweep: sweepOf("faults"),
-    quorumSweep: sweepOf("quorum"),
-    shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
-    changedRules: reportChangedRules(plan, build, tally, () => shard !== undefined || shouldStop()),
-    directedRuns: tally.directedRuns ?? 0,
-    storedTraces: reportStoredTraces(plan, tally),
-    knownDefects,
-    ...(counterexample && { counterexample }),
+
+  // First the planned jobs. `runJobs` ends at a violation. The merged shards of an endless search are in no order, so all of them count.
+  const runJobs = newDispatcher(context, newRound, pool)
+  for (const result of results ?? runJobs(selectJobs(schedule, shard))) {
+    count(result)
+    if (tally.finding !== null && !plan.isEndless) break
   }
-  return { report, properties, tally, states: shard === undefined ? null : states.hashes() }
+
+  // Then more of the same, while a changed rule has hardly made a difference.
+  const mayGoOn = (): boolean => plan.mayAddRuns && shard === undefined && tally.finding === null && !shouldStop()
+  const needsDifferences = (): boolean => mayGoOn() && listRareRules(plan, tally).length > 0
+  const overtimeEnd = overtimeFactor * schedule.length
+  if (needsDifferences())
+    for (const result of runJobs({ from: schedule.length, to: overtimeEnd })) {
+      count(result)
+      if (!needsDifferences()) break
+    }
+
+  // Then runs for the goals that are still missing.
+  const goals = context.ownCluster().properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
+  const needsGoals = (): boolean => mayGoOn() && goals.some(({ name }) => !tally.checked[name])
+  const runsMax = tally.runs + (overtimeFactor - 1) * plan.runs
+  const goalSchedule = newSchedule({ ...plan, isEndless: true }, "goals")
+  for (let number = overtimeEnd; needsGoals() && tally.runs < runsMax; number += 1)
+    count(runJob(context, { ...goalSchedule.slotAt(number), fixedBugs: listKnownBugs(plan), entries: [] }))
+
+  const { finding } = tally
+  const shrunk =
+    finding !== null && (shouldShrink?.(finding, tally.runs) ?? true) ? shrinkFinding(context, finding) : finding
+  return reportSearch(context, { tally, states, finding: shrunk, isStopped, isShard: shard !== undefined })
+}
+
+/** A job ignores the results of so many jobs right before it, because other threads may still be at them. */
+const feedbackLag = 3
+
+/**
+ * Without a corpus, only the first jobs of a round teach the others, and a job needs at most half of those before it.
+ * So any number of threads can work, and a shard repeats few jobs.
+ */
+const teachingJobs = 40
+
+/**
+ * Consecutive jobs that learn from each other: which known bugs are frequent, and which runs have rare coverage. Each round begins with
+ * nothing. That bounds the corpus, ends a run of bad luck, and lets threads and shards work on several rounds at once.
+ */
+export function newRound({ plan, schedule }: SearchContext, first: number): Round {
+  const corpus = new Corpus()
+  const hitBugs = new Set<string>()
+  return {
+    needsJobsBelow(number: number): number {
+      const position = number - first
+      if (isGuided(plan)) return number - Math.min(position, feedbackLag)
+      return first + (plan.knownDefects.length === 0 ? 0 : Math.min(teachingJobs, Math.floor(position / 2)))
+    },
+    learn({ tally, coverage = [] }: JobResult): void {
+      for (const id of Object.keys(tally.knownBugs)) hitBugs.add(id)
+      for (const run of coverage) corpus.add(run)
+    },
+    createJob(number: number): Job {
+      const slot = schedule.slotAt(number)
+      const chance = deriveChance(plan.seed, "round", number)
+      // Attributing a violation to a known bug costs dozens of runs, so a bug that was hit is fixed in the model. The others stay in, because a
+      // pass should name them. Late in a round, half of the jobs fix those too. Runs from traces and from the corpus choose their own fixes.
+      const fixesAll = number - first >= 2 * teachingJobs && chance.happens(0.5)
+      const fixedBugs = listKnownBugs(plan).filter((id) => fixesAll || hitBugs.has(id))
+      const entries = strategies[slot.strategy].drawEntries?.(corpus, chance) ?? []
+      return { ...slot, fixedBugs, entries }
+    },
+  }
 }

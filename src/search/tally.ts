@@ -1,5 +1,7 @@
-import type { Property, RunTally } from "../engine/index.ts"
+import type { Model, Property, RunTally } from "../engine/index.ts"
 import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
+
+type ByName<T> = Readonly<Record<string, T>>
 
 /** What some jobs of a search have done. Tallies add up, whichever thread or shard made them. */
 export interface SearchTally {
@@ -9,31 +11,31 @@ export interface SearchTally {
   readonly depth: number
   readonly healed: { readonly runs: number; readonly steps: number }
   /** How often each action ran. */
-  readonly taken: Readonly<Record<string, number>>
+  readonly taken: ByName<number>
   /** How often the runs spent each budget. */
-  readonly spent: Readonly<Record<string, number>>
+  readonly spent: ByName<number>
   /** By action that a run tried: in how many jobs it was possible. */
-  readonly possible: Readonly<Record<string, number>>
+  readonly possible: ByName<number>
   /** By property: the runs that checked it or, for a goal, reached it. */
-  readonly judged: Readonly<Record<string, number>>
+  readonly checked: ByName<number>
   /** By property: a cluster that has it. */
   readonly specByProperty: Readonly<Record<string, ClusterSpec>>
   /** By cluster, as the numbers of its alternatives: its runs. */
-  readonly clusters: Readonly<Record<string, number>>
+  readonly clusters: ByName<number>
   /** The searches of the sweep that were searched, by their numbers. */
   readonly boundedSearches: readonly BoundedSearchResult[]
   /** What was done with each stored trace. */
-  readonly traces?: Readonly<Record<string, "replayed" | "skipped">> | undefined
+  readonly traces: Readonly<Record<string, "replayed" | "skipped">>
   /** By changed rule that had an effect: the runs that showed it. */
-  readonly differingRuns?: Readonly<Record<string, number>>
-  /** The runs that continued from a difference. They are not among `runs`. */
-  readonly directedRuns?: number
+  readonly differingRuns: ByName<number>
+  /** The runs that only looked for new inputs of a changed rule. They are not among `runs`. */
+  readonly directedRuns: number
   /** The first finding of each known bug. */
-  readonly met: Readonly<Record<string, NumberedFinding>>
+  readonly knownBugs: Readonly<Record<string, NumberedFinding>>
   /** By property of the user: a known bug that has violated it. */
-  readonly ownViolations?: Readonly<Record<string, string>>
+  readonly ownViolations: Readonly<Record<string, string>>
   /** The first finding of no known bug. */
-  readonly broken: NumberedFinding | null
+  readonly finding: NumberedFinding | null
 }
 
 export interface BoundedSearchResult {
@@ -62,12 +64,16 @@ export const emptyTally: SearchTally = {
   taken: {},
   spent: {},
   possible: {},
-  judged: {},
+  checked: {},
   specByProperty: {},
   clusters: {},
   boundedSearches: [],
-  met: {},
-  broken: null,
+  traces: {},
+  differingRuns: {},
+  directedRuns: 0,
+  knownBugs: {},
+  ownViolations: {},
+  finding: null,
 }
 
 export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
@@ -79,18 +85,16 @@ export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
     taken: mergeRecords(a.taken, b.taken, plus),
     spent: mergeRecords(a.spent, b.spent, plus),
     possible: mergeRecords(a.possible, b.possible, plus),
-    judged: mergeRecords(a.judged, b.judged, plus),
+    checked: mergeRecords(a.checked, b.checked, plus),
     specByProperty: { ...b.specByProperty, ...a.specByProperty },
     clusters: mergeRecords(a.clusters, b.clusters, plus),
     boundedSearches: b.boundedSearches.length === 0 ? a.boundedSearches : [...a.boundedSearches, ...b.boundedSearches],
-    traces: b.traces === undefined ? a.traces : { ...a.traces, ...b.traces },
-    differingRuns: mergeRecords(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
-    directedRuns: (a.directedRuns ?? 0) + (b.directedRuns ?? 0),
-    met: mergeRecords(a.met, b.met, earlier),
-    ownViolations: mergeRecords(a.ownViolations ?? {}, b.ownViolations ?? {}, (x, y) =>
-      y.localeCompare(x, "en") < 0 ? y : x,
-    ),
-    broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
+    traces: { ...a.traces, ...b.traces },
+    differingRuns: mergeRecords(a.differingRuns, b.differingRuns, plus),
+    directedRuns: a.directedRuns + b.directedRuns,
+    knownBugs: mergeRecords(a.knownBugs, b.knownBugs, earlier),
+    ownViolations: mergeRecords(a.ownViolations, b.ownViolations, (x, y) => [x, y].sort()[0] as string),
+    finding: a.finding === null || b.finding === null ? (a.finding ?? b.finding) : earlier(a.finding, b.finding),
   }
 }
 
@@ -98,11 +102,8 @@ const plus = (a: number, b: number): number => a + b
 
 const earlier = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (b.job < a.job ? b : a)
 
-function mergeRecords<T>(
-  a: Readonly<Record<string, T>>,
-  b: Readonly<Record<string, T>>,
-  join: (a: T, b: T) => T,
-): Readonly<Record<string, T>> {
+function mergeRecords<T>(a: ByName<T>, b: ByName<T>, join: (a: T, b: T) => T): ByName<T> {
+  if (Object.keys(b).length === 0) return a
   const all = new Map(Object.entries(a))
   for (const [name, value] of Object.entries(b)) all.set(name, all.has(name) ? join(all.get(name) as T, value) : value)
   return Object.fromEntries(all)
@@ -126,13 +127,13 @@ export function tallyRuns({ model, properties }: BuiltCluster, spec: ClusterSpec
     taken,
     spent: sumSpentBudgets(model, taken),
     possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),
-    judged: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
+    checked: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
     specByProperty: Object.fromEntries(properties.map(({ name }) => [name, spec])),
   }
 }
 
 /** How often each budget was spent, given how often each action ran. */
-export function sumSpentBudgets({ actions }: BuiltCluster["model"], taken: SearchTally["taken"]): SearchTally["spent"] {
+export function sumSpentBudgets({ actions }: Model<object>, taken: ByName<number>): ByName<number> {
   const spent = new Map<string, number>()
   for (const { name, spends } of actions)
     if (spends !== undefined) spent.set(spends, (spent.get(spends) ?? 0) + (taken[name] ?? 0))

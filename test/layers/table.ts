@@ -49,11 +49,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/spec", "", "Scenarios, rules, bugs and profiles"],
   ["formats/trace", "formats/spec", "Traces, and their timelines"],
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
-  [
-    "search",
-    "engine formats support node fast-check pure-rand",
-    "The search of `check`: strategies, coverage, known bugs and shrinking",
-  ],
+  ["search", "engine formats support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
   ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],
   ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],

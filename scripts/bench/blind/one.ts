@@ -3,10 +3,17 @@ import { compileForRuns } from "../../../src/cli/process/compiler.ts"
 import { type Bug, readBugEntry } from "../../../src/formats/spec/bugs.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
-import { type BlindSearchResult, examineBug, examineChoice, examineOldRule, examineParts } from "./examine.ts"
+import {
+  type BlindSearchResult,
+  examineBug,
+  examineChoice,
+  examineOldRule,
+  examineParts,
+  examineRule,
+} from "./examine.ts"
 
 /**
- * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [parts|directed|undirected]`, or
+ * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [parts|directed|undirected|rule]`, or
  * `one.js RULE=VALUE SEED SCENARIO`.
  */
 const [id = "", seed, last = "", mode] = process.argv.slice(2)
@@ -28,8 +35,9 @@ if (mode === "parts") {
   const results = examineParts(bugOfId(), Number(seed), Number(last))
   for (const [part, result] of Object.entries(results)) tell(`${id}, ${part}`, result)
   process.stdout.write(JSON.stringify(results))
-} else if (mode === "directed" || mode === "undirected") {
-  const result = examineOldRule(bugOfId(), Number(seed), Number(last), mode)
+} else if (mode === "directed" || mode === "undirected" || mode === "rule") {
+  const result =
+    mode === "rule" ? examineRule(id, Number(seed)) : examineOldRule(bugOfId(), Number(seed), Number(last), mode)
   tell(`${id}, ${mode}`, result)
   process.stdout.write(JSON.stringify(result))
 } else {

@@ -11,10 +11,12 @@ import { readScenario } from "../../../src/formats/spec/scenario.ts"
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
 import { newClusterBuilder } from "../../../src/search/clusters/build.ts"
-import { newWorker } from "../../../src/search/job.ts"
-import { createJobList } from "../../../src/search/job-list.ts"
+import { newSearchContext } from "../../../src/search/context.ts"
+import { runJob } from "../../../src/search/job.ts"
 import { reproduceIn } from "../../../src/search/known-bugs/blame.ts"
-import { createPlan } from "../../../src/search/search.ts"
+import { createPlan } from "../../../src/search/plan.ts"
+import { newRound } from "../../../src/search/search.ts"
+import { emptyTally, type NumberedFinding } from "../../../src/search/tally.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
@@ -46,14 +48,21 @@ export function trialsOfCheck(name: string, seed: number): Trials {
     ...createPlan(readScenario(scenarioFile(name).path, systems), { seed }),
     withoutTraces: "all",
   } as const
-  const { length, fixedIn } = createJobList(plan)
-  let build = newClusterBuilder(plan)
-  const work = newWorker(plan, { build: (...all) => build(...all), knownDefects: plan.knownDefects, shouldStop })
+  const context = newSearchContext(plan)
+  const { schedule } = context
+
+  function fixedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[] {
+    const round = newRound(context, 0)
+    const hit = [...metIn].filter(([, job]) => job < round.needsJobsBelow(number))
+    const knownBugs = Object.fromEntries(hit.map(([id, job]) => [id, { job } as NumberedFinding]))
+    round.learn({ number, tally: { ...emptyTally, knownBugs }, states: [] })
+    return round.createJob(number).fixedBugs
+  }
 
   function run(number: number, fixedBugs: readonly string[]): TrialResult {
-    build = newClusterBuilder(plan)
-    const { tally, states } = work({ number, fixedBugs })
-    const { broken, boundedSearches, met, healed } = tally
+    const job = { ...schedule.slotAt(number), fixedBugs, entries: [] }
+    const { tally, states } = runJob({ ...context, build: newClusterBuilder(plan) }, job)
+    const { finding: broken, boundedSearches, knownBugs: met, healed } = tally
     return {
       digest: `${digestOf(states)} ${healed.steps} ${boundedSearches[0]?.states}`,
       met: Object.keys(met),
@@ -66,7 +75,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
             },
     }
   }
-  return { length, fixedIn, run }
+  return { length: schedule.length, fixedIn, run }
 }
 
 /** Each stored trace has a scenario that was tuned for one rule. A trial follows the trace with the right rules, and makes some runs. */
@@ -99,9 +108,7 @@ export function trialsOfTraces(): Trials {
     const properties = () => propertiesByName(system, config).filter(({ kind }) => kind !== "sometimes")
     const runs = sampleRuns(model, system.properties(config), {
       seed: 1,
-      from: 0,
-      to: 8,
-      strategy: "events",
+      runs: 8,
       shouldStop,
     })
     const violation = retrace(model, properties(), { property: data.property, steps: data.steps }) ?? runs.violation

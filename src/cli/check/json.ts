@@ -58,6 +58,7 @@ export function checkToJson(
     storedTraces: searched?.report.storedTraces ?? null,
     module: moduleToJson(checked),
     changedRules: searched?.report.changedRules ?? [],
+    rareRules: searched?.report.rareRules ?? [],
     directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
     newLosses: checked.newLosses,

@@ -10,7 +10,7 @@ export function describeChanges(checked: CheckResult): readonly string[] {
   const directed = checked.searched?.report.directedRuns ?? 0
   return [
     ...describeChangedRules(checked),
-    ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} continued from such differences`]),
+    ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} looked for new differences`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
     ...(leftOut.length === 0
@@ -73,10 +73,18 @@ export function describeInconclusive(checked: CheckResult): string | undefined {
   if (idleRules.length > 0) return describeIdleRules(checked)
   if (unreadProperties.length > 0)
     return `Undecided: no run could check ${formatList(unreadProperties)}, because none had a cluster with elections. Make more --runs, or set kraft.grain.`
-  if (newLosses.length === 0) return undefined
+  if (newLosses.length === 0) return describeRareRules(checked)
   const original =
     stopped === undefined ? "the original rules never do" : "the search of the original rules was stopped before it did"
   return `Undecided, and nothing is proved: the changed rules reach ${formatList(newLosses)}, and ${original} in this scenario. So that outcome is not by design. --goal ${newLosses[0]} shows how it happens.`
+}
+
+function describeRareRules({ searched }: CheckResult): string | undefined {
+  const rules = searched?.report.rareRules
+  return (
+    rules &&
+    `Undecided: nothing was violated, but ${formatList(rules)} made a difference in too few runs, so mostly the original behaviour was checked. Search longer with --budget 5m or more --runs, or write a small scenario with the faults that the rule needs, and check it with --engine exhaustive.`
+  )
 }
 
 /** Why a check whose replaced rules changed nothing is undecided. */

@@ -1,9 +1,10 @@
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
-import { listFixSettings, newClusterBuilder } from "../../search/clusters/build.ts"
+import { listFixSettings } from "../../search/clusters/build.ts"
+import { newSearchContext } from "../../search/context.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
+import { createPlan } from "../../search/plan.ts"
 import { type MetDefect, reportKnownBugHit } from "../../search/report.ts"
-import { createPlan } from "../../search/search.ts"
 import { selectProperties } from "./chosen-properties.ts"
 import { isNone } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
@@ -22,7 +23,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     return runEngine(scenario, context)
 
   function runWith(fixedBugs: readonly string[], options = {}, properties = request.properties): EngineResult {
-    const fixes = listFixSettings(scenario, { picks: [], fixedBugs })
+    const fixes = listFixSettings(knownDefects, fixedBugs)
     const fixed = withConfig(scenario, applyOverrides(system, config, fixes))
     const outcome = runEngine(fixed, { ...context, request: { ...request, properties } }, options)
     return { ...outcome, changed: fixes.map(({ text }) => text) }
@@ -33,8 +34,8 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     return runWith(knownDefects.map(({ id }) => id))
   const checked = selectProperties(scenario, request.properties)
   const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
-  const plan = { ...createPlan(scenario, {}), propertyNames: ["all", ...named] }
-  const blameContext = { build: newClusterBuilder(plan), knownDefects, shouldStop: watch.shouldStop }
+  const plan = createPlan(scenario, { propertyNames: ["all", ...named] })
+  const search = newSearchContext(plan, watch.shouldStop)
   const met: MetDefect[] = []
   for (;;) {
     const fixedBugs = met.map(({ id }) => id)
@@ -42,10 +43,10 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     const violations = violationsOf(outcome.report).filter(({ property }) =>
       checked.some(({ name }) => name === property),
     )
-    const blamed = violations.map((violation) => blame(blameContext, { spec: { picks: [], fixedBugs }, violation }))
+    const blamed = violations.map((violation) => blame(search, { spec: { picks: [], fixedBugs }, violation }))
     const more = knownDefects.flatMap((one) => {
       const found = blamed.find(({ knownBug }) => knownBug === one.id)
-      return found === undefined ? [] : [reportKnownBugHit(plan, blameContext.build, one, found)]
+      return found === undefined ? [] : [reportKnownBugHit(search, one, found)]
     })
     met.push(...more)
     if (more.length > 0) continue
@@ -59,7 +60,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
       const unfixed = runWith([], noShrinking, [name])
       const { violation } = unfixed.report
       if (violation === undefined) continue
-      const { knownBug } = blame(blameContext, { spec: { picks: [], fixedBugs: [] }, violation })
+      const { knownBug } = blame(search, { spec: { picks: [], fixedBugs: [] }, violation })
       if (knownBug === undefined) return { ...unfixed, met }
       ownViolations[name] = knownBug
     }

@@ -59,10 +59,11 @@ export function check(
     : decideVerdict(report, stopped, request)
   const isInconclusive = [idleRules, newLosses, unreadProperties].some((names) => names.length > 0)
   const verdict = isInconclusive && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
-  const isPass = isWhole && verdict !== "undecided"
+  const hasRareRules = outcome.searched?.report.rareRules !== undefined
+  const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasRareRules))
   return {
     ...outcome,
-    unused: isPass && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
+    unused: namesUnused && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
     ownViolations: findOwnKnownViolations(outcome, own),
     // After a violation, other threads may have made runs that do not count.
     contradicted:
@@ -72,7 +73,7 @@ export function check(
     unreadProperties,
     stalled,
     settings,
-    report: stopped === "interrupted" || stopped === "memory" ? withOpenProperties(report) : report,
+    report: stopped === "interrupted" || stopped === "memory" || hasRareRules ? withOpenProperties(report) : report,
     verdict,
     isGoalSearch,
     stopped,
@@ -106,7 +107,7 @@ function runSafetyFirst(scenario: Scenario, context: CheckContext): EngineResult
   return violation !== undefined && isSuperseded(violation) ? (safety ?? outcome) : outcome
 }
 
-/** Random runs that were stopped from outside have not passed any property. */
+/** Random runs that were stopped from outside, or that hardly used a changed rule, have not passed any property. */
 const withOpenProperties = (report: Report): Report => ({
   ...report,
   properties: report.properties.map((one) => (one.verdict === "passed" ? { ...one, verdict: "undecided" } : one)),

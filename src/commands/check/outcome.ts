@@ -1,8 +1,7 @@
 import type { KnownStates, Property, Report, RunTally, Verdict, Violation } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { JobResult } from "../../search/job.ts"
-import type { MetDefect, UnusedCheckInput } from "../../search/report.ts"
-import type { MixedSearchResult } from "../../search/search.ts"
+import type { MetDefect, SearchResult, UnusedCheckInput } from "../../search/report.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 import type { CheckpointStatus } from "./saved-search.ts"
@@ -34,7 +33,7 @@ export interface EngineResult {
   /** By property of the user: a known bug that violates it. */
   readonly ownViolations?: Readonly<Record<string, string>>
   /** Set by the strategy `mixed`. */
-  readonly searched?: MixedSearchResult
+  readonly searched?: SearchResult
   /** The states of a saved search that random runs are compared with. */
   readonly known?: KnownStates | undefined
   readonly checkpoint?: CheckpointStatus | undefined

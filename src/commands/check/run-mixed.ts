@@ -1,6 +1,7 @@
 import { computeShardRange } from "../../engine/random/tally.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
-import { createPlan, runSearchPlan } from "../../search/search.ts"
+import { createPlan } from "../../search/plan.ts"
+import { runSearch } from "../../search/search.ts"
 import { formatCount } from "../../support/text.ts"
 import { resolvePropertyNames } from "./chosen-properties.ts"
 import { negateGoal } from "./goal.ts"
@@ -8,45 +9,38 @@ import { isNone } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { newJobPool } from "./threads/run-pool.ts"
 
-/** The runs that look for a violation of safety after a stall. They cover each cluster size and all stored traces, and can be slow in a livelock. */
-const safetyRunsMax = 240
-
 /** The strategy `mixed`: random runs in random clusters, and sweeps of a few faults. */
 export function runMixed(
   scenario: Scenario,
   { host, settings, request, watch, shards, isSuperseded }: CheckContext,
 ): EngineResult {
-  const { goal, shard, properties: names, isEndless } = request
+  const { goal, shard, properties: names, isEndless, isSafetyOnly = false } = request
   if (goal !== undefined) negateGoal(scenario, goal)
-  const whole = createPlan(scenario, { ...request.run, seed: settings.seed, isEndless })
-  const plan = {
-    ...whole,
-    ...(names !== undefined && { propertyNames: isNone(names) ? [] : resolvePropertyNames(scenario, names) }),
-    ...(request.isSafetyOnly && {
-      isSafetyOnly: true,
-      insistsOnGoals: false,
-      runs: Math.min(whole.runs, safetyRunsMax),
-    }),
-    ...(goal !== undefined && { goal, knownDefects: [] }),
-  }
+  const propertyNames = names === undefined ? null : isNone(names) ? [] : resolvePropertyNames(scenario, names)
+  const plan = createPlan(scenario, {
+    ...request.run,
+    seed: settings.seed,
+    isEndless,
+    isSafetyOnly,
+    goal,
+    propertyNames,
+  })
   if (shard !== undefined) computeShardRange(shard, plan.runs)
   host.prepareRuns?.()
-  const crew = newJobPool(host, request, plan)
+  const pool = newJobPool(host, request, plan)
   let threads: number | undefined
-  const searched = runSearchPlan(plan, watch, {
-    crew,
+  const searched = runSearch(plan, watch, {
+    pool,
     shard,
     results: shards?.results,
-    isSuperseded(violation) {
+    shouldShrink({ violation, trace }, runs) {
       // The caller may need the other threads.
-      threads ??= crew?.close()
-      return isSuperseded?.(violation) === true
-    },
-    onViolation(property, { runs, broken }) {
+      threads = pool?.close()
+      if (isSuperseded?.(violation)) return false
       watch.end()
-      const how =
-        broken?.trace === undefined ? `after ${formatCount(runs, "run")}` : `by the stored trace ${broken.trace}`
-      host.err(`… ${property} is ${goal === undefined ? "violated" : "reached"} ${how}. Shrinking the trace`)
+      const how = trace === undefined ? `after ${formatCount(runs, "run")}` : `by the stored trace ${trace}`
+      host.err(`… ${violation.property} is ${goal === undefined ? "violated" : "reached"} ${how}. Shrinking the trace`)
+      return true
     },
   })
   const { report, properties } = searched
@@ -59,6 +53,6 @@ export function runMixed(
     report,
     searched,
     ...(goal === undefined && { met }),
-    workers: threads ?? crew?.close() ?? 1,
+    workers: threads ?? pool?.close() ?? 1,
   }
 }

@@ -8,7 +8,7 @@ import type { Override } from "../../formats/spec/overrides.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
 import type { JobResult } from "../../search/job.ts"
-import type { MixedSearchResult } from "../../search/search.ts"
+import type { SearchResult } from "../../search/report.ts"
 import type { SearchTally } from "../../search/tally.ts"
 import { invariant } from "../../support/errors.ts"
 import type { CheckOptions } from "./options.ts"
@@ -146,8 +146,8 @@ export function encodeShard(
   return { ...content, checksum: hashData(content) }
 }
 
-function encodeSearchTally({ tally, states }: MixedSearchResult) {
-  const violation = tally.broken?.violation
+function encodeSearchTally({ tally, states }: SearchResult) {
+  const violation = tally.finding?.violation
   const broken = violation === undefined ? null : { property: violation.property, steps: violation.length }
   return { steps: tally.steps, states, broken, search: JSON.parse(JSON.stringify(tally)) as SearchTally }
 }

@@ -2,13 +2,13 @@ import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import { createTrace } from "../../formats/trace/violation.ts"
-import { newClusterBuilder, type SearchFinding } from "../../search/clusters/build.ts"
+import type { SearchFinding } from "../../search/clusters/build.ts"
+import { newSearchContext } from "../../search/context.ts"
 import { withoutNeedlessSteps } from "../../search/known-bugs/blame.ts"
-import type { SearchPlan } from "../../search/plan.ts"
+import { createPlan } from "../../search/plan.ts"
 import { buildCounterexample } from "../../search/report.ts"
-import { shortLength, shrinkByEvents } from "../../search/shrink/events.ts"
 import { shrinkSteps, withOwnBudgets } from "../../search/shrink/shrink.ts"
-import { withPromptMessages } from "../../search/shrink/timing.ts"
+import { shortLength, shrinkByEvents, withPromptMessages } from "../../search/shrink/timing.ts"
 import { QuorateError } from "../../support/errors.ts"
 
 /** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
@@ -28,29 +28,14 @@ export function shrinkTrace(
       "USAGE",
       `--shrink: expected a counterexample, but ${file} violates no property. Replay it without --shrink to see what it does`,
     )
-  const plan: SearchPlan = {
-    system,
-    config,
-    propertyNames: [property.name],
-    variations: [],
-    knownDefects: [],
-    allowedLosses: {},
-    seed: 1,
-    runs: 0,
-    depth: undefined,
-    isEndless: false,
-    insistsOnGoals: false,
-  }
-  const build = newClusterBuilder(plan)
-  const blameContext = { build, knownDefects: [], shouldStop }
+  const plan = createPlan({ system, config }, { propertyNames: [property.name] })
+  const context = newSearchContext(plan, shouldStop)
+  const { build } = context
   let best: SearchFinding = { spec: { picks: [], fixedBugs: [] }, violation: start }
   // Each round of events costs twice as much as the one before, so single steps get their turn in between.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
-    const fewer = withOwnBudgets(
-      build,
-      withoutNeedlessSteps(blameContext, shrinkByEvents(plan, blameContext, best, rounds)),
-    )
-    best = shrinkSteps(blameContext, withPromptMessages(plan, build, fewer))
+    const fewer = withOwnBudgets(build, withoutNeedlessSteps(context, shrinkByEvents(context, best, rounds)))
+    best = shrinkSteps(context, withPromptMessages(plan, build, fewer))
     const { length, shortest } = best.violation
     if (shortest === true || length <= shortLength) break
   }
@@ -59,6 +44,6 @@ export function shrinkTrace(
     shrunkFrom: steps.length,
     shrinkingStopped: best.violation.shortest !== true && shouldStop(),
   }
-  const origin = { ...buildCounterexample(plan, build, best), system, file: data.scenario }
+  const origin = { ...buildCounterexample(context, best), system, file: data.scenario }
   return { data: createTrace({ by: data.found?.by ?? "hand" }, origin, violation), violation }
 }

@@ -1,6 +1,11 @@
-import { findIdleChoices } from "../../search/idle-rules.ts"
+import { sameData } from "../../engine/data.ts"
+import { exhaustive, type Model, sampleRuns } from "../../engine/index.ts"
+import type { ChangedRule } from "../../formats/spec/chosen.ts"
+import type { Scenario } from "../../formats/spec/scenario.ts"
+import { undoChoice } from "../../search/changed-rules.ts"
+import { newClusterBuilder } from "../../search/clusters/build.ts"
+import { createPlan } from "../../search/plan.ts"
 import type { UnusedCheckInput } from "../../search/report.ts"
-import { createPlan } from "../../search/search.ts"
 import { sumSpentBudgets } from "../../search/tally.ts"
 import type { EngineResult } from "./outcome.ts"
 
@@ -24,12 +29,41 @@ export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean
     return { rules: idle.map(({ rule }) => rule), comparedRuns: idle.length === 0 ? 0 : runs, budgets: unspent }
   }
   const runs = Math.max(1, Math.min(limits.runs, report.engine === "random" ? report.runs : distinct))
-  const seed = report.engine === "random" ? report.seed : undefined
-  const plan = createPlan({ ...scenario, variations: [] }, { runs, seed })
-  const idle = findIdleChoices(plan, rules, hasVisitedAll(outcome) && distinct <= limits.states, shouldStop)
+  const seed = report.engine === "random" ? report.seed : 1
+  const repeatsSearch = hasVisitedAll(outcome) && distinct <= limits.states
+  const idle = findIdleChoices(scenario, [
+    ...(["events", "races", "swarm"] as const).map((strategy, index, all) => (model: Model<object>) => {
+      const { tally } = sampleRuns(model, [], {
+        strategy,
+        seed,
+        runs: Math.floor((runs + index) / all.length),
+        shouldStop,
+      })
+      return [tally.taken, tally.states?.length]
+    }),
+    (model) => repeatsSearch && exhaustive(model, [], { shouldStop }).states,
+  ]).filter(() => !shouldStop())
   return {
     rules: idle.map(({ id, value }) => `${id}=${value}`),
     comparedRuns: idle.length === 0 ? 0 : runs,
     budgets: unspent,
   }
+}
+
+/**
+ * The rule choices with which each measurement gives the same result as with their usual value. The contents of states are not compared,
+ * since a rule may add a field to a message that then decides nothing.
+ */
+function findIdleChoices(
+  scenario: Scenario,
+  measurements: readonly ((model: Model<object>) => unknown)[],
+): readonly ChangedRule[] {
+  const build = newClusterBuilder(createPlan(scenario))
+  const spec = { picks: [], fixedBugs: [] }
+  return (scenario.chosen?.rules ?? []).filter((rule) => {
+    const [changed, original] = [build(spec), build(undoChoice(spec, rule))]
+    return (
+      changed && original && measurements.every((measure) => sameData(measure(changed.model), measure(original.model)))
+    )
+  })
 }

@@ -1,3 +1,5 @@
+import fc from "fast-check"
+import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
 import { drawSalt, mixHash } from "./by-name.ts"
 import type { RandomSource } from "./picker.ts"
 
@@ -13,11 +15,25 @@ export interface Chance {
   /** True with this probability. */
   happens(probability: number): boolean
   pick<T>(items: readonly T[]): T
+  /** One item, with a probability in proportion to its weight. */
+  weighted<T>(items: readonly T[], weightOf: (item: T) => number): T
   /** Each item with this probability. */
   some<T extends Hashed>(items: readonly T[], probability: number): T[]
   /** The items in a random order. Each next item is drawn from the remaining ones by weight. */
   shuffled<T extends Hashed>(items: readonly T[], weightOf?: (item: T) => number): T[]
 }
+
+/** The index of the weight in which this fraction of their sum lies. */
+export function findByWeight(weights: readonly number[], fraction: number): number {
+  let left = fraction * weights.reduce((sum, weight) => sum + weight, 0)
+  for (const [index, weight] of weights.entries()) {
+    left -= weight
+    if (left < 0) return index
+  }
+  return 0
+}
+
+export const newSeededRandom = (seed: number): RandomSource => new fc.Random(xorshift128plus(seed))
 
 export function newChance(random: RandomSource): Chance {
   const below = (count: number): number => random.nextInt(0, count - 1)
@@ -26,6 +42,8 @@ export function newChance(random: RandomSource): Chance {
     below,
     happens: (probability) => probability > 0 && fraction(drawSalt(random)) < probability,
     pick: <T>(items: readonly T[]) => items[below(items.length)] as T,
+    weighted: (items, weightOf) =>
+      items[findByWeight(items.map(weightOf), fraction(drawSalt(random)))] as (typeof items)[number],
     some(items, probability) {
       const salt = drawSalt(random)
       return items.filter(({ hash }) => fraction(salt, hash) < probability)

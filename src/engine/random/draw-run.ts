@@ -1,3 +1,4 @@
+import { invariant } from "../../support/errors.ts"
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import type { EnabledStep, Step } from "../model.ts"
 import type { ViolatedProperty } from "../property-checker.ts"
@@ -5,14 +6,14 @@ import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { hasEvents, type Strategy } from "../strategies.ts"
 import { createViolation } from "../violation.ts"
-import { enabledSteps } from "../walk.ts"
+import { enabledSteps, type RunPath } from "../walk.ts"
 import type { WalkChooser } from "./choose-walk.ts"
 import { type CheckedModel, confirmRun } from "./confirm-run.ts"
 import type { RunFocus } from "./event-kinds.ts"
 import { generateEventRun } from "./events.ts"
 import { healWalk } from "./heal-walk.ts"
-import type { RunPath } from "./path.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
+import { PlainWalk } from "./plain-walk.ts"
 import { generateRaceRun } from "./races.ts"
 import { newPicker } from "./strategy.ts"
 import type { ModelWalk } from "./walk.ts"
@@ -56,7 +57,7 @@ export interface RunObserver<S extends object> {
 /**
  * Makes a random run, and checks each step. One run in `healEvery` is healed at its end, and then `afterHealing` is checked.
  * Such a run has a random length, because later steps often repair by chance what could not have healed on its own.
- * The steps of healing are checked like all others. An empty `path` is filled with the run and its full healing.
+ * The steps of healing are checked like all others. With a `path`, the run begins in its last state, and adds its steps and its full healing.
  */
 export function generateRun<S extends object>(
   context: RandomRunContext<S>,
@@ -71,14 +72,17 @@ export function generateRun<S extends object>(
   const pick = createPicker(context, walk, random, observer.onTried)
   const heals = checker.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
   const length = heals && !hasEvents(strategy) ? random.nextInt(0, depth - 1) : depth - 1
-  const steps: EnabledStep<S>[] = []
+  const steps = [...(path?.steps ?? [])]
   const record = (step: number): void => {
     path?.steps.push(walk.stepOf(step))
     path?.states.push(walk.state())
   }
-  path?.states.push(walk.state())
+  if (steps.length > 0) {
+    invariant(walk instanceof PlainWalk, "only a plain walk continues a path")
+    walk.jumpTo(path?.states.at(-1) as S)
+  }
   observer.onRun(walk)
-  if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: true }) }
+  if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: steps.length === 0 || null }) }
   while (steps.length < length) {
     if (checker.deadlock !== undefined && isStuck(walk)) {
       const broken = findDeadlock(context, steps)

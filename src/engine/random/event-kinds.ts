@@ -32,15 +32,12 @@ export interface RunFocus {
   readonly part?: readonly string[]
   /** Steps that lead to a rare state. Runs of `events` begin with some of them, and put other events between them. */
   readonly opening?: readonly Step[]
-  /** Steps that lead to a state worth searching from. Runs of `events` and `races` take all of them first. */
-  readonly prefix?: readonly Step[]
+  /** Set if the run begins in a saved state, which has spent some budgets already. It then takes all of `opening`, after a few events. */
+  readonly isContinuation?: true
 }
 
 /** A budget beyond this says "as often as you like", and not "more often than the others". */
 const weightMax = 6
-
-/** The weight of a kind of event with this budget. */
-export const weightOfBudget = (budget: number): number => Math.min(budget, weightMax)
 
 /** A run picks an exponent for the weights, and a number of kinds. Exponent 0 makes all kinds equal, and 5 selects the heaviest. */
 const ranges = {
@@ -70,7 +67,7 @@ export function classifyActions<S>(actions: readonly Action<S>[], walk: ModelWal
     name: budget,
     actions: numbers,
     hash: hashName(budget),
-    weight: weightOfBudget(budgetLeft(walk.state(), budget) || 1),
+    weight: Math.min(budgetLeft(walk.state(), budget) || 1, weightMax),
     isReady: numbers.some((number) => walk.many(number) > 0),
   }))
   const [load] = kinds

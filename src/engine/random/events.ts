@@ -27,6 +27,8 @@ const ranges = {
   eventCount: [2, 3, 4, 6, 8, 10, 12, 16],
   /** Fewer, because the given steps have spent some budgets already. */
   eventCountAfterPrefix: [1, 2, 3, 4, 6, 8],
+  splicedEvents: [1, 1, 2, 3],
+  consequences: [0, 1, 2, 4, 8, 12],
   /** The probabilities that an action skips its turn, that the protocol gets no time to settle, and that a request precedes an event. */
   skipTurn: [0, 0.3, 0.6],
   skipSettling: [0, 0.15, 0.4],
@@ -38,8 +40,7 @@ const probabilities = {
   endUnsettled: 0.3,
   endUnrepaired: 0.4,
   wholeOpening: 0.4,
-  requestInPrefix: 0.3,
-  settleInPrefix: 0.3,
+  splicedRequest: 0.35,
   transientFault: 0.15,
 } as const
 
@@ -71,16 +72,15 @@ class EventRun<S extends object> {
     this.#delays = new StepDelays(roles.protocol, chance)
   }
 
-  *steps({ opening, prefix }: RunFocus): StepGenerator {
+  *steps({ opening, isContinuation }: RunFocus): StepGenerator {
     const chance = this.#chance
     const skipSettling = chance.pick(ranges.skipSettling)
     const load = chance.pick(ranges.request)
-    if (opening !== undefined) yield* this.#follow(opening)
-    if (prefix !== undefined) yield* this.#followPrefix(prefix)
+    if (opening !== undefined) yield* isContinuation ? this.#splice(opening) : this.#follow(opening)
     // A start that is not at rest is like the time after an event.
     this.#delays.afterEvent()
     if (chance.happens(0.5)) yield* this.#settle()
-    const eventCount = chance.pick(opening || prefix?.length ? ranges.eventCountAfterPrefix : ranges.eventCount)
+    const eventCount = chance.pick(opening || isContinuation ? ranges.eventCountAfterPrefix : ranges.eventCount)
     for (let left = eventCount; left > 0; left -= 1) {
       const request = this.#moves.load(load)
       if (request !== undefined) {
@@ -125,16 +125,22 @@ class EventRun<S extends object> {
     }
   }
 
-  /** Takes all the steps. Half of the runs add an event on the way, since the harm may need something to happen first. */
-  *#followPrefix(steps: readonly Step[]): StepGenerator {
-    const chance = this.#chance
-    if (chance.happens(0.5)) return yield* this.#moves.follow(steps)
-    const at = chance.below(steps.length + 1)
-    yield* this.#moves.follow(steps.slice(0, at))
-    const event = this.#moves.load(probabilities.requestInPrefix) ?? this.#drawOption()?.happen()
-    if (event !== undefined) yield event
-    if (chance.happens(probabilities.settleInPrefix)) yield* this.#settle()
-    yield* this.#moves.follow(steps.slice(at))
+  /** Inserts events before the given steps. Only some of their consequences run, so what was late stays late. */
+  *#splice(steps: readonly Step[]): StepGenerator {
+    const moves = this.#moves
+    for (let events = this.#chance.pick(ranges.splicedEvents); events > 0; events -= 1) {
+      const late = new Set(moves.pending())
+      let step = moves.load(probabilities.splicedRequest) ?? this.#drawOption()?.happen()
+      for (let left = this.#chance.pick(ranges.consequences); left >= 0 && step !== undefined; left -= 1) {
+        yield step
+        const caused = moves.pending().filter((one) => !late.has(one))
+        step = caused.length === 0 ? undefined : this.#chance.pick(caused)
+      }
+    }
+    for (const wanted of steps) {
+      const step = moves.stepLike(wanted)
+      if (step !== undefined) yield step
+    }
   }
 
   #drawOption(): NextEvent | undefined {

@@ -68,14 +68,6 @@ export class StepChooser<S extends object> {
     return steps.find((step) => sameData(this.walk.stepOf(step).choice, choice)) ?? steps[0]
   }
 
-  /** Takes steps like the given ones, as far as they are possible. */
-  *follow(steps: readonly Step[]): StepGenerator {
-    for (const wanted of steps) {
-      const step = this.stepLike(wanted)
-      if (step !== undefined) yield step
-    }
-  }
-
   /** Draws a step, and prefers one that disables one of `others`, such as a network partition that blocks a pending message. */
   stepAgainst(actions: readonly number[], others: readonly number[]): number {
     const { walk } = this

@@ -65,15 +65,16 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
   }
 
   begin(): void {
-    this.#jumpTo(this.#initial)
+    this.jumpTo(this.#initial)
   }
 
   mark(): () => void {
     const state = this.#state
-    return () => this.#jumpTo(state)
+    return () => this.jumpTo(state)
   }
 
-  #jumpTo(state: S): void {
+  /** Goes to a state that some run has reached. */
+  jumpTo(state: S): void {
     this.#state = state
     this.#tracked.moveTo(this.#state)
     this.#stepChecker.begin()

@@ -1,5 +1,4 @@
 import { isObject } from "../data.ts"
-import type { Step } from "../model.ts"
 import type { NamedAction } from "./by-name.ts"
 import type { Chance } from "./chance.ts"
 import { drawKinds, type EventKind } from "./event-kinds.ts"
@@ -11,7 +10,7 @@ import type { ModelWalk } from "./walk.ts"
  * some actions lag behind. So two candidates stand at once, and leaders are replaced several times before one of them commits.
  */
 export const generateRaceRun = <S extends object>(walk: ModelWalk<S>, start: EventRunStart<S>): StepGenerator =>
-  new RaceRun(new StepChooser(walk, start), start).steps(start.focus.prefix)
+  new RaceRun(new StepChooser(walk, start), start).steps(start.focus.isContinuation)
 
 /** What one run does more or less often than others. Most values are probabilities. */
 const drawTuning = ({ pick }: Chance) => ({
@@ -61,14 +60,13 @@ class RaceRun<S extends object> {
     this.#order = new RaceOrder(walk, chance)
   }
 
-  *steps(prefix: readonly Step[] = []): StepGenerator {
+  *steps(isContinuation = false): StepGenerator {
     const moves = this.#moves
     const protocol = this.#protocol
     const { chance } = moves
     const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#tuning
     const quick = chance.some(protocol, 1 - slowActions)
-    yield* moves.follow(prefix)
-    if (prefix.length === 0 || chance.happens(0.5)) yield* this.#run(protocol, 0, haste)
+    if (!isContinuation || chance.happens(0.5)) yield* this.#run(protocol, 0, haste)
     for (let left = events; left > 0; left -= 1) {
       const event = moves.load(load) ?? this.#event()
       if (event !== undefined) yield event

@@ -2,10 +2,9 @@ import * as fc from "fast-check"
 import type { EnabledStep } from "../model.ts"
 import { takeEnabledSteps } from "../walk.ts"
 import { checkRun } from "./check-run.ts"
-import { type CheckedModel, confirmRun } from "./confirm-run.ts"
 import { type GeneratedRun, generateRun, type Run, type RunObserver } from "./draw-run.ts"
 import type { RunSetup } from "./run-setup.ts"
-import { isShortest, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
+import { confirmShrunk, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { newTraceTester, type TraceTester } from "./trace-tester.ts"
 
 /** How far a violation has been shrunk. Each stage is one value that fast-check shrinks to, and so one number of its path. */
@@ -59,7 +58,9 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
     return new fc.Stream(
       this.#lazily(() => {
         const shrunk = shrink(this.#tester(property), steps)
-        return shrunk && shrunkValue(this.#setup, shrunk, stage === "drawn" ? "quick" : "thorough", shrunkFrom)
+        if (shrunk === null) return null
+        const violation = confirmShrunk(this.#setup, shrunk, stage === "quick", shrunkFrom)
+        return runValue({ steps: shrunk.trace.steps, violation }, stage === "drawn" ? "quick" : "thorough", shrunkFrom)
       }),
     )
   }
@@ -115,24 +116,6 @@ function runThoroughShrink<S extends object>(
 ): ShrunkTrace<S> | null {
   const known = tester.test(steps)
   return known && shrinkThoroughly(tester, known)
-}
-
-function shrunkValue<S extends object>(
-  judged: CheckedModel<S>,
-  { trace, searchedTo }: ShrunkTrace<S>,
-  stage: ShrinkStage,
-  shrunkFrom: number,
-): fc.Value<Run> {
-  const { steps, found } = trace
-  const { broken, healed } = found
-  const shortest = isShortest(trace, searchedTo) ? true : null
-  const known = {
-    shortest,
-    ...(stage === "thorough" && { searchedTo: Math.min(searchedTo, Math.max(0, steps.length - 1)) }),
-    shrunkFrom,
-    ...(healed && { healed }),
-  }
-  return runValue({ steps, violation: confirmRun(judged, steps, known, broken.property) }, stage, shrunkFrom)
 }
 
 function runValue<S>({ steps, violation }: GeneratedRun<S>, stage: ShrinkStage, shrunkFrom: number): fc.Value<Run> {

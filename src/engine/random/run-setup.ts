@@ -52,7 +52,7 @@ export const defaults = {
 } as const satisfies RunOptions
 
 /** Healing after a run takes longer than from the initial state, from which we estimate: more is broken by then. */
-const healEveryMin = 8
+export const healEveryMin = 8
 
 /** Checks the options and fills in their defaults. */
 export function newRunSetup<S extends object>(

@@ -1,30 +1,38 @@
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import type { RunRange, RunTally, Violation } from "../report.ts"
+import type { RunTally, Violation } from "../report.ts"
+import { hasEvents, type Strategy } from "../strategies.ts"
+import type { RunPath } from "../walk.ts"
+import { mixHash } from "./by-name.ts"
+import { newSeededRandom } from "./chance.ts"
 import { plainWalks, walkChooserOf } from "./choose-walk.ts"
 import { generateRun } from "./draw-run.ts"
 import type { RunFocus } from "./event-kinds.ts"
-import type { RunPath } from "./path.ts"
 import { retrace } from "./retrace.ts"
 import { newRunCounter } from "./run-counter.ts"
-import { newRunSeeds } from "./run-seeds.ts"
-import { newRunSetup, type RunOptions } from "./run-setup.ts"
+import { defaults, healEveryMin, newRunSetup } from "./run-setup.ts"
 
-export interface SampleOptions extends Pick<RunOptions, "strategy" | "depth">, RunRange {
+/** All that decides one run, besides the state in which it begins. */
+export interface RunRecipe {
+  readonly strategy: Strategy
+  readonly focus: RunFocus
   readonly seed: number
-  readonly shouldStop: () => boolean
-  /** Whether many more runs of this model will follow, so that it pays to remember what its code does. */
-  readonly isFrequent?: boolean
-  readonly focus?: RunFocus
-  /** Receives each run with its states. */
-  readonly onRun?: ((path: RunPath<object>) => void) | undefined
+  /** The most states in the run, counted from the initial state. */
+  readonly depth: number
 }
 
-/** Some runs up to the first violation, which is not shrunk. */
-export interface RunSample {
-  readonly tally: RunTally
-  readonly violation?: Violation
+/** Makes single runs of one model, and counts them. */
+export interface Sampler<S> {
+  /** Returns the violation of a run, which is not shrunk. With a path, the run begins in its last state and extends it. */
+  run(recipe: RunRecipe, path?: RunPath<S>): Violation | undefined
+  tally(): RunTally
+}
+
+interface SamplerOptions {
+  readonly shouldStop: () => boolean
+  /** Whether many more runs from the initial state will follow, so that it pays to remember what the model's code does. */
+  readonly isFrequent?: boolean
 }
 
 /** Added to one healing step per protocol choice, because some steps must run several times. */
@@ -37,25 +45,45 @@ export const estimateHealingSteps = <S extends object>(model: Model<S>): number 
     spareHealingSteps,
   )
 
-/** Makes a few random runs, for a search that tries many models. */
+/** For a search that tries many models, with a few runs in each. */
+export function newSampler<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  { shouldStop, isFrequent }: SamplerOptions,
+): Sampler<S> {
+  const options = { healEvery: 1, healingStepsMax: estimateHealingSteps(model) }
+  const setup = newRunSetup(model, properties, options, isFrequent ? walkChooserOf : plainWalks)
+  const counter = newRunCounter(model, properties, {
+    shouldStop,
+    onProgress() {},
+    statesSeenMax: Number.POSITIVE_INFINITY,
+  })
+  return {
+    run({ seed, ...recipe }, path) {
+      const healEvery = hasEvents(recipe.strategy) ? 1 : healEveryMin
+      const context = { ...setup, ...recipe, healEvery }
+      const { violation } = generateRun(context, newSeededRandom(seed), counter, path)
+      return violation?.unsettledAfter === undefined ? violation : retrace(model, properties, violation)
+    },
+    tally: () => counter.tally({ from: 0, to: counter.progress().runs }),
+  }
+}
+
+interface SampleOptions extends SamplerOptions, Partial<Pick<RunRecipe, "strategy" | "focus">> {
+  readonly seed: number
+  readonly runs: number
+}
+
+/** Makes a few runs, of `events` by default, up to the first violation. */
 export function sampleRuns<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
-  { seed, from, to, shouldStop, isFrequent = false, focus = {}, onRun, ...options }: SampleOptions,
-): RunSample {
-  const brief = { ...options, healingStepsMax: estimateHealingSteps(model) }
-  const setup = { ...newRunSetup(model, properties, brief, isFrequent ? walkChooserOf : plainWalks), focus }
-  const watch = { shouldStop, onProgress: () => {}, statesSeenMax: Number.POSITIVE_INFINITY }
-  const counter = newRunCounter(model, properties, watch)
-  const seeds = newRunSeeds(seed)
-  let number = from
-  while (number < to && !counter.watch()) {
-    const path: RunPath<S> = { steps: [], states: [] }
-    const drawn = generateRun(setup, seeds(number), counter, onRun && path).violation
-    number += 1
-    onRun?.(path)
-    const violation = drawn?.unsettledAfter === undefined ? drawn : retrace(model, properties, drawn)
-    if (violation !== undefined) return { tally: counter.tally({ from, to: number }, violation.property), violation }
+  { seed, runs, strategy = "events", focus = {}, ...options }: SampleOptions,
+): { readonly tally: RunTally; readonly violation: Violation | undefined } {
+  const sampler = newSampler(model, properties, options)
+  let violation: Violation | undefined
+  for (let number = 0; number < runs && violation === undefined && !options.shouldStop(); number += 1) {
+    violation = sampler.run({ strategy, focus, depth: defaults.depth, seed: mixHash(mixHash(seed, 1), number) })
   }
-  return { tally: counter.tally({ from, to: number }) }
+  return { tally: sampler.tally(), violation }
 }

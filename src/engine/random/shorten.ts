@@ -3,12 +3,11 @@ import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
 import { takeEnabledSteps } from "../walk.ts"
 import { plainWalks } from "./choose-walk.ts"
-import { confirmRun } from "./confirm-run.ts"
 import { cutWhereUnhealed, dropSteps } from "./delta-debugging.ts"
 import { retrace } from "./retrace.ts"
 import { newRunSetup } from "./run-setup.ts"
 import { estimateHealingSteps } from "./sample.ts"
-import { isShortest, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
+import { confirmShrunk, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { shrinkEvents } from "./shrink-events.ts"
 import { newTraceTester } from "./trace-tester.ts"
 
@@ -47,18 +46,14 @@ export function shorten<S extends object>(
       ? shrinkEvents(newTester(), violation.steps, seed)
       : tester.test(takeEnabledSteps(setup.sortedModel, violation.steps))
   if (whole === null) return violation
-  const { trace, searchedTo } =
+  const best =
     how !== "thorough"
       ? { trace: cutWhereUnhealed(tester, dropSteps(tester, whole)), searchedTo: 0 }
       : shrinkThoroughly(newTester(), shrinkQuickly(tester, whole.steps) ?? whole)
-  const { healed } = trace.found
-  const known = {
-    shortest: isShortest(trace, searchedTo) ? true : null,
-    shrunkFrom: violation.shrunkFrom ?? violation.length,
-    ...(how === "thorough" && { searchedTo: Math.min(searchedTo, Math.max(0, trace.steps.length - 1)) }),
-  }
-  const shrunk = confirmRun(setup, trace.steps, { ...known, ...(healed && { healed }) }, target)
+  const shrunkFrom = violation.shrunkFrom ?? violation.length
+  const shrunk = confirmShrunk(setup, best, how === "thorough", shrunkFrom)
   if (shrunk.unsettledAfter === undefined) return shrunk
   const inFull = retrace(model, judged, shrunk)
-  return inFull === undefined ? violation : { ...inFull, ...known }
+  const { shortest, searchedTo } = shrunk
+  return inFull ? { ...inFull, shortest, shrunkFrom, ...(searchedTo !== undefined && { searchedTo }) } : violation
 }

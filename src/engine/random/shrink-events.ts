@@ -1,11 +1,9 @@
-import * as fc from "fast-check"
-import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
 import { sameData, toCanonicalJson } from "../data.ts"
 import { runSchedule } from "../fair-schedule.ts"
 import { isPlainRecord } from "../intern.ts"
 import type { Action, EnabledStep, Step } from "../model.ts"
 import { initialState, listEnabledSteps } from "../walk.ts"
-import { newChance } from "./chance.ts"
+import { newChance, newSeededRandom } from "./chance.ts"
 import type { FailingTrace, ShrinkFinding, TraceTester } from "./trace-tester.ts"
 
 /** The outline of a run. Its steps run where they are possible. After each, the free protocol actions run until they settle. */
@@ -32,7 +30,7 @@ export function shrinkEvents<S extends object>(
   seed: number,
 ): FailingTrace<S> | null {
   const { actions } = tester.model
-  const chance = newChance(new fc.Random(xorshift128plus(seed)))
+  const chance = newChance(newSeededRandom(seed))
   const protocol = actions.filter(({ kind }) => kind === "protocol").map(({ name }) => name)
   // Copies, because steps are told apart by identity.
   const known = steps.filter(({ action }) => actions.some(({ name }) => name === action)).map((step) => ({ ...step }))

@@ -1,5 +1,7 @@
 import type { EnabledStep } from "../model.ts"
+import type { Violation } from "../report.ts"
 import { type AllowedSteps, onlyStepsOf, withoutOtherFaults } from "./allowed-steps.ts"
+import { type CheckedModel, confirmRun } from "./confirm-run.ts"
 import { cutWhereUnhealed, dropPairs, dropSteps, shorterOf } from "./delta-debugging.ts"
 import { searchFrom } from "./local-search.ts"
 import { searchNearby } from "./search-nearby.ts"
@@ -45,8 +47,25 @@ export function shrinkThoroughly<S extends object>(tester: TraceTester<S>, trace
   return { trace: simplifyChoices(tester, takeShortCuts(tester, nearby, statesMax.shortCut)), searchedTo }
 }
 
+/** The violation of a shrunk trace, with what is known about shorter ones. */
+export function confirmShrunk<S extends object>(
+  checked: CheckedModel<S>,
+  { trace, searchedTo }: ShrunkTrace<S>,
+  isThorough: boolean,
+  shrunkFrom: number,
+): Violation {
+  const { broken, healed } = trace.found
+  const known = {
+    shortest: isShortest(trace, searchedTo) ? true : null,
+    ...(isThorough && { searchedTo: Math.min(searchedTo, Math.max(0, trace.steps.length - 1)) }),
+    shrunkFrom,
+    ...(healed && { healed }),
+  }
+  return confirmRun(checked, trace.steps, known, broken.property)
+}
+
 /** Whether all shorter traces were searched. */
-export const isShortest = <S extends object>({ steps }: FailingTrace<S>, searchedTo: number): boolean =>
+const isShortest = <S extends object>({ steps }: FailingTrace<S>, searchedTo: number): boolean =>
   searchedTo >= steps.length - 1
 
 /** The shortest trace made of the steps of this one. Of several, the one with the fewest faults. */

@@ -4,8 +4,8 @@ import type { Model, Property, Step } from "../../engine/index.ts"
 import { isPlainRecord } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { guardRule, listReadFields, type RuleFunction } from "./guard-rule.ts"
-import { reportDifference, unlessContradicted, withSkippedProperties } from "./rule-decisions.ts"
+import { differsOnInvented, guardRule, listReadFields, type RuleFunction } from "./guard-rule.ts"
+import { reportCall, reportDifference, unlessContradicted, withSkippedProperties } from "./rule-decisions.ts"
 import {
   type AppliedExtension,
   type ModuleSource,
@@ -199,10 +199,13 @@ function observeRule({ base, rules, usage, differenceFlags }: AppliedExtension, 
   const definition = base.replaceableRules?.[name]
   const restating = listRestating(definition)
   return (input, original) => {
-    const result = guarded(input, original)
+    const inputText = JSON.stringify(input)
+    const result = guarded(inputText, original)
     const usual = original(input)
     counts.calls += 1
-    if (sameData(result, usual)) return result
+    const differs = !sameData(result, usual)
+    reportCall({ rule: name, inputText, differs, differsOn: (other) => differsOnInvented(given, other, original) })
+    if (!differs) return result
     counts.differences += 1
     differenceFlags[index] = 1
     reportDifference({

@@ -1,3 +1,4 @@
+import { sameData } from "../../engine/data.ts"
 import { explainNotPlain } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
 import { QuorateError, shouldPropagate } from "../../support/errors.ts"
@@ -8,13 +9,15 @@ export type RuleFunction = (input: unknown, original: (input: unknown) => unknow
 const resultsMax = 10_000
 
 /**
- * Wraps a user's rule for one model. The engines cache results and replay steps, so a verdict is true only if the function is pure.
+ * Wraps a user's rule for one model, and gives it its input from JSON. The engines cache results and replay steps, so a verdict is true only if the function is pure.
  * Fails with BAD_MODEL if it throws, changes its argument, or returns two results for one input. The model validates the result.
  */
-export function guardRule(name: string, rule: RuleFunction): RuleFunction {
+export function guardRule(
+  name: string,
+  rule: RuleFunction,
+): (inputText: string, original: Parameters<RuleFunction>[1]) => unknown {
   const results = new Map<string, string>()
-  return (input, original) => {
-    const inputText = JSON.stringify(input)
+  return (inputText, original) => {
     const fail = (problem: string, cause?: unknown): QuorateError =>
       new QuorateError("BAD_MODEL", `rule ${name}: ${problem}. Its input was ${inputText}`, { cause })
     // Outside strict mode, a write to a frozen object is ignored without an error. So the rule gets a copy, which is compared.
@@ -40,6 +43,18 @@ export function guardRule(name: string, rule: RuleFunction): RuleFunction {
       )
     if (results.size < resultsMax) results.set(inputText, resultText)
     return result
+  }
+}
+
+/** Whether a rule differs from its original on an invented input. That input may be impossible, so an error is no bug of the rule. */
+export function differsOnInvented(rule: RuleFunction, input: unknown, original: Parameters<RuleFunction>[1]): boolean {
+  try {
+    return !sameData(
+      original(input),
+      rule(input, (given = input) => original(given)),
+    )
+  } catch {
+    return false
   }
 }
 

@@ -34,8 +34,33 @@ export function collectDifferences(run: () => unknown): readonly RuleDifference[
   return inner
 }
 
+/** Any call of a replaced rule. */
+export interface RuleCall {
+  readonly rule: string
+  /** The input as JSON. */
+  readonly inputText: string
+  readonly differs: boolean
+  /** Whether the rule would differ from its original on another input. Ask only during the call. */
+  differsOn(input: unknown): boolean
+}
+
+let callObserver: ((call: RuleCall) => void) | undefined
+
+export const reportCall = (call: RuleCall): void => callObserver?.(call)
+
+/** Passes the calls that `run` makes to this observer alone. */
+export function observeCalls<T>(observer: typeof callObserver, run: () => T): T {
+  const outer = callObserver
+  callObserver = observer
+  try {
+    return run()
+  } finally {
+    callObserver = outer
+  }
+}
+
 /** The field of the history with the sorted names of the restated properties that a replaced rule has decided against in this run. */
-export const skippedField = "skippedProperties"
+const skippedField = "skippedProperties"
 
 interface TrackedState {
   readonly history: { [skippedField]?: readonly string[] }

@@ -1,32 +1,38 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../engine/index.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
-import { collectFixes } from "../../formats/spec/known-bugs.ts"
+import { collectFixes, type KnownBug } from "../../formats/spec/known-bugs.ts"
+import { observeCalls } from "../../formats/spec/rule-decisions.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import { toOverrides, tryOverrides, type VaryAlternative } from "../../formats/spec/variations.ts"
+import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { type SearchPlan, selectPlanProperties } from "../plan.ts"
 import { type ClusterFitter, newClusterFitter } from "./needs-quorum.ts"
+
+type BudgetCounts = Readonly<Record<string, number>>
 
 /** How a configuration differs from that of the scenario. */
 export interface ClusterSpec {
   /** For each list of `vary`, the number of an alternative. Empty for the scenario's own cluster. */
   readonly picks: readonly number[]
-  /** Further settings, by path: the timing and the size of a search of the sweep. */
+  /** Further settings, by path, such as `prompt`. */
   readonly settings?: Readonly<Record<string, unknown>>
   /** The only faults and requests that may happen. All of the scenario if it is absent. */
-  readonly budgets?: Readonly<Record<string, number>>
+  readonly budgets?: BudgetCounts
   /** The known bugs that are fixed. */
   readonly fixedBugs: readonly string[]
-  /** The model has the originals of these replaced rules. `true` means all of them, and also undoes choices that no release has. */
-  readonly originalRules?: true | readonly string[]
+  /** Undoes the replaced rules, and the choices that no release has. */
+  readonly originalRules?: true
 }
 
-/** A cluster, built. */
+/** The model and the properties of a `ClusterSpec`. */
 export interface BuiltCluster {
   readonly config: unknown
   readonly model: Model<object>
   readonly properties: readonly Property<object>[]
+  /** The replaced rules that differed from their originals while the cluster started. */
+  readonly startDifferences: ReadonlySet<string>
 }
 
 /** A violation, and the cluster in which its steps run. */
@@ -48,19 +54,15 @@ export function newClusterBuilder(plan: SearchPlan): ClusterBuilder {
   return (spec, isWatched = false) => {
     const settings = listSettings(plan, spec)
     const key = JSON.stringify([settings.map(({ text }) => text), isWatched, hasReplacedRules && spec.originalRules])
-    const cluster = kept.has(key)
-      ? kept.get(key)
-      : buildCluster(withOriginalRules(plan, spec), settings, isWatched, fitToCluster)
+    const cluster = cached(kept, key, () => {
+      const system = spec.originalRules ? withoutRules(plan.system) : plan.system
+      return buildCluster({ ...plan, system }, settings, isWatched, fitToCluster)
+    })
     kept.delete(key)
     kept.set(key, cluster)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
     return cluster
   }
-}
-
-function withOriginalRules(plan: SearchPlan, { originalRules }: ClusterSpec): SearchPlan {
-  if (originalRules === undefined) return plan
-  return { ...plan, system: withoutRules(plan.system, originalRules === true ? undefined : originalRules) }
 }
 
 function buildCluster(
@@ -78,19 +80,21 @@ function buildCluster(
     goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
   const config = isForNotice ? watched : plain
   try {
-    const model = system.model(isWatched && goal === undefined ? watched : config)
+    const startDifferences = new Set<string>()
+    const model = observeCalls(
+      ({ rule, differs }) => differs && startDifferences.add(rule),
+      () => system.model(isWatched && goal === undefined ? watched : config),
+    )
     const properties = fitToCluster(config, model, selectPlanProperties(plan, config))
-    return { config, model, properties: withAllowedLosses(system, model, properties, allowedLosses) }
+    return { config, model, startDifferences, properties: withAllowedLosses(system, model, properties, allowedLosses) }
   } catch (error) {
     if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
     throw error
   }
 }
 
-export const listFixSettings = (
-  { knownDefects }: Pick<SearchPlan, "knownDefects">,
-  { fixedBugs }: ClusterSpec,
-): VaryAlternative => collectFixes(knownDefects.filter(({ id }) => fixedBugs.includes(id)))
+export const listFixSettings = (knownBugs: readonly KnownBug[], fixedBugs: readonly string[]): VaryAlternative =>
+  collectFixes(knownBugs.filter(({ id }) => fixedBugs.includes(id)))
 
 /** The settings of a cluster that are no budgets and no fixes. */
 export const listClusterSettings = (
@@ -103,26 +107,31 @@ function listSettings(plan: SearchPlan, spec: ClusterSpec): VaryAlternative {
   const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
     (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
   )
-  const undone = spec.originalRules === true ? (plan.chosenRules ?? []).filter(({ isWrong }) => isWrong) : []
+  const undone = spec.originalRules === true ? plan.chosenRules.filter(({ isWrong }) => isWrong) : []
   // An alternative that switches a budget off has the last word.
   return [
     ...toOverrides(Object.fromEntries(only)),
     ...listClusterSettings(plan, spec),
-    ...listFixSettings(plan, spec),
+    ...listFixSettings(plan.knownDefects, spec.fixedBugs),
     ...toOverrides(Object.fromEntries(undone.map(({ id, usual }) => [id, usual]))),
   ]
 }
 
 /** The budgets of a configuration that are above 0. */
-export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
-  const { budgets = {} } = config as { readonly budgets?: Readonly<Record<string, number>> }
+export function budgetsIn(config: unknown): BudgetCounts {
+  const { budgets = {} } = config as { readonly budgets?: BudgetCounts }
   return Object.fromEntries(Object.entries(budgets).filter(([, times]) => times > 0))
 }
 
-/** The budgets of a cluster that some step can spend. */
-export function findSpendableBudgets({ config, model }: BuiltCluster): Readonly<Record<string, number>> {
-  return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
+/** Lowers budgets to what a configuration allows. */
+export function limitBudgets(wanted: BudgetCounts, config: unknown): BudgetCounts {
+  const allowed = budgetsIn(config)
+  return Object.fromEntries(Object.entries(wanted).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)]))
 }
+
+/** The budgets of a cluster that some step can spend. */
+export const listSpendableBudgets = ({ config, model }: BuiltCluster): readonly string[] =>
+  Object.keys(budgetsIn(config)).filter((budget) => canSpend(model, budget))
 
 /** How often some steps spend each budget. */
 export function countSpentBudgets({ actions }: Model<object>, steps: readonly Step[]): ReadonlyMap<string, number> {

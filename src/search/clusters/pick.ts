@@ -1,6 +1,10 @@
-import { mixHash } from "../../engine/index.ts"
+import { type Chance, hashName, mixHash } from "../../engine/index.ts"
+import { findByWeight } from "../../engine/random/chance.ts"
+import { tryOverrides, type Variations } from "../../formats/spec/variations.ts"
+import type { SearchContext } from "../context.ts"
+import type { Job } from "../job.ts"
 import type { SearchPlan } from "../plan.ts"
-import { type BuiltCluster, type ClusterBuilder, findSpendableBudgets } from "./build.ts"
+import { type ClusterSpec, listClusterSettings } from "./build.ts"
 
 /** The multiples of these numbers fill the range from 0 to 1 evenly, and independently of each other. */
 const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31].map(Math.sqrt)]
@@ -9,35 +13,37 @@ const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31
  * The alternatives of the cluster with this number. Alternative n has the weight 1/√n. Independent draws would leave some of them
  * out of a short search, so the clusters are spread evenly, from a start that the seed decides.
  */
-export const pickAlternatives = (
-  { variations, seed }: Pick<SearchPlan, "variations" | "seed">,
-  number: number,
-): readonly number[] =>
+export const pickAlternatives = (variations: Variations, seed: number, number: number): readonly number[] =>
   variations.map((alternatives, list) => {
     const start = (mixHash(mixHash(seed, 2), list) >>> 0) / 2 ** 32
     const weights = alternatives.map((_, index) => 1 / Math.sqrt(index + 1))
-    let left = ((start + number * (strides[list] ?? start)) % 1) * weights.reduce((sum, weight) => sum + weight, 0)
-    for (const [index, weight] of weights.entries()) {
-      left -= weight
-      if (left < 0) return index
-    }
-    return 0
+    return findByWeight(weights, (start + number * (strides[list] ?? start)) % 1)
   })
 
-/**
- * Returns the budgets that a cluster can spend and the most frequent cluster cannot. They are what it is drawn for: a cluster with
- * five controllers should see elections, and leave reassignments to the others.
- */
-export function newSpecialBudgets(
-  { variations }: SearchPlan,
-  build: ClusterBuilder,
-): (cluster: BuiltCluster) => readonly string[] {
-  let usual: Readonly<Record<string, number>> | undefined
-  return (cluster) => {
-    if (usual === undefined) {
-      const first = build({ picks: variations.map(() => 0), fixedBugs: [] }, true)
-      usual = first ? findSpendableBudgets(first) : {}
-    }
-    return Object.keys(findSpendableBudgets(cluster)).filter((name) => usual?.[name] === undefined)
+/** After so many picks that do not fit together, a job takes the scenario's own cluster. */
+const triesMax = 20
+
+/** The next cluster of a job's strategy. If the job has an entry of the corpus, the cluster has that entry's size. */
+export function pickCluster({ plan, build }: SearchContext, job: Job, isPrompt: boolean, chance: Chance): ClusterSpec {
+  const { strategy, turn, fixedBugs, entries } = job
+  const size = entries[0]?.run.spec.picks[0]
+  const seed = mixHash(plan.seed, hashName(strategy))
+  for (let tries = 0; tries < triesMax; tries += 1) {
+    const picks = pickAlternatives(plan.variations, seed, tries === 0 ? turn : chance.below(1_000_000))
+    const sized = { picks: size === undefined ? picks : picks.with(0, size), fixedBugs }
+    const spec = isPrompt ? withPromptTiming(plan, sized, chance) : sized
+    if (build(spec, true) !== undefined) return spec
   }
+  return { picks: [], fixedBugs }
+}
+
+/** Delivers those messages at once that the sweep always does, or that its first search does. A cluster with elections keeps its timing, since the order of the votes matters. */
+export function withPromptTiming(plan: SearchPlan, spec: ClusterSpec, chance: Chance): ClusterSpec {
+  const config = tryOverrides(plan.system, plan.config, listClusterSettings(plan, spec))
+  const settings =
+    config === undefined || plan.system.quorum?.(config) ? [] : (plan.system.sweep?.(config).settings ?? [])
+  const timings = settings.map(({ prompt = [] }) => prompt as readonly string[])
+  const [first = []] = timings
+  const common = first.filter((group) => timings.every((one) => one.includes(group)))
+  return first.length === 0 ? spec : { ...spec, settings: { prompt: chance.pick([first, common, common]) } }
 }

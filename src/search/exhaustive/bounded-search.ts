@@ -1,5 +1,6 @@
 import { exhaustive, type Progress, type Violation } from "../../engine/index.ts"
 import { type BuiltCluster, restrictActions } from "../clusters/build.ts"
+import type { SearchPlan } from "../plan.ts"
 import type { BoundedSearchResult } from "../tally.ts"
 import type { BoundedSearch } from "./sweep.ts"
 
@@ -36,3 +37,13 @@ export function runBoundedSearch(
   if (violation !== undefined || shouldStop()) return { violation }
   return { searched: { of, number, states: states.distinct, steps: provedDepth - 1, isComplete } }
 }
+
+/** The search of the scenario as it is written. With `vary` that cluster is large, and the sweep makes better use of the time. */
+export const planShortSearch = ({ variations }: SearchPlan, fixedBugs: readonly string[]): BoundedSearch => ({
+  of: "scenario",
+  number: 0,
+  spec: { picks: [], fixedBugs },
+  ...(variations.length > 0
+    ? { evaluationsMax: 5_000, statesMax: 1_000 }
+    : { evaluationsMax: 25_000, statesMax: 100_000 }),
+})

@@ -2,11 +2,11 @@ import { toCanonicalJson } from "../../engine/data.ts"
 import type { SweepSetup } from "../../formats/spec/system.ts"
 import { partAt } from "../../support/validate.ts"
 import {
-  type BuiltCluster,
   budgetsIn,
   type ClusterBuilder,
   type ClusterSpec,
-  findSpendableBudgets,
+  limitBudgets,
+  listSpendableBudgets,
   restrictActions,
 } from "../clusters/build.ts"
 import type { SearchPlan } from "../plan.ts"
@@ -55,12 +55,8 @@ export interface Sweep {
 }
 
 /** A cluster with its timing, and the requests that every search has. */
-interface SweepCluster {
-  readonly picks: readonly number[]
-  readonly settings: Readonly<Record<string, unknown>>
-  readonly work: Readonly<Record<string, number>>
-  readonly about: string | undefined
-  readonly actions: readonly string[] | undefined
+interface SweepCluster extends Omit<SweepSetup, "settings">, Pick<BoundedSearch, "actions"> {
+  readonly spec: ClusterSpec
   readonly prompt: readonly string[]
   readonly kinds: readonly string[]
 }
@@ -98,8 +94,8 @@ export function newSweep(plan: SearchPlan, build: ClusterBuilder, of: "faults" |
     if (names.some((name) => !sweepCluster.kinds.includes(name) || times(name) > (allowed[name] as number)))
       return undefined
     const budgets = { ...sweepCluster.work, ...Object.fromEntries(names.map((name) => [name, times(name)])) }
-    const { picks, settings, actions } = sweepCluster
-    return { of, actions, number, spec: { picks, settings, budgets, fixedBugs }, ...limits }
+    const { spec, actions } = sweepCluster
+    return { of, actions, number, spec: { ...spec, budgets, fixedBugs }, ...limits }
   }
 
   function reportOn(boundedSearches: readonly BoundedSearchResult[]): SweepReport {
@@ -148,29 +144,18 @@ function listSweepClusters(plan: SearchPlan, build: ClusterBuilder, of: "faults"
     const picks = variations.map((_, list) => (list === 0 ? first : 0))
     const cluster = build({ picks, fixedBugs: [] }, true)
     if (cluster === undefined) continue
-    const setup = of === "quorum" ? system.quorum?.(cluster.config) : (system.sweep?.(cluster.config) ?? { work: {} })
-    if (setup !== undefined) clusters.push(expandSetup(plan, picks, cluster, setup))
+    const setup: (SweepSetup & Pick<BoundedSearch, "actions">) | undefined =
+      of === "quorum" ? system.quorum?.(cluster.config) : (system.sweep?.(cluster.config) ?? { work: {} })
+    if (setup === undefined) continue
+    const work = limitBudgets(setup.work, plan.config)
+    const kinds = listSpendableBudgets(restrictActions(cluster, setup.actions)).filter((name) => !(name in work))
+    const timings = new Map((setup.settings ?? [{}]).map((one) => [toCanonicalJson(one), one]))
+    clusters.push(
+      [...timings.values()].map((settings) => {
+        const prompt = [settings.prompt ?? partAt(cluster.config, ["prompt"]) ?? []].flat().map(String)
+        return { ...setup, work, kinds, prompt, spec: { picks, settings, fixedBugs: [] } }
+      }),
+    )
   }
   return clusters.flat()
-}
-
-function expandSetup(
-  plan: SearchPlan,
-  picks: readonly number[],
-  cluster: BuiltCluster,
-  { about, work, settings = [{}], actions }: SweepSetup & Pick<BoundedSearch, "actions">,
-): readonly SweepCluster[] {
-  const allowed = budgetsIn(plan.config)
-  const sweepCluster = {
-    picks,
-    about,
-    actions,
-    kinds: Object.keys(findSpendableBudgets(restrictActions(cluster, actions))).filter((name) => !(name in work)),
-    work: Object.fromEntries(Object.entries(work).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)])),
-  }
-  return [...new Map(settings.map((one) => [toCanonicalJson(one), one])).values()].map((one) => ({
-    ...sweepCluster,
-    settings: one,
-    prompt: [one.prompt ?? partAt(cluster.config, ["prompt"]) ?? []].flat().map(String),
-  }))
 }

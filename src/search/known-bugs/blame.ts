@@ -1,14 +1,7 @@
 import { retrace, shorten } from "../../engine/index.ts"
-import type { KnownBug } from "../../formats/spec/known-bugs.ts"
 import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import type { SearchContext } from "../context.ts"
 import { failsWithOriginalRules } from "./control.ts"
-
-/** What a search knows, to decide whose fault a violation is. */
-export interface BlameContext {
-  readonly build: ClusterBuilder
-  readonly knownDefects: readonly KnownBug[]
-  readonly shouldStop: () => boolean
-}
 
 /** A finding, and the known bug that it belongs to, if it belongs to one. */
 export interface BlamedFinding extends SearchFinding {
@@ -33,7 +26,7 @@ export function reproduceIn(
 
 /** A finding without the steps that it does not need. */
 export function withoutNeedlessSteps(
-  { build, shouldStop }: BlameContext,
+  { build, shouldStop }: SearchContext,
   { spec, violation }: SearchFinding,
   statesMax = droppingMax,
 ): SearchFinding {
@@ -47,8 +40,12 @@ export function withoutNeedlessSteps(
  * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects. One that needs
  * both a known bug and a user's rule belongs to that rule, and is returned without further fixes.
  */
-export function blame(blameContext: BlameContext, found: SearchFinding): BlamedFinding {
-  const { build, knownDefects } = blameContext
+export function blame(
+  context: SearchContext,
+  found: SearchFinding,
+  knownDefects = context.plan.knownDefects,
+): BlamedFinding {
+  const { build } = context
   const { fixedBugs } = found.spec
   const { property, healing } = found.violation
   const suspects = knownDefects
@@ -60,7 +57,7 @@ export function blame(blameContext: BlameContext, found: SearchFinding): BlamedF
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
   const whole = reproduceWithFixes(found, suspects)
   if (whole !== undefined) return whole
-  const short = withoutNeedlessSteps(blameContext, found)
+  const short = withoutNeedlessSteps(context, found)
   const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
   const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
@@ -73,6 +70,6 @@ export function blame(blameContext: BlameContext, found: SearchFinding): BlamedF
   }
   const knownBug = suspects[enough - 1] as string
   // A control that was cut short is no evidence against the user's rule.
-  const isKnown = failsWithOriginalRules(build, short, knownBug, blameContext.shouldStop) || blameContext.shouldStop()
+  const isKnown = failsWithOriginalRules(context, short, knownBug) || context.shouldStop()
   return isKnown ? { ...short, knownBug } : short
 }

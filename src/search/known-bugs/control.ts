@@ -1,13 +1,8 @@
-import { type Model, type RunFocus, retrace, sampleRuns, type Violation } from "../../engine/index.ts"
+import { type RunFocus, retrace, sampleRuns, type Violation } from "../../engine/index.ts"
 import type { Step } from "../../engine/step.ts"
 import { hasStoredTrace, readStoredTrace } from "../../formats/trace/stored.ts"
-import {
-  type BuiltCluster,
-  type ClusterBuilder,
-  type ClusterSpec,
-  countSpentBudgets,
-  type SearchFinding,
-} from "../clusters/build.ts"
+import { type BuiltCluster, type ClusterSpec, countSpentBudgets, type SearchFinding } from "../clusters/build.ts"
+import type { SearchContext } from "../context.ts"
 import { runBoundedSearch } from "../exhaustive/bounded-search.ts"
 import type { BoundedSearch } from "../exhaustive/sweep.ts"
 
@@ -16,8 +11,8 @@ import type { BoundedSearch } from "../exhaustive/sweep.ts"
  * rare, because a control that finds nothing ends the check, and it must not blame a harmless rule.
  */
 const rounds = [
-  { runsFromTrace: 60, freshRuns: 120, evaluations: 10_000, states: 100_000 },
-  { runsFromTrace: 300, freshRuns: 600, evaluations: 50_000, states: 300_000 },
+  { runsFromTrace: 60, freshRuns: 120, evaluationsMax: 10_000, statesMax: 100_000 },
+  { runsFromTrace: 300, freshRuns: 600, evaluationsMax: 50_000, statesMax: 300_000 },
 ] as const
 
 /**
@@ -25,10 +20,9 @@ const rounds = [
  * can a known bug explain that finding. A harmless rule may elect another leader, so the same steps need not work.
  */
 export function failsWithOriginalRules(
-  build: ClusterBuilder,
+  { build, shouldStop }: SearchContext,
   { spec, violation }: SearchFinding,
   bugId: string,
-  shouldStop: () => boolean,
 ): boolean {
   const original = build({ ...spec, originalRules: true })
   if (original === undefined) return false
@@ -45,18 +39,12 @@ export function failsWithOriginalRules(
   const favoured = Object.keys(budgets)
   for (const [round, limits] of rounds.entries()) {
     const someRunFails = (runs: number, focus: RunFocus): boolean => {
-      const options = { strategy: "events", seed: 1 + round, from: 0, to: runs, focus, shouldStop } as const
+      const options = { seed: 1 + round, runs, focus, shouldStop } as const
       return sampleRuns(cluster.model, properties, options).violation !== undefined
     }
     if (someRunFails(limits.runsFromTrace, { favoured, opening: violation.steps })) return true
     if (someRunFails(limits.freshRuns, { favoured })) return true
-    const bounded: BoundedSearch = {
-      of: "faults",
-      number: 0,
-      spec: narrowed,
-      evaluationsMax: limits.evaluations,
-      statesMax: limits.states,
-    }
+    const bounded: BoundedSearch = { of: "faults", number: 0, spec: narrowed, ...limits }
     const { violation: found, searched } = runBoundedSearch({ ...cluster, properties }, bounded, shouldStop)
     if (found !== undefined) return true
     if (searched?.isComplete) return false
@@ -72,16 +60,6 @@ function failsWithSameFaultTypes(
 ): boolean {
   const again = retrace(model, properties, { property, steps: stored })
   const spent = countSpentBudgets(model, steps)
-  return (
-    again !== undefined &&
-    [
-      ...countSpentBudgets(
-        model,
-        again.steps.filter((step) => isFault(model, step)),
-      ).keys(),
-    ].every((budget) => spent.has(budget))
-  )
+  const others = model.actions.filter(({ kind, spends }) => kind === "fault" && spends && !spent.has(spends))
+  return again?.steps.every(({ action }) => others.every(({ name }) => name !== action)) === true
 }
-
-const isFault = ({ actions }: Model<object>, { action }: Step): boolean =>
-  actions.find((one) => one.name === action)?.kind === "fault"

@@ -4,18 +4,18 @@ import { newPropertyChecker } from "../../engine/property-checker.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import {
   type BuiltCluster,
-  budgetsIn,
   type ClusterBuilder,
   type ClusterSpec,
   countSpentBudgets,
   listClusterSettings,
   type SearchFinding,
 } from "../clusters/build.ts"
-import { type BlameContext, blame, reproduceIn, withoutNeedlessSteps } from "../known-bugs/blame.ts"
+import type { SearchContext } from "../context.ts"
+import { blame, reproduceIn, withoutNeedlessSteps } from "../known-bugs/blame.ts"
 import type { SearchPlan } from "../plan.ts"
+import { listKnownBugs } from "../plan.ts"
 import type { NumberedFinding } from "../tally.ts"
-import { shrinkByEvents } from "./events.ts"
-import { expandSubsteps, withPromptMessages } from "./timing.ts"
+import { expandSubsteps, shrinkByEvents, withPromptMessages } from "./timing.ts"
 
 /** What shrinking may cost: runs in each smaller cluster, smaller clusters to try, rounds of `shrinkByEvents`, and states for the steps. */
 const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as const
@@ -24,22 +24,20 @@ const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as cons
  * Shrinks the cluster of a finding, and then its steps. Fewer faults and processes leave fewer states, so the steps then shrink
  * faster and further. The finding has all fixes, so that it cannot turn into a known bug on the way.
  */
-export function shrinkFinding(plan: SearchPlan, blameContext: BlameContext, found: NumberedFinding): SearchFinding {
-  const fixedBugs = plan.knownDefects.map(({ id }) => id)
-  const mayNeedKnownBug = found.trace !== undefined || replacedRules(plan.system).length > 0
-  const fixed = mayNeedKnownBug ? reproduceIn(blameContext.build, found, { fixedBugs }) : found
-  if (fixed !== undefined) return shrinkWithAllFixes(plan, blameContext, fixed)
+export function shrinkFinding(context: SearchContext, found: NumberedFinding): SearchFinding {
+  const fixedBugs = listKnownBugs(context.plan)
+  const mayNeedKnownBug = found.trace !== undefined || replacedRules(context.plan.system).length > 0
+  const fixed = mayNeedKnownBug ? reproduceIn(context.build, found, { fixedBugs }) : found
+  if (fixed !== undefined) return shrinkWithAllFixes(context, fixed)
   // A stored trace is short already. Without all fixes, a shorter trace could show only a known bug, so it is blamed again.
-  const shrunk = found.trace === undefined ? shrinkClusterAndSteps(plan, blameContext, found) : undefined
-  return shrunk && blame(blameContext, shrunk).knownBug === undefined
-    ? shrunk
-    : dropNeedlessFixes(blameContext.build, found)
+  const shrunk = found.trace === undefined ? shrinkClusterAndSteps(context, found) : undefined
+  return shrunk && blame(context, shrunk).knownBug === undefined ? shrunk : dropNeedlessFixes(context.build, found)
 }
 
-function shrinkWithAllFixes(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
-  const shrunk = shrinkClusterAndSteps(plan, blameContext, found)
-  const unsafe = findEarlierSafetyViolation(blameContext.build, shrunk, found.spec.fixedBugs)
-  return unsafe === undefined ? shrunk : shrinkClusterAndSteps(plan, blameContext, unsafe)
+function shrinkWithAllFixes(context: SearchContext, found: SearchFinding): SearchFinding {
+  const shrunk = shrinkClusterAndSteps(context, found)
+  const unsafe = findEarlierSafetyViolation(context.build, shrunk, found.spec.fixedBugs)
+  return unsafe === undefined ? shrunk : shrinkClusterAndSteps(context, unsafe)
 }
 
 /** Shrinking checks one property. A shrunk run that does not heal may violate a graver one first. */
@@ -56,46 +54,43 @@ function findEarlierSafetyViolation(
   return violation && { ...finding, violation }
 }
 
-function shrinkClusterAndSteps(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
-  const { build } = blameContext
+function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): SearchFinding {
+  const { plan, build } = context
   const { fixedBugs } = found.spec
-  const narrow = withOwnBudgets(build, withoutNeedlessSteps(blameContext, found, limits.states))
-  const small = withOwnBudgets(build, shrinkCluster(plan, blameContext, narrow))
-  const coarse = shrinkByEvents(plan, blameContext, withPromptMessages(plan, build, small), limits.eventRounds)
+  const narrow = withOwnBudgets(build, withoutNeedlessSteps(context, found, limits.states))
+  const small = withOwnBudgets(build, shrinkCluster(context, narrow))
+  const coarse = shrinkByEvents(context, withPromptMessages(plan, build, small), limits.eventRounds)
   // Without `vary`, a user expects a trace of the scenario as it is written.
-  const home = (plan.variations.length === 0 && reproduceInScenario(blameContext, small, coarse)) || coarse
+  const home = (plan.variations.length === 0 && reproduceInScenario(context, small, coarse)) || coarse
   const released = fixedBugs.length === 0 ? undefined : reproduceIn(build, home, { fixedBugs: [] })
-  const shortest = released && shrinkSteps(blameContext, released)
+  const shortest = released && shrinkSteps(context, released)
   if (shortest !== undefined && reproduceIn(build, shortest, { fixedBugs }) !== undefined) return shortest
-  return dropNeedlessFixes(build, shrinkSteps(blameContext, home))
+  return dropNeedlessFixes(build, shrinkSteps(context, home))
 }
 
 /** The same finding with only the budgets that its steps spend. */
 export function withOwnBudgets(build: ClusterBuilder, finding: SearchFinding): SearchFinding {
   const cluster = build(finding.spec)
   if (cluster === undefined) return finding
-  const spent = countSpentBudgets(cluster.model, finding.violation.steps)
-  const budgets = Object.keys(budgetsIn(cluster.config))
-    .map((name) => [name, spent.get(name) ?? 0] as const)
-    .filter(([, times]) => times > 0)
-  return reproduceIn(build, finding, { budgets: Object.fromEntries(budgets) }) ?? finding
+  const budgets = Object.fromEntries(countSpentBudgets(cluster.model, finding.violation.steps))
+  return reproduceIn(build, finding, { budgets }) ?? finding
 }
 
 /** The shorter of two traces in the scenario itself: the one that was found, and the shortest one of a coarser model. */
 function reproduceInScenario(
-  blameContext: BlameContext,
+  context: SearchContext,
   fine: SearchFinding,
   coarse: SearchFinding,
 ): SearchFinding | undefined {
-  const { build } = blameContext
+  const { build } = context
   const spec = { picks: [], fixedBugs: fine.spec.fixedBugs }
   const others =
     coarse === fine && coarse.spec.settings === undefined
       ? []
-      : [expandSubsteps(build, shrinkSteps(blameContext, coarse))]
+      : [expandSubsteps(build, coarse.spec, shrinkSteps(context, coarse).violation.steps)]
   return [fine.violation.steps, ...others]
     .flatMap((steps) => reproduceIn(build, { spec, violation: { ...fine.violation, steps } }, {}) ?? [])
-    .map((finding) => withoutNeedlessSteps(blameContext, finding))
+    .map((finding) => withoutNeedlessSteps(context, finding))
     .toSorted((a, b) => a.violation.length - b.violation.length)[0]
 }
 
@@ -108,9 +103,9 @@ export function dropNeedlessFixes(build: ClusterBuilder, finding: SearchFinding)
 }
 
 /** Tries the other alternatives of each list, the smallest first. The steps may fit there, or a few runs may find other steps. */
-function shrinkCluster(plan: SearchPlan, blameContext: BlameContext, found: SearchFinding): SearchFinding {
+function shrinkCluster(context: SearchContext, found: SearchFinding): SearchFinding {
+  const { plan, build, shouldStop } = context
   const { variations, seed } = plan
-  const { build, shouldStop } = blameContext
   let best = found
   let searchesLeft: number = limits.clusters
 
@@ -119,8 +114,8 @@ function shrinkCluster(plan: SearchPlan, blameContext: BlameContext, found: Sear
     searchesLeft -= 1
     const { model, properties } = build(spec) as BuiltCluster
     const judged = properties.filter(({ name }) => name === found.violation.property)
-    const { violation } = sampleRuns(model, judged, { seed, from: 0, to: limits.runs, strategy: "events", shouldStop })
-    return violation && withoutNeedlessSteps(blameContext, { spec, violation })
+    const { violation } = sampleRuns(model, judged, { seed, runs: limits.runs, shouldStop })
+    return violation && withoutNeedlessSteps(context, { spec, violation })
   }
 
   for (const [list, alternatives] of variations.entries()) {
@@ -153,7 +148,7 @@ function measureCluster(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSp
 }
 
 /** Shrinks the steps of a finding, and tries to prove that no trace is shorter. */
-export function shrinkSteps({ build, shouldStop }: BlameContext, { spec, violation }: SearchFinding): SearchFinding {
+export function shrinkSteps({ build, shouldStop }: SearchContext, { spec, violation }: SearchFinding): SearchFinding {
   const { model, properties } = build(spec) as BuiltCluster
   const options = { how: "thorough", statesMax: limits.states, shouldStop } as const
   return { spec, violation: shorten(model, properties, violation, options) }

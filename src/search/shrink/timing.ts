@@ -1,7 +1,10 @@
-import { replay, type Step } from "../../engine/index.ts"
+import type { Step } from "../../engine/index.ts"
+import { shorten } from "../../engine/index.ts"
+import { followSteps } from "../../engine/walk.ts"
 import { hasOptionalPart } from "../../formats/spec/optional-part.ts"
 import { partAt } from "../../support/validate.ts"
-import type { ClusterBuilder, SearchFinding } from "../clusters/build.ts"
+import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import type { SearchContext } from "../context.ts"
 import { reproduceIn } from "../known-bugs/blame.ts"
 import type { SearchPlan } from "../plan.ts"
 
@@ -20,18 +23,51 @@ export function withPromptMessages(plan: SearchPlan, build: ClusterBuilder, foun
 }
 
 /** The groups of messages that the model can deliver at once. */
-export function listPromptGroups({ system, config }: SearchPlan): readonly string[] {
+function listPromptGroups({ system, config }: SearchPlan): readonly string[] {
   const optional = hasOptionalPart(system, config) ? (system.optionalPart?.promptGroups ?? []) : []
   return [...(system.promptGroups ?? []), ...optional]
 }
 
-/** The steps of a finding with every delivery that happens within them, so that a model without `prompt` can follow them. */
-export function expandSubsteps(build: ClusterBuilder, { spec, violation: { steps } }: SearchFinding): readonly Step[] {
+/** Steps with every delivery that happens within them, so that a model without `prompt` can follow them. */
+export function expandSubsteps(build: ClusterBuilder, spec: ClusterSpec, steps: readonly Step[]): readonly Step[] {
   const model = build(spec)?.model
   if (model === undefined) return steps
-  const { states } = replay(model, steps)
-  return steps.flatMap((step, index): readonly Step[] => {
-    const finer = model.story?.within?.(states[index] as object, step) ?? []
+  const path = followSteps(model, steps)
+  return path.steps.flatMap((step, index): readonly Step[] => {
+    const finer = model.story?.within?.(path.states[index] as object, step) ?? []
     return finer.length === 0 ? [step] : finer
   })
+}
+
+/** A counterexample of up to so many steps fits a screen, and shrinks well step by step. */
+export const shortLength = 25
+
+/** The states that each timing may make in the first round. Each further round doubles them. */
+const statesAtFirst = 1_000
+
+/**
+ * Shrinks a long counterexample by its faults and requests. Most of its steps deliver messages whose timing does not matter. So it
+ * is tried in models that deliver all groups of messages at once, or all but one, and last in its own model.
+ */
+export function shrinkByEvents(
+  { plan, build, shouldStop }: SearchContext,
+  found: SearchFinding,
+  rounds: number,
+): SearchFinding {
+  const own = (partAt(build(found.spec)?.config, ["prompt"]) ?? []) as readonly string[]
+  const slow = listPromptGroups(plan).filter((group) => !own.includes(group))
+  const timings = [slow, ...slow.toReversed().map((late) => slow.filter((group) => group !== late)), []]
+  let best = found
+  const isDone = (): boolean => best.violation.length <= shortLength || shouldStop()
+  for (let round = 0; round < rounds && !isDone(); round += 1)
+    for (const groups of new Map(timings.map((one) => [one.join(), one])).values()) {
+      if (isDone()) break
+      const settings = { ...found.spec.settings, prompt: [...own, ...groups] }
+      const spec = groups.length === 0 ? found.spec : { ...found.spec, settings }
+      const cluster = build(spec)
+      const options = { how: "events", seed: round, statesMax: statesAtFirst * 2 ** round, shouldStop } as const
+      const violation = cluster && shorten(cluster.model, cluster.properties, best.violation, options)
+      if (violation !== undefined && violation.length < best.violation.length) best = { spec, violation }
+    }
+  return best
 }

@@ -1,9 +1,11 @@
 import { sameData } from "../../engine/data.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
+import type { System } from "../../formats/spec/system.ts"
 import { tryOverrides } from "../../formats/spec/variations.ts"
 import { listStoredTraces, readStoredTrace, type StoredTrace } from "../../formats/trace/stored.ts"
 import { cached } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
-import { budgetsIn, type ClusterSpec, listClusterSettings } from "../clusters/build.ts"
+import { budgetsIn, type ClusterSpec, limitBudgets, listClusterSettings } from "../clusters/build.ts"
 import type { SearchPlan } from "../plan.ts"
 import { newNearestCluster } from "./nearest-cluster.ts"
 
@@ -12,9 +14,6 @@ export interface FittedTrace {
   readonly trace: StoredTrace
   readonly spec: ClusterSpec
 }
-
-/** A trace to replay, or the name of one that does not fit. */
-export type ReplayTask = FittedTrace | { readonly skipped: string }
 
 /** The stored traces of a plan. They are read when they are needed. */
 export interface FittedTraces {
@@ -31,14 +30,24 @@ export function newFittedTraces(plan: SearchPlan): FittedTraces {
   let names: readonly string[] | undefined
   let nearest: ReturnType<typeof newNearestCluster> | undefined
   return {
-    names: () => (names ??= isOff ? [] : listStoredTraces(system.name).filter((one) => !withoutTraces.includes(one))),
+    names: () => (names ??= isOff ? [] : listTraces(system).filter((one) => !withoutTraces.includes(one))),
     fitted: (name) =>
       cached(known, name, () => {
         nearest ??= newNearestCluster(plan)
-        const trace = readStoredTrace(name)
+        const stored = readStoredTrace(name)
+        const trace =
+          stored.model === system.name ? stored : { ...stored, ...system.storedTraces?.borrowed?.port(stored as never) }
         return fitTrace(plan, trace, nearest(trace.config))
       }),
   }
+}
+
+function listTraces(system: System): readonly string[] {
+  const borrowed = system.storedTraces?.borrowed
+  const foreign = borrowed?.rules.some((rule) => replacedRules(system).includes(rule))
+    ? listStoredTraces(borrowed.model)
+    : []
+  return [...foreign.filter((name) => borrowed?.port(readStoredTrace(name) as never)), ...listStoredTraces(system.name)]
 }
 
 function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]): FittedTrace | undefined {
@@ -54,15 +63,8 @@ function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]
     return sameData(value, allowed) ? [] : [[key, value] as const]
   })
   const settings = { ...own, ...Object.fromEntries(narrowed) }
-  const allowed = budgetsIn(cluster)
-  const budgets = Object.entries(budgetsIn(trace.config)).map(
-    ([name, times]) => [name, Math.min(times, allowed[name] ?? 0)] as const,
-  )
-  const fixedBugs = selectFixes(plan, trace)
-  return {
-    trace,
-    spec: { picks, settings, budgets: Object.fromEntries(budgets), fixedBugs },
-  }
+  const budgets = limitBudgets(budgetsIn(trace.config), cluster)
+  return { trace, spec: { picks, settings, budgets, fixedBugs: selectFixes(plan, trace) } }
 }
 
 /** A trace's values of `tracesMaySet`. An undefined one undoes what an alternative has set. */

@@ -1,8 +1,10 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { joinAtLogEnd, rareUnsafeRules } from "../../../test/rare-rules.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
+import { extendSystems } from "../../formats/spec/extension.ts"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { applyOverrides, parseOverride, parseOverrides } from "../../formats/spec/overrides.ts"
 import { readScenario } from "../../formats/spec/scenario.ts"
@@ -10,21 +12,19 @@ import { search } from "../../library/search.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { partAt } from "../../support/validate.ts"
 import { newClusterBuilder } from "../clusters/build.ts"
-import { newWorker } from "../job.ts"
+import { newSearchContext } from "../context.ts"
+import { runJob } from "../job.ts"
 import type { SearchPlan } from "../plan.ts"
-import { createPlan } from "../search.ts"
+import { createPlan } from "../plan.ts"
 import { newFittedTraces } from "./fit.ts"
 import { hasRegressed } from "./replay.ts"
 
 const scenario = (name: string, ...set: string[]) =>
   readScenario(findScenario(name).path, systems, { overrides: set.map(parseOverride) })
 
-function replayed(plan: SearchPlan, name: string, corpus = newFittedTraces(plan)) {
-  const blameContext = { build: newClusterBuilder(plan), knownDefects: plan.knownDefects, shouldStop: () => false }
-  return newWorker({ ...plan, chosenRules: [] }, blameContext, () => [corpus.fitted(name) ?? { skipped: name }])({
-    number: 0,
-    fixedBugs: [],
-  }).tally
+function replayed(plan: SearchPlan, name: string, traces = newFittedTraces(plan)) {
+  const context = { ...newSearchContext({ ...plan, chosenRules: [] }), traces }
+  return runJob(context, { ...context.schedule.slotAt(0), fixedBugs: [], entries: [] }, [{ trace: name }]).tally
 }
 
 /** The general scenario rules out what these bugs need. */
@@ -72,7 +72,7 @@ describe.each(general)("%s", (name) => {
       "kafka.producer" in choice
         ? replayed(createPlan(scenario(name, `kafka.producer=${choice["kafka.producer"]}`), {}), `bugs/${id}`)
         : replayed(changed, `bugs/${id}`, corpus)
-    expect(tally.broken !== null).toBe(!(id in notAllowed))
+    expect(tally.finding !== null).toBe(!(id in notAllowed))
   })
 })
 
@@ -87,7 +87,7 @@ describe("KAFKA-14617", () => {
 
   test.each(["budgets.lostDisks=0", "kafka.brokers=3"])("is skipped with %s", (limit) => {
     const tally = replayed(createPlan(scenario("kraft", rule, limit), {}), trace)
-    expect(tally).toMatchObject({ broken: null, traces: { [trace]: "skipped" } })
+    expect(tally).toMatchObject({ finding: null, traces: { [trace]: "skipped" } })
   })
 
   test("is skipped if its property is not checked", () => {
@@ -96,13 +96,27 @@ describe("KAFKA-14617", () => {
   })
 
   test("fits an alternative of `vary` without `tracesMaySet`", () => {
-    expect(replayed({ ...createPlan(scenario("kraft", rule), {}), tracesMaySet: [] }, trace).broken?.trace).toBe(trace)
+    expect(replayed({ ...createPlan(scenario("kraft", rule), {}), tracesMaySet: [] }, trace).finding?.trace).toBe(trace)
   })
 
   test("can be left out of a blind search", () => {
     const plan = createPlan(scenario("kraft"), {})
     const others = newFittedTraces({ ...plan, withoutTraces: [trace] }).names()
     expect([...others, trace].sort()).toEqual(newFittedTraces(plan).names())
+  })
+})
+
+test("a replaced rule of the brokers is also tried on the traces of ZooKeeper mode", () => {
+  const planWith = (rules: object | undefined) =>
+    createPlan(readScenario(findScenario("kraft").path, extendSystems(systems, { rules })))
+  const unsafe = planWith(rareUnsafeRules["join-no-epoch-start"]?.[1])
+  expect(newFittedTraces(unsafe).names()).toContain("bugs/KAFKA-7128")
+  expect(replayed(unsafe, "bugs/KAFKA-7128").finding?.violation.property).toBe(
+    "in-sync-replicas-hold-acknowledged-records",
+  )
+  expect(replayed(planWith(joinAtLogEnd), "bugs/KAFKA-7128")).toMatchObject({
+    finding: null,
+    traces: { "bugs/KAFKA-7128": "replayed" },
   })
 })
 

@@ -37,7 +37,7 @@ export function hasRegressed(system: System, trace: StoredTrace, rulesFrom: unkn
   )
   // With another setting, such as for unclean elections, the property may not be guaranteed at all.
   const hasOtherSetting = rules.some(({ path, labels }) => labels?.[String(partAt(trace.config, path))] === "setting")
-  if (hasOtherSetting || !trace.name.startsWith("bugs/")) return false
+  if (hasOtherSetting || trace.model !== system.name || !trace.name.startsWith("bugs/")) return false
   const values = Object.fromEntries(rules.map(({ id, path }) => [id, partAt(rulesFrom, path)]))
   const config = tryOverrides(system, trace.config, toOverrides(values))
   return config !== undefined && retrace(system.model(config), propertiesByName(system, config), trace) !== undefined

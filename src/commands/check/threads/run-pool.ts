@@ -1,8 +1,8 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads"
 import type { RunCrew, RunTally } from "../../../engine/index.ts"
+import type { JobPool } from "../../../search/dispatch.ts"
 import type { JobResult } from "../../../search/job.ts"
 import type { SearchPlan } from "../../../search/plan.ts"
-import type { JobPool } from "../../../search/schedule.ts"
 import type { CheckHost } from "../host.ts"
 import type { CheckOptions } from "../options.ts"
 import type { PlanJob, RunsJob } from "./jobs.ts"
@@ -66,9 +66,9 @@ export interface ClosableJobPool extends JobPool {
 }
 
 /** Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile. */
-const queuedMax = 3
+const queuedMax = 2
 
-/** Each other thread receives the plan, and then the numbers of its jobs through a channel of its own. */
+/** Each other thread receives the plan, and then its jobs through a channel of its own. */
 export function newJobPool(
   host: CheckHost,
   request: CheckOptions,
@@ -89,11 +89,11 @@ export function newJobPool(
         }))
       return idlest() !== undefined
     },
-    give(order) {
+    give(job) {
       const member = idlest()
       if (member === undefined) return
       member.queued += 1
-      member.port.postMessage(order)
+      member.port.postMessage(job)
     },
     receive() {
       for (const member of members) {

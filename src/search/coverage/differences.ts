@@ -1,49 +1,46 @@
+import { isObject, sameData } from "../../engine/data.ts"
+import type { Model, Step } from "../../engine/model.ts"
+import { findStep, initialState, isEnabled, listEnabledSteps, type RunPath, take } from "../../engine/walk.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { isObject, sameData } from "../data.ts"
-import type { Model, Step } from "../model.ts"
-import { findStep, initialState, isEnabled, listEnabledSteps } from "../walk.ts"
-import { type RunPath, tryStep } from "./path.ts"
 
 /** A point of a run at which a changed model and its original disagree. */
-export interface ModelDifference {
+interface ModelDifference {
   /** The action, and the fields that differ after it. Differences with the same signature are alike. */
   readonly signature: string
-  /** The number of steps after which it shows. */
+  /** The number of steps before it. */
   readonly length: number
 }
 
 /** All guards together cost as much as many steps, so a long run compares them only in so many states and its last one. */
 const guardComparisons = 2
 
-/** Yields the differences along a run of `changed`: another start, another successor apart from `ignoredField`, or a step that only one model enables. */
+/** Yields the differences along a run of `changed`, after `from` steps: another start, another successor, or a step that only one model enables. */
 export function* findDifferences<S extends object>(
   changed: Model<S>,
   original: Model<S>,
   { steps, states }: RunPath<S>,
-  ignoredField?: string,
+  from: number,
 ): Generator<ModelDifference, undefined> {
-  if (!sameData(states[0], initialState(original))) yield { signature: "start", length: 0 }
-  const stride = Math.ceil(states.length / guardComparisons)
-  for (const [length, state] of states.entries()) {
-    const step = steps[length - 1]
-    const signature = step && compareStep(original, states[length - 1] as S, step, state, ignoredField)
+  if (from === 0 && !sameData(states[0], initialState(original))) yield { signature: "start", length: 0 }
+  const stride = Math.ceil((states.length - from) / guardComparisons)
+  for (let length = from; length < states.length; length += 1) {
+    const state = states[length] as S
+    const step = steps[length]
+    const signature = step && compareStep(original, state, step, states[length + 1] as S)
     if (signature !== undefined) yield { signature, length }
-    if (length % stride !== 0 && length < steps.length) continue
+    if ((length - from) % stride !== 0 && length < steps.length) continue
     for (const disabled of compareGuards(changed, original, state)) yield { signature: disabled, length }
   }
 }
 
 /** The signature of a step that the original rejects, or that leads to another state there. */
-function compareStep<S extends object>(
-  original: Model<S>,
-  before: S,
-  step: Step,
-  after: S,
-  ignoredField?: string,
-): string | undefined {
-  const expected = ignoreModelError(() => tryStep(original, before, step))
+function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
+  const expected = ignoreModelError(() => {
+    const found = findStep(original, before, step)
+    return found !== undefined && isEnabled(before, found) ? take(before, found) : undefined
+  })
   if (expected === undefined) return `${step.action} is enabled`
-  const fields = [...new Set(findDifferingFields(expected, after, ""))].filter((field) => field !== ignoredField)
+  const fields = [...new Set(findDifferingFields(expected, after, ""))]
   return fields.length === 0 ? undefined : `${step.action} changes ${fields.sort().join()}`
 }
 

@@ -1,0 +1,43 @@
+import { cached } from "../support/collections.ts"
+import { type BuiltCluster, type ClusterBuilder, listSpendableBudgets, newClusterBuilder } from "./clusters/build.ts"
+import { newSweep, type Sweep } from "./exhaustive/sweep.ts"
+import type { SearchPlan } from "./plan.ts"
+import { newSchedule, type Schedule } from "./schedule.ts"
+import { chooseMode } from "./strategies.ts"
+import { type FittedTraces, newFittedTraces } from "./traces/fit.ts"
+/** A plan, and what one thread builds from it. Everything here is a cache, so it changes the speed of a job and never its result. */
+export interface SearchContext {
+  readonly plan: SearchPlan
+  readonly schedule: Schedule
+  readonly build: ClusterBuilder
+  readonly traces: FittedTraces
+  readonly shouldStop: () => boolean
+  /** The scenario as it is written. */
+  ownCluster(): BuiltCluster
+  sweep(of: "faults" | "quorum"): Sweep
+  /** The actions of the quorum, if the cluster has one that works by itself. */
+  quorumActions(cluster: BuiltCluster): readonly string[] | undefined
+  /** The budgets that a cluster can spend and the most frequent cluster cannot. */
+  specialBudgets(cluster: BuiltCluster): readonly string[]
+}
+
+export function newSearchContext(plan: SearchPlan, shouldStop: () => boolean = () => false): SearchContext {
+  const build = newClusterBuilder(plan)
+  const sweeps = new Map<string, Sweep>()
+  const quorums = new WeakMap<BuiltCluster, readonly string[] | undefined>()
+  return {
+    plan,
+    schedule: newSchedule(plan, chooseMode(plan)),
+    build,
+    traces: newFittedTraces(plan),
+    shouldStop,
+    ownCluster: () => build({ picks: [], fixedBugs: [] }, true) as BuiltCluster,
+    sweep: (of) => cached(sweeps, of, () => newSweep(plan, build, of)),
+    quorumActions: (cluster) => cached(quorums, cluster, () => plan.system.quorum?.(cluster.config)?.actions),
+    specialBudgets(cluster) {
+      const usual = build({ picks: plan.variations.map(() => 0), fixedBugs: [] }, true)
+      const ofUsual = usual ? listSpendableBudgets(usual) : []
+      return listSpendableBudgets(cluster).filter((name) => !ofUsual.includes(name))
+    },
+  }
+}

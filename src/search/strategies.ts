@@ -1,0 +1,261 @@
+// What the jobs of a search do. The table gives each strategy its share, and the functions below it choose the cluster and the runs of a job.
+// The steps of a run are then drawn by a generator of the engine: `events` lets the protocol settle between a few faults and requests,
+// `races` interrupts it again and again, and `swarm` delays any message. BENCHMARKS.md has what each strategy finds for its time.
+//
+// A budget limits how often one fault or request happens in a run. A run ends with its healing: the faults stop, the cluster settles, and the
+// liveness properties are checked. A directed run skips the healing, and does not count towards the plan's runs.
+// `build(spec, true)` returns a cluster's model for random runs, or nothing if its settings contradict each other.
+
+import type { Chance, RunFocus } from "../engine/index.ts"
+import { followSteps } from "../engine/walk.ts"
+import { replacedRules } from "../formats/spec/extension.ts"
+import { isGuided } from "./changed-rules.ts"
+import { type BuiltCluster, budgetsIn, countSpentBudgets } from "./clusters/build.ts"
+import { pickAlternatives, pickCluster, withPromptTiming } from "./clusters/pick.ts"
+import type { SearchContext } from "./context.ts"
+import type { Corpus, CorpusEntry } from "./corpus.ts"
+import { planShortSearch } from "./exhaustive/bounded-search.ts"
+import type { Job, PlannedRun, RunBatch, Task } from "./job.ts"
+import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
+import { expandSubsteps } from "./shrink/timing.ts"
+
+/**
+ * A column of the table. `single`: the scenario has one cluster. `varied`: it lists others under `vary`. `guided`: the user has changed a
+ * rule. `goals`: the planned runs are over, and have missed a goal.
+ */
+export type SearchMode = "single" | "varied" | "guided" | "goals"
+
+export function chooseMode(plan: SearchPlan): SearchMode {
+  if (isGuided(plan)) return "guided"
+  return plan.variations.length > 0 ? "varied" : "single"
+}
+
+interface SearchStrategy {
+  /** Its jobs out of 100. */
+  readonly shares: Readonly<Partial<Record<SearchMode, number>>>
+  /** Set if its jobs make none of the plan's runs, and so lengthen the schedule. */
+  readonly isExtra?: true
+  /** Called when the job is created, because only the first thread has the corpus. The numbers weigh the kinds of features. */
+  drawEntries?(corpus: Corpus, chance: Chance): readonly CorpusEntry[]
+  createTasks(context: SearchContext, job: Job, chance: Chance): readonly Task[]
+}
+
+const table = {
+  /** New runs in a random cluster. */
+  events: { shares: { single: 31, varied: 31, guided: 9 }, drawEntries: drawSizeHint, createTasks: runsOf("events") },
+  races: {
+    shares: { single: 31, varied: 31, guided: 14, goals: 50 },
+    drawEntries: drawSizeHint,
+    createTasks: runsOf("races"),
+  },
+  /** Runs that follow a part of a stored counterexample, because it reaches states that are rare in new runs. */
+  fromTraces: { shares: { varied: 30, guided: 3 }, createTasks: runsFromTrace },
+  /** Runs in the scenario's own cluster, which is usually the largest. Some goals need its size. */
+  own: { shares: { single: 31, varied: 2, guided: 1, goals: 50 }, createTasks: ownRuns },
+  /** Runs that continue from a difference between the changed rule and its original, to see whether it does harm. */
+  fromDifferences: {
+    shares: { guided: 34 },
+    drawEntries: (corpus, chance) => corpus.draw(entriesInJob, { difference: 100, nearMiss: 1, input: 1 }, chance),
+    createTasks: corpusRuns,
+  },
+  /** Directed runs from a rare input of the changed rule, to find new differences. It waits until the corpus has an entry. */
+  fromRareInputs: {
+    shares: { guided: 38 },
+    isExtra: true,
+    drawEntries: (corpus, chance) => corpus.draw(entriesInJob, { difference: 1.5, nearMiss: 1, input: 1.5 }, chance),
+    createTasks: (context, job, chance) =>
+      job.entries.length === 0 ? [] : corpusRuns(context, job, chance).map((task) => ({ ...task, isDirected: true })),
+  },
+  /** A tiny exhaustive search of a few fault types, for bugs that need one exact order. It costs about five jobs of runs. */
+  sweep: { shares: { single: 5, varied: 4, guided: 1 }, isExtra: true, createTasks: sweepOf("faults") },
+  quorumSweep: { shares: { single: 2, varied: 2 }, isExtra: true, createTasks: sweepOf("quorum") },
+} satisfies Record<string, SearchStrategy>
+
+export type StrategyName = keyof typeof table
+export const strategies: Readonly<Record<StrategyName, SearchStrategy>> = table
+export const strategyNames = Object.keys(table) as readonly StrategyName[]
+
+/** The tasks of a job. The first jobs also share what is done only once. */
+export function createTasks(context: SearchContext, job: Job): readonly Task[] {
+  const chance = deriveChance(context.plan.seed, "tasks", job.number)
+  const tasks = strategies[job.strategy].createTasks(context, job, chance)
+  if (context.plan.onlyStrategy !== undefined) return tasks
+  return [...tasks, ...tryEachSize(context, job, chance), ...replayTraces(context, job), ...shortSearch(context, job)]
+}
+
+/** The most states in a run. Nearly all runs of events and races end sooner, but a swarm run has no other end. */
+const depths = { events: 400, races: 400, swarm: 150 } as const
+type RunKind = keyof typeof depths
+
+/** How likely each of these is. Some depend on the kind of feature for which an entry of the corpus was drawn. */
+const probabilities = {
+  /** Races run only the quorum's actions, so that their steps go into elections. */
+  quorumOnly: 0.8,
+  /** Runs from a trace get the scenario's budget for a fault of that trace, so that it can happen again. */
+  raiseBudget: 0.7,
+  /** Runs from a trace get another fault too. This is multiplied by its budget, because larger budgets matter more. */
+  addBudget: 1 / 16,
+  /** In a guided search, new runs take the cluster size of an entry of the corpus, because the changed rule is called there. */
+  sizeFromCorpus: 0.6,
+  /** In a guided search, new runs deliver some groups of messages at once (`prompt`), so that more of their steps concern the rule. An unguided search gains nothing from that. */
+  prompt: 0.75,
+  /** An entry of the corpus moves to another cluster, where the same difference may do harm. */
+  moved: { difference: 0.4, nearMiss: 0.1, input: 0.1 },
+  /** A run from an entry inserts events in its past, and repeats the later steps. That leads to the same call with a slightly different input. */
+  splice: { nearMiss: 0.6, difference: 0.2, input: 0.15 },
+  /** A run from an entry, if it inserts nothing, begins before the rare state, to vary how that state comes about. */
+  beginsEarlier: 0.4,
+  /** A run from an entry prefers the faults and requests that led to its state. */
+  sameFaults: 0.5,
+  /** The runs from an entry have no known bug fixed instead of all, because a fix may mask what the changed rule breaks. */
+  unfixed: 0.05,
+} as const
+
+function drawSizeHint(corpus: Corpus, chance: Chance): readonly CorpusEntry[] {
+  return corpus.draw(
+    chance.happens(probabilities.sizeFromCorpus) ? 1 : 0,
+    { difference: 1, nearMiss: 1, input: 1 },
+    chance,
+  )
+}
+
+function newRuns(plan: SearchPlan, count: number, strategy: RunKind, focus: RunFocus, chance: Chance): PlannedRun[] {
+  const depth = plan.depth ?? depths[strategy]
+  return Array.from({ length: count }, () => ({ strategy, focus, depth, seed: drawSeed(chance) }))
+}
+
+/** The cluster has one alternative from each list of `vary`. The jobs of a strategy cover them evenly, and favour the first ones. */
+function runsOf(strategy: RunKind): SearchStrategy["createTasks"] {
+  return (context, job, chance) => {
+    const isPrompt = isGuided(context.plan) && chance.happens(probabilities.prompt)
+    const spec = pickCluster(context, job, isPrompt, chance)
+    const focus = drawFocus(context, strategy, context.build(spec, true) as BuiltCluster, chance)
+    return [{ spec, runs: newRuns(context.plan, job.runs, strategy, focus, chance) }]
+  }
+}
+
+const drawSeed = (chance: Chance): number => chance.below(2 ** 31)
+
+const drawRunKind = (chance: Chance): RunKind => chance.pick(["events", "races"] as const)
+
+/** A cluster's runs favour the faults that only such a cluster has, such as the loss of a voter. */
+function drawFocus(context: SearchContext, strategy: RunKind, cluster: BuiltCluster, chance: Chance): RunFocus {
+  const part = strategy === "races" && chance.happens(probabilities.quorumOnly) && context.quorumActions(cluster)
+  return part ? { part } : { favoured: context.specialBudgets(cluster) }
+}
+
+function ownRuns(context: SearchContext, { fixedBugs, runs }: Job, chance: Chance): readonly Task[] {
+  return [{ spec: { picks: [], fixedBugs }, runs: newRuns(context.plan, runs, "swarm", {}, chance) }]
+}
+
+/** The runs get most faults of the trace and a few others. Known bugs are fixed, since many traces lead straight to one. */
+function runsFromTrace(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
+  const { plan, traces, build } = context
+  const fitted = traces.names().length === 0 ? undefined : traces.fitted(chance.pick(traces.names()))
+  const ofTrace = fitted?.spec.budgets ?? {}
+  const more = Object.entries(budgetsIn(plan.config)).filter(([name, times]) =>
+    chance.happens(name in ofTrace ? probabilities.raiseBudget : times * probabilities.addBudget),
+  )
+  const budgets = { ...ofTrace, ...Object.fromEntries(more) }
+  const spec = fitted && { ...fitted.spec, budgets, fixedBugs: listKnownBugs(plan) }
+  if (!fitted || !spec || !build(spec, true)) return runsOf(drawRunKind(chance))(context, job, chance)
+  const focus = { favoured: Object.keys(ofTrace), opening: fitted.trace.steps }
+  return [{ spec, runs: newRuns(plan, job.runs, "events", focus, chance) }]
+}
+
+/** The runs of one entry share the work of restoring its states. */
+const entriesInJob = 3
+
+/** In steps from the rare state of an entry: how far before or after it a run may begin, and how far beyond it the run goes. */
+const reach = { spliced: 40, before: [4, 12, 40], after: [2, 2, 12], beyond: [20, 30, 50] } as const
+
+/** Divides the runs of a job among its entries of the corpus. While the corpus is empty, they are new runs. */
+function corpusRuns(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
+  const { plan, build } = context
+  if (job.entries.length === 0) return runsOf(drawRunKind(chance))(context, job, chance)
+  return job.entries.map((drawn, index): RunBatch => {
+    const entry = chance.happens(probabilities.moved[drawn.kind]) ? moveEntry(context, drawn, chance) : drawn
+    // The runs get the scenario's budgets, because a stored trace has used up its own. A step that the fixes make impossible is skipped.
+    const { budgets: _, ...parent } = entry.run.spec
+    const fixedBugs = chance.happens(probabilities.unfixed) ? [] : listKnownBugs(plan)
+    const widened = { ...parent, fixedBugs }
+    const spec = build(widened, true) ? widened : entry.run.spec
+    const count = Math.floor((job.runs + index) / job.entries.length)
+    const cluster = build(spec, true) as BuiltCluster
+    const runs = Array.from({ length: count }, () => continueEntry(context, cluster, entry, chance))
+    return { spec, parentSteps: entry.run.steps, isParentNew: entry !== drawn, runs }
+  })
+}
+
+/** Repeats the steps of an entry with another timing and often in another size, as far as they are possible there. */
+function moveEntry({ plan, build, quorumActions }: SearchContext, entry: CorpusEntry, chance: Chance): CorpusEntry {
+  const { spec: old, steps } = entry.run
+  const others = pickAlternatives(plan.variations, drawSeed(chance), 0)
+  const picks = old.picks.map((pick, list) => (list === 0 ? chance.pick([pick, others[0] ?? pick]) : pick))
+  const spec = withPromptTiming(plan, { picks, fixedBugs: listKnownBugs(plan) }, chance)
+  const [from, to] = [build(old), build(spec, true)]
+  // The steps of a quorum mean nothing in a cluster without one, and the reverse.
+  if (!from || !to || !quorumActions(from) !== !quorumActions(to)) return entry
+  const path = followSteps(to.model, expandSubsteps(build, old, steps.slice(0, entry.length + 1)))
+  return { ...entry, run: { spec, steps: path.steps }, length: Math.max(0, path.steps.length - 1) }
+}
+
+function continueEntry(context: SearchContext, cluster: BuiltCluster, entry: CorpusEntry, chance: Chance): PlannedRun {
+  const { run, length, kind } = entry
+  const splices = chance.happens(probabilities.splice[kind])
+  const strategy = splices ? "events" : drawRunKind(chance)
+  const prefixLength =
+    splices || chance.happens(probabilities.beginsEarlier)
+      ? length - chance.below(1 + Math.min(length, splices ? reach.spliced : chance.pick(reach.before)))
+      : length + chance.below(chance.pick(reach.after))
+  const spent = countSpentBudgets(cluster.model, run.steps.slice(0, length + 1))
+  const favoured = chance.happens(probabilities.sameFaults) && { favoured: [...spent.keys()] }
+  const opening = splices && { opening: run.steps.slice(prefixLength, length + 1) }
+  const focus: RunFocus = {
+    ...drawFocus(context, strategy, cluster, chance),
+    ...favoured,
+    ...opening,
+    isContinuation: true,
+  }
+  const end = Math.max(length, prefixLength) + chance.pick(reach.beyond)
+  const depth = Math.min(end, context.plan.depth ?? depths[strategy])
+  return { strategy, focus, prefixLength: Math.min(prefixLength, depth - 1), depth, seed: drawSeed(chance) }
+}
+
+function sweepOf(of: "faults" | "quorum"): SearchStrategy["createTasks"] {
+  return ({ sweep, build }, { turn, fixedBugs }) => {
+    const search = sweep(of).searchAt(turn, fixedBugs)
+    return search && build(search.spec) ? [search] : []
+  }
+}
+
+const sizeSurvey = { sizesInJob: 4, runs: 2 } as const
+
+/** A user's rule may matter in one cluster size only, which the weighted picks would reach late. The sizes are the first list of `vary`. */
+function tryEachSize(context: SearchContext, { number }: Job, chance: Chance): readonly Task[] {
+  const { plan, build, specialBudgets } = context
+  const sizes = replacedRules(plan.system).length === 0 ? [] : [...(plan.variations[0] ?? []).keys()]
+  return sizes.slice(number * sizeSurvey.sizesInJob, (number + 1) * sizeSurvey.sizesInJob).flatMap((size) => {
+    const spec = { picks: plan.variations.map((_, list) => (list === 0 ? size : 0)), fixedBugs: listKnownBugs(plan) }
+    const cluster = build(spec, true)
+    if (cluster === undefined) return []
+    const runs = newRuns(plan, sizeSurvey.runs, "events", { favoured: specialBudgets(cluster) }, chance)
+    return { spec, runs, isDirected: true }
+  })
+}
+
+/** Runs find the shallow bugs soonest. So the stored traces are spread over so many jobs, and the short search waits for the job with this number. */
+const firstJobs = { replayingJobs: 30, shortSearchJob: 18 } as const
+
+function replayTraces({ traces, schedule }: SearchContext, { number }: Job): readonly Task[] {
+  const jobs = Math.min(firstJobs.replayingJobs, schedule.length)
+  const names = traces.names()
+  return names.flatMap((trace, index) => (Math.floor((index * jobs) / names.length) === number ? { trace } : []))
+}
+
+/** An exhaustive search of the scenario as it is written. With a small `--runs`, the search ends before it. */
+function shortSearch({ plan, schedule }: SearchContext, { number, fixedBugs }: Job): readonly Task[] {
+  const isDue =
+    number === (plan.mayAddRuns ? Math.min(firstJobs.shortSearchJob, schedule.length - 1) : firstJobs.shortSearchJob)
+  return isDue ? [planShortSearch(plan, fixedBugs)] : []
+}

@@ -7,6 +7,7 @@ await runSubcommand(
     speed: ["Time and memory, beside other tools. This is the default", () => import("./bench/speed.ts")],
     mutants: ["The mutation score of `check`", () => import("./bench/mutants/mutants.ts")],
     blind: ["Known bugs that `check` finds without their scenario", () => import("./bench/blind/blind.ts")],
+    rules: ["Unsafe rules that seldom make a difference", () => import("./bench/blind/rules.ts")],
     wrong: ["Wrong rule choices that `check` finds", () => import("./bench/blind/wrong.ts")],
     chaos: ["Bugs of applications and clients that `chaos` finds", () => import("./bench/chaos.ts")],
     locks: ["Bugs of ZooKeeper locks that `chaos` finds", () => import("./bench/locks.ts")],

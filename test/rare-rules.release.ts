@@ -1,0 +1,16 @@
+import { expect, test } from "vitest"
+import { defineScenario, search } from "../src/index.ts"
+import { joinAtLogEnd, rareUnsafeRules } from "./rare-rules.ts"
+
+test.each(Object.entries(rareUnsafeRules))("a default check finds %s", (_, [name, rules]) => {
+  expect(search(defineScenario({ extends: name as "kraft", rules })).verdict).toBe("violated")
+})
+
+test("a safe rule that is as rare passes", () => {
+  expect(search(defineScenario({ extends: "kraft", rules: joinAtLogEnd })).verdict).toBe("passed")
+})
+
+test("a commit quorum of two shows its lost commit, although it first stalls a single controller", () => {
+  const scenario = defineScenario({ extends: "kraft", rules: { kraftCommitQuorum: ({ acks }) => acks.length >= 2 } })
+  expect(search(scenario).violation?.property).toBe("committed-metadata-stays")
+})

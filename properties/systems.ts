@@ -24,7 +24,7 @@ import { zooKeeperSettings } from "../src/model/zookeeper/known-settings.ts"
 import { administrationProperties } from "./administration/index.ts"
 import { compactionSystem } from "./compaction/system.ts"
 import { exactlyOnceSystem } from "./exactly-once/system.ts"
-import { exemptAfterControllerDiskLoss } from "./exemptions/controllers.ts"
+import { controllerExemptions } from "./exemptions/controllers.ts"
 import { ensembleExemptions, exemptAfterFork } from "./exemptions/quorums.ts"
 import { recordExemptions } from "./exemptions/records.ts"
 import { groupProperties } from "./groups/index.ts"
@@ -118,7 +118,7 @@ export const systems: readonly System[] = [
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
     replaceableRules: replaceableKraftRules,
-    exemptions: { ...recordExemptions, controllerDiskLosses: exemptAfterControllerDiskLoss },
+    exemptions: { ...recordExemptions, ...controllerExemptions },
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
     revision: () => 10,

@@ -291,6 +291,7 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
   },
   {
     beyond: "metadata that a static voter with its disk votes away",
+    exemption: "staticVoterDiskLosses",
     ...staticVoters({ electionTimeouts: 1 }),
     after: "controllerDiskLosses",
     property: "committed-metadata-stays",
@@ -301,6 +302,7 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
   },
   {
     beyond: "metadata that a majority of the static voters never had",
+    exemption: "staticVoterDiskLosses",
     ...staticVoters({ topicsDeleted: 1 }),
     needsExemption: true,
     isQuick: true,

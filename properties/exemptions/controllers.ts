@@ -38,8 +38,10 @@ function exemptSteps<S extends KraftCluster>(property: Property<S>): Property<S>
 
 const hasForked = ({ history }: KraftCluster): boolean => history.hasQuorumForked === true
 
-/** Only a static quorum can fork, because a dynamic one notices the new disk. */
-export const exemptAfterControllerDiskLoss: NarrowExemption<KraftCluster> = (given) => {
-  const property = isAmong(given, needControllers) ? unless(given, hasLostMajority) : exemptSteps(given)
-  return isAmong(property, holdAfterFork) ? property : unless(property, hasForked)
+export const controllerExemptions: Readonly<Record<string, NarrowExemption<KraftCluster>>> = {
+  controllerDiskLosses: (property) =>
+    isAmong(property, needControllers) ? unless(property, hasLostMajority) : property,
+  /** Only a static quorum can fork, because a dynamic one notices the new disk. */
+  staticVoterDiskLosses: (property) =>
+    isAmong(property, holdAfterFork) ? exemptSteps(property) : unless(exemptSteps(property), hasForked),
 }

@@ -120,8 +120,7 @@ knownDefects:
 allowedLosses:
   uncleanElections: [affected]       # the records that the winner lacks
   secondBrokers: [affected]          # the records of the process that is replaced
-  # Recovery, once a majority of the voters is gone. The metadata that static voters lose is still reported (KIP-853).
-  controllerDiskLosses: [affected, except committed-metadata-stays, except controllers-agree-on-leaders]
+  controllerDiskLosses: [affected]   # recovery, once a majority of the voters is gone
 
 run:
   runs: 1130

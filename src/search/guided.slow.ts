@@ -148,7 +148,7 @@ describe("guided runs", () => {
     const unguided: Scenario = { ...scenario, chosen: { rules: [], budgets: [] } }
     const countFinds = (given: Scenario, seeds: number): number =>
       digits.slice(0, seeds).filter((seed) => searchLock(given, seed).verdict === "violated").length
-    expect(countFinds(scenario, 6)).toBeGreaterThan(countFinds(unguided, 12))
+    expect(countFinds(scenario, 30)).toBeGreaterThan(countFinds(unguided, 60))
   })
 
   test("are the same in shards", () => {

@@ -55,7 +55,7 @@ test("a search that proves a goal impossible holds, and names the goal", () => {
 })
 
 test.each([
-  ["--runs", "100"],
+  ["--runs", "400"],
   [...exhaustively, "--set", "prompt=[clients,zookeeper,control,checkpoints]"],
 ])(
   "one crash of a broker passes in ten lines, although no topic is deleted and ZooKeeper never fails: %s %s",

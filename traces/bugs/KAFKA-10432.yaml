@@ -142,6 +142,7 @@ steps:
       history.lostEpochs: "{} → {1/1/orders-0: 0}"
       history.lossy: "[] → [1]"
       history.affected: "absent → {1/orders-0/1/2: {topicId: 1, partition: orders-0, offset: 1, causes:…"
+      history.lostCopies: "absent → {1/orders-0/1/2: [1]}"
   - action: ConnectToZooKeeper # 7
     choice: { broker: 1, server: 1 }
     changes:

@@ -193,6 +193,7 @@ steps:
       history.lostEpochs: "{} → {2/1/orders-0: 0}"
       history.lossy: "[] → [2]"
       history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.lostCopies: "absent → {1/orders-0/0/1: [2]}"
   - action: ConnectToZooKeeper # 9
     choice: { broker: 2, server: 1 }
     changes:

@@ -88,6 +88,6 @@ steps:
       replicas.1/orders-0.highWatermark: 0 → 1
       checkpoints.1.orders-0: 0 → 1
       counters.records: 1 → 2
-      history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2}]"
+      history.acknowledged.orders-0: "absent → [{topicId: 1, offset: 0, value: 2, isThin: true}]"
       history.thinAcknowledgements: "+ {partition: orders-0, offset: 0, holders: 1, required: 2}"
       history.origins: "{1: [1]} → {1: [1], 2: [1]}"

@@ -112,6 +112,7 @@ steps:
       history.lostEpochs: "{} → {1/1/orders-0: 1}"
       history.lossy: "[] → [1]"
       history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.lostCopies: "absent → {1/orders-0/0/1: [1]}"
   - action: RegisterBroker # 8
     choice: { broker: 1 }
     changes:

@@ -150,6 +150,8 @@ steps:
       controllers.1.states.orders-0.isr: "[2] → [1]"
       controllers.1.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
+      history.affected: "absent → {1/orders-0/1/2: {topicId: 1, partition: orders-0, offset: 1, causes:…"
+      history.automaticUncleanEpochs: "absent → {1/orders-0: 1}"
   - action: RequestMetadata # 8
     choice: { broker: 1, client: 1 }
     changes:

@@ -136,6 +136,8 @@ steps:
       controllers.1.states.orders-0.isr: "[2] → [1]"
       controllers.1.states.orders-0.version: 1 → 2
       history.zkCompacted: 1000020 → 1000022
+      history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.automaticUncleanEpochs: "absent → {1/orders-0: 1}"
   - action: RequestMetadata # 6
     choice: { broker: 1, client: 1 }
     changes:

@@ -210,4 +210,4 @@ healing:
       zkClients.broker1.session: none → 1000024
       zkClients.broker1.lastZxidSeen: 0 → 1000027
       zkClients.broker1.watches.child:/config/changes: absent → 1000008
-      …: and 24 more
+      …: and 25 more

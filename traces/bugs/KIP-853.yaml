@@ -69,6 +69,8 @@ steps:
     choice: { voter: 1 }
     changes:
       budgets.controllerDiskLosses: 1 → 0
+      history.lostVoterDisks: "absent → [{voter: 1, epoch: 1, lastRecord: {epoch: 1, offset: 4}}]"
+      history.hasQuorumForked: absent → true
       quorum.1.isUp: false → true
       quorum.1.role: unattached → follower
       quorum.{1,2,3}.epoch: 1 → 2

@@ -118,6 +118,7 @@ steps:
       history.lostEpochs: "{} → {2/1/orders-0: 1}"
       history.lossy: "[] → [2]"
       history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.lostCopies: "absent → {1/orders-0/0/1: [2]}"
       history.failedBrokers: absent → [2]
       followers.2.stoppedCleanly: 2 → none
       followers.2.hasNewDisk: absent → true

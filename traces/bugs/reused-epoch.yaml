@@ -113,6 +113,7 @@ steps:
       history.lostEpochs: "{} → {1/1/orders-0: 0}"
       history.lossy: "[] → [1]"
       history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
+      history.lostCopies: "absent → {1/orders-0/0/1: [1]}"
   - action: ConnectToZooKeeper # 8
     choice: { broker: 1, server: 1 }
     changes:
@@ -185,5 +186,5 @@ steps:
       clients.client1.pipeline.requests: "− {kind: Produce, broker: 1, partition: orders-0, value: 2}"
       fetchChannels.broker1>broker2: "+ {kind: FetchResponse, partition: orders-0, offset: 1, leaderEpoch: 0,…"
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 1, leaderEpoch: 0, lastFet…"
-      history.acknowledged.orders-0: "+ {topicId: 1, offset: 0, value: 2, committedEpoch: 0}"
+      history.acknowledged.orders-0: "+ {topicId: 1, offset: 0, value: 2, committedEpoch: 0, isThin: true}"
       history.thinAcknowledgements: "+ {partition: orders-0, offset: 0, holders: 1, required: 2}"

@@ -2,7 +2,7 @@
 # 1. An administrator adds a partition. The controller's broker reads the assignment of the topic.
 # 2. Another administrator moves the only replica from broker 1 to broker 2. Then another controller takes over and completes the move, so broker 1 deletes its replica.
 # 3. Only now the first broker writes back what it has read, with the new partition. ZooKeeper names broker 1 again, which has no data.
-# Fixed: Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read.
+# Fixed: Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read, and the controller epoch is the same.
 #
 # Violated: undone-reassignment: Adding partitions during a reassignment writes the old assignment back, which names a broker that has deleted its replica.
 # by 3 steps, and 38 after faults stop.

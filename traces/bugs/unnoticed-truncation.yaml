@@ -179,6 +179,7 @@ steps:
       budgets.uncleanElections: 1 → 0
       history.affected: "absent → {1/orders-0/0/2: {topicId: 1, partition: orders-0, offset: 0, causes:…"
       history.uncleanEpochs: "absent → {1/orders-0: 4}"
+      history.uncleanLogEnds: "absent → {1/orders-0: 1}"
       metadataLog.versions.0.offset: 8 → 9
       metadataLog.versions.0.metadata.partitions.orders-0.isr: "[] → [1]"
       metadataLog.versions.0.metadata.partitions.orders-0.elr: "[2] → []"

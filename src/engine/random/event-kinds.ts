@@ -50,11 +50,12 @@ const countsWithEqualWeights = [3, 4, 6, 8]
 const favouredBoosts = [1, 4, 4]
 const notReadyBoost = 1.5
 
+/** By walk and not by model, so that the guards that a walk evaluates do not depend on earlier walks. A guided search observes them. */
 const rolesCache = new WeakMap<object, ActionRoles>()
 
 /** Groups the actions of a model by their role. The walk must be in the initial state. */
 export function classifyActions<S>(actions: readonly Action<S>[], walk: ModelWalk<S>): ActionRoles {
-  const known = rolesCache.get(actions)
+  const known = rolesCache.get(walk)
   if (known !== undefined) return known
   const ofKinds = (...kinds: readonly ActionKind[]): readonly NamedAction[] =>
     namedActions(actions).filter(({ number, kind }) => kinds.includes(kind) && hasChoices(actions[number] as Action<S>))
@@ -76,7 +77,7 @@ export function classifyActions<S>(actions: readonly Action<S>[], walk: ModelWal
     )
     .toSorted((a, b) => b.weight - a.weight)
   const cast = { kinds, load, protocol: ofKinds("protocol"), repairs: ofKinds("healing").map(({ number }) => number) }
-  rolesCache.set(actions, cast)
+  rolesCache.set(walk, cast)
   return cast
 }
 

@@ -114,12 +114,14 @@ export function newRound({ plan, schedule }: SearchContext, first: number): Roun
     },
     createJob(number: number): Job {
       const slot = schedule.slotAt(number)
+      const { isExtra, drawEntries } = strategies[slot.strategy]
       const chance = deriveChance(plan.seed, "round", number)
       // Attributing a violation to a known bug costs dozens of runs, so a bug that was hit is fixed in the model. The others stay in, because a
-      // pass should name them. Late in a round, half of the jobs fix those too. Runs from traces and from the corpus choose their own fixes.
-      const fixesAll = number - first >= 2 * teachingJobs && chance.happens(0.5)
+      // pass should name them. Late in a round, half of the jobs fix those too, but no sweep does, since it is not repeated.
+      // Runs from traces and from the corpus choose their own fixes.
+      const fixesAll = number - first >= 2 * teachingJobs && chance.happens(0.5) && !isExtra
       const fixedBugs = listKnownBugs(plan).filter((id) => fixesAll || hitBugs.has(id))
-      const entries = strategies[slot.strategy].drawEntries?.(corpus, chance) ?? []
+      const entries = drawEntries?.(corpus, chance) ?? []
       return { ...slot, fixedBugs, entries }
     },
   }

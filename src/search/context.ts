@@ -15,7 +15,7 @@ export interface SearchContext {
   /** The scenario as it is written. */
   ownCluster(): BuiltCluster
   sweep(of: "faults" | "quorum"): Sweep
-  /** The actions of the quorum, if the cluster has one that works by itself. */
+  /** The actions of the quorum, if the cluster has one that works on its own. */
   quorumActions(cluster: BuiltCluster): readonly string[] | undefined
   /** The budgets that a cluster can spend and the most frequent cluster cannot. */
   specialBudgets(cluster: BuiltCluster): readonly string[]

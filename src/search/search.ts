@@ -10,7 +10,7 @@
 //    `dispatch.ts` creates each job once, in order, after the round has learned exactly those results. So threads and shards change no result.
 // 3. Results are counted in the order of their jobs, up to the first violation. Only a search that is stopped counts results beyond a gap.
 // 4. Every run stays within the scenario's limits, and every violation is replayed from the initial state before it is reported.
-// 5. Coverage only chooses runs. It never excuses a violation.
+// 5. Coverage only chooses runs. It never exempts a violation.
 
 import { isNotice, type Shard, type Watch } from "../engine/index.ts"
 import { newDistinctStates } from "../engine/random/distinct-states.ts"

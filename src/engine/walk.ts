@@ -149,6 +149,12 @@ export function actionError<S>({ name }: Action<S>, part: string, choice: unknow
   return new QuorateError("BAD_MODEL", `action ${name}: its ${part} failed${at}: ${message}`, { cause })
 }
 
+/** Like `findStep`, but undefined also where the guard rejects the step. */
+export function findEnabledStep<S extends object>(model: Model<S>, state: S, step: Step): EnabledStep<S> | undefined {
+  const found = findStep(model, state, step)
+  return found !== undefined && isEnabled(state, found) ? found : undefined
+}
+
 /** The steps of a run with their states. `states` begins with the initial state, so it has one item more. */
 export interface RunPath<S> {
   readonly steps: EnabledStep<S>[]
@@ -165,8 +171,8 @@ export function followSteps<S extends object>(
 ): RunPath<S> {
   for (const step of steps) {
     const state = path.states.at(-1) as S
-    const found = findStep(model, state, step)
-    if (found === undefined || !isEnabled(state, found)) continue
+    const found = findEnabledStep(model, state, step)
+    if (found === undefined) continue
     path.states.push(take(state, found))
     path.steps.push(found)
   }

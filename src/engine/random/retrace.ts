@@ -5,7 +5,7 @@ import type { Property } from "../property.ts"
 import { checkAfterHealing, newCheckerFor } from "../property-checker.ts"
 import type { Violation } from "../report.ts"
 import { createViolation } from "../violation.ts"
-import { findStep, initialState, isEnabled, take } from "../walk.ts"
+import { findEnabledStep, initialState, take } from "../walk.ts"
 import { defaults } from "./run-setup.ts"
 
 /** Steps of the protocol that may run so that one rejected step becomes possible. */
@@ -25,18 +25,15 @@ export function retrace<S extends object>(
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
   let wasRefused = false
 
-  function possible(state: S, step: Step): EnabledStep<S> | undefined {
-    const found = findStep(model, state, step)
-    return found !== undefined && isEnabled(state, found) ? found : undefined
-  }
-
   function wayTo(state: S, step: Step, mayDetour: boolean): readonly EnabledStep<S>[] {
-    const direct = possible(state, step)
+    const direct = findEnabledStep(model, state, step)
     if (direct !== undefined) return [direct]
     wasRefused = true
     if (!mayDetour) return []
-    const detour = runFairly(protocol, state, detourMax, { until: (seen) => possible(seen, step) !== undefined })
-    const last = possible(detour.state, step)
+    const detour = runFairly(protocol, state, detourMax, {
+      until: (seen) => findEnabledStep(model, seen, step) !== undefined,
+    })
+    const last = findEnabledStep(model, detour.state, step)
     return last === undefined ? [] : [...detour.steps, last]
   }
 

@@ -1,6 +1,6 @@
 import { isObject, sameData } from "../../engine/data.ts"
 import type { Model, Step } from "../../engine/model.ts"
-import { findStep, initialState, isEnabled, listEnabledSteps, type RunPath, take } from "../../engine/walk.ts"
+import { findEnabledStep, initialState, listEnabledSteps, type RunPath, take } from "../../engine/walk.ts"
 import { QuorateError } from "../../support/errors.ts"
 
 /** A point of a run at which a changed model and its original disagree. */
@@ -36,8 +36,8 @@ export function* findDifferences<S extends object>(
 /** The signature of a step that the original rejects, or that leads to another state there. */
 function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
   const expected = ignoreModelError(() => {
-    const found = findStep(original, before, step)
-    return found !== undefined && isEnabled(before, found) ? take(before, found) : undefined
+    const found = findEnabledStep(original, before, step)
+    return found && take(before, found)
   })
   if (expected === undefined) return `${step.action} is enabled`
   const fields = [...new Set(findDifferingFields(expected, after, ""))]
@@ -47,10 +47,7 @@ function compareStep<S extends object>(original: Model<S>, before: S, step: Step
 /** The signatures of the steps that only the original enables. */
 function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, state: S): readonly string[] {
   const expected = ignoreModelError(() => listEnabledSteps(original.actions, state)) ?? []
-  return expected.flatMap((step) => {
-    const own = findStep(changed, state, step)
-    return own !== undefined && isEnabled(state, own) ? [] : [`${step.action} is disabled`]
-  })
+  return expected.filter((step) => !findEnabledStep(changed, state, step)).map(({ action }) => `${action} is disabled`)
 }
 
 /** The original may fail in a state that it could never reach. That is no bug of the model. */

@@ -39,6 +39,11 @@ export function extendModel<S extends object>(
   writable: readonly string[] = [],
 ): Model<S> {
   const model = given as unknown as Model<object>
+  if (Object.hasOwn(model.initial, "own"))
+    throw new QuorateError(
+      "BAD_MODEL",
+      `the state of the model ${model.name} has the key own, which added state and actions need. Rename that key`,
+    )
   const taken = actions.find(({ name }) => model.actions.some((one) => one.name === name))
   if (taken !== undefined)
     throw new QuorateError(

@@ -64,7 +64,7 @@ export function readContainer(container: Container): ContainerServer | undefined
       `the command edits ${lost} at startup. These edits are not applied. Pass the server's final configuration file`,
       container,
     )
-  const opaque = start.by === "program" ? undefined : findOpaqueCode(reader, start.before, followed)
+  const opaque = start.by === "program" ? undefined : findOpaqueCode(reader, start.before, followed, path)
   if (opaque !== undefined)
     reader.noteGap(
       "settings",

@@ -115,3 +115,17 @@ test("an init container may write the file", () => {
     says: "",
   })
 })
+
+test.each([
+  ["curl -o /shared/b http://config/kafka", true],
+  ["F=/shared/b; wget -qO$F http://config/kafka", true],
+  ["wget -P /shared $URL", true],
+  ["ln -sf /data/site /shared/b", true],
+  ["curl -o /shared/agent.jar http://files/agent.jar", false],
+  ["rm -rf /shared/lost+found", false],
+])("a program that gets the server's file may replace it, in either container: %s", (code, isNamed) => {
+  const init = `cp /in/a.properties /shared/b; ${code}`
+  const start = "kafka-server-start.sh /shared/b"
+  for (const { says } of [read(start, { init }), read(`${init}; ${start}`)])
+    expect(says.includes("is not interpreted")).toBe(isNamed)
+})

@@ -13,11 +13,18 @@ const literalName = /[a-z]\\?\.[a-z\d]|[a-z]=|listeners/
 /** Without these, a `zoo.cfg` is reported as broken. */
 const neededByZooKeeper = /\b(initLimit|syncLimit|clientPort)\b|\bserver\.[$`%]/
 
-/** Names the first shell code before a start that may change any setting, and whose effect is not known. */
+/** Whether an argument may name a file: by its name, as a path or a URL does, or by its folder. */
+export function mayNameFile(reader: ContainerReader, word: string, path: string): boolean {
+  const value = expandVariables("", word, reader).value.replace(/^(--[\w-]+=|-\w+(?=\/))/, "")
+  return posix.basename(value) === posix.basename(path) || value.replace(/\/$/, "") === posix.dirname(path)
+}
+
+/** Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the server's file. */
 export function findOpaqueCode(
   reader: ContainerReader,
   before: readonly ShellCommand[],
   followed?: ReadonlySet<ShellCommand>,
+  path?: string,
 ): string | undefined {
   if (before.length >= commandLimit) return "a script of this length"
   const isConfig = (word: string): boolean => configFile.test(expandVariables("", word, reader).value)
@@ -44,6 +51,7 @@ export function findOpaqueCode(
     if (!isEdit && !isWrite) return false
     return !/^(sed|echo|printf)$/.test(program) || !literalName.test(text) || neededByZooKeeper.test(text)
   }
-  const found = before.find(isOpaque) ?? listUnknownCommands(before, reader.inlinedScripts, isConfig)[0]
+  const mayBeConfig = (word: string): boolean => isConfig(word) || (!!path && mayNameFile(reader, word, path))
+  const found = before.find(isOpaque) ?? listUnknownCommands(before, reader.inlinedScripts, mayBeConfig)[0]
   return found && `the command "${truncateLine(found[0] ?? "", 80)}"`
 }

@@ -3,7 +3,7 @@ import { FileEdits } from "./edits.ts"
 import { listUnknownCommands } from "./known-programs.ts"
 import { type ContainerFileLine, parseDrafts } from "./lines.ts"
 import { findEditedNames } from "./notes.ts"
-import { findOpaqueCode } from "./opaque-code.ts"
+import { findOpaqueCode, mayNameFile } from "./opaque-code.ts"
 import { readCommands } from "./start.ts"
 
 /** A file that one container writes for another one. */
@@ -13,13 +13,14 @@ export interface PreparedFile {
   readonly applied: readonly string[]
 }
 
-/** Whether an init container runs a program that may change the files which it has written. */
-export function runsUnknownProgram(init: Container): boolean {
+/** Whether an init container runs a program that may change its files. With a path, so may a harmless program that gets that file. */
+export function runsUnknownProgram(init: Container, path?: string): boolean {
   const reader = new ContainerReader(init)
   const commands = readCommands(reader)
   // Bitnami's chart edits the file with these functions, and `noteUnappliedEdits` finds the settings that they get.
   if (commands.some(([program = ""]) => /^kafka_\w*conf_set$/.test(program))) return false
-  return listUnknownCommands(commands, reader.inlinedScripts, () => false).length > 0
+  const isFile = (word: string): boolean => path !== undefined && mayNameFile(reader, word, path)
+  return listUnknownCommands(commands, reader.inlinedScripts, isFile).length > 0
 }
 
 /** The file that an init container leaves at a path, if its commands show all sources of that file. */

@@ -72,13 +72,16 @@ export class Pod {
   /** The file that the only init container with the same volume writes. The functions of a script may run in any order. */
   #prepared(part: YamlPart, path: string): readonly ContainerFileLine[] | undefined {
     const mount = this.volumes.mountAt(part, path)
+    if (mount === undefined) return undefined
     const writers = this.initContainers.flatMap((init) =>
       this.volumes
         .mountsOf(init)
-        .flatMap((one) => (one.name === mount?.name && one.subPath === "" ? { init, one } : [])),
+        .filter((one) => one.name === mount.name && one.subPath === "")
+        .map((one) => ({ init, inner: posix.join(one.path, pathInVolume(mount, path)) })),
     )
     const opaque =
-      mount && !this.volumes.isReadOnly(mount) && writers.find(({ init }) => runsUnknownProgram(this.container(init)))
+      !this.volumes.isReadOnly(mount) &&
+      writers.find(({ init, inner }) => runsUnknownProgram(this.container(init), inner))
     if (opaque)
       this.notes.push({
         ...locationOf(opaque.init),
@@ -86,9 +89,8 @@ export class Pod {
         says: `an init container runs code that is not interpreted, and may change ${path}. Pass the server's final configuration file`,
       })
     const [writer, other] = writers
-    if (!mount || !writer || other || /\(\)\s*\{|^\s*function /m.test(this.scriptOf(writer.init))) return undefined
-    const inner = posix.join(writer.one.path, pathInVolume(mount, path))
-    const prepared = readPreparedFile(this.container(writer.init), inner)
+    if (!writer || other || /\(\)\s*\{|^\s*function /m.test(this.scriptOf(writer.init))) return undefined
+    const prepared = readPreparedFile(this.container(writer.init), writer.inner)
     for (const name of prepared?.applied ?? []) this.applied.add(name)
     return prepared?.lines
   }

@@ -30,12 +30,12 @@ describe("known bugs", () => {
   })
 
   test.each([
-    ["rules.acknowledgement=atOnce", "values-stay", ["Write", "Acknowledge"]],
-    ["rules.copying=toFirstLife", "values-spread", ["Crash", "Write"]],
-  ])("%s is found beside it, and its trace needs no fix", (rule, property, actions) => {
+    ["rules.acknowledgement=atOnce", "values-stay", ["Write", "Acknowledge"], true],
+    ["rules.copying=toFirstLife", "values-spread", ["Crash", "Write"], null],
+  ])("%s is found beside it, and its trace needs no fix", (rule, property, actions, shortest) => {
     const { verdict, counterexample } = search(scenario({}, rule))
     expect(verdict).toBe("violated")
-    expect(counterexample).toMatchObject({ settings: [], violation: { property, shortest: true } })
+    expect(counterexample).toMatchObject({ settings: [], violation: { property, shortest } })
     expect(actionsOf(counterexample?.violation)?.toSorted()).toEqual(actions.toSorted())
   })
 

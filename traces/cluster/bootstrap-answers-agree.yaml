@@ -16,7 +16,7 @@ config:
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 2, steps: 62, shrunkFrom: 22, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 2, steps: 62, shrunkFrom: 22 }
 where: { broker: 2, answers: { brokers: [], leaders: {} },
     expected: { brokers: [ 1, 2, 3 ], leaders: { orders-0: 1@1 } } }
 steps:

@@ -16,7 +16,7 @@ config:
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "22:0:0", runs: 163, steps: 2471, shrunkFrom: 16, shortest: true }
+found: { by: random, seed: 1, path: "22:0:0", runs: 163, steps: 2471, shrunkFrom: 16 }
 where: { what: a partition without a leader, partition: orders-0, leader: 2, isr: [ 2, 1 ], replicas: [ 2, 1 ] }
 steps:
   - action: CrashBroker # 1

@@ -16,7 +16,7 @@ config:
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 23, steps: 524, shrunkFrom: 35, shortest: true }
+found: { by: random, seed: 1, path: "5:0:0", runs: 23, steps: 524, shrunkFrom: 35 }
 where: { what: a deletion that is not completed, topic: orders }
 steps:
   - action: DeleteTopic # 1

@@ -15,7 +15,7 @@ config:
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 10, shrunkFrom: 10, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 10, shrunkFrom: 10 }
 where: { what: not serving, server: 1 }
 steps:
   - action: CrashServer # 1

@@ -15,7 +15,7 @@ config:
   prompt: [ clients, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, records: 1, topicsCreated: 0, topicsDeleted: 0,
     configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "562:0:0", runs: 1689, steps: 19516, shrunkFrom: 21, shortest: true }
+found: { by: random, seed: 1, path: "562:0:0", runs: 1689, steps: 19516, shrunkFrom: 21 }
 where: { what: a leader with an old ISR, partition: orders-0, leader: 2, known: [ 2, 1 ], isr: [ 2 ] }
 steps:
   - action: Produce # 1

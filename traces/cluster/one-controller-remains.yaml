@@ -17,7 +17,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, authenticationFailures: 1,
     controllerMoves: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 6, steps: 61, shrunkFrom: 1, shortest: true }
+found: { by: random, seed: 1, path: "5:0:0", runs: 6, steps: 61, shrunkFrom: 1 }
 where: { what: not one controller, controllers: [] }
 steps:
   - action: FailAuthentication # 1

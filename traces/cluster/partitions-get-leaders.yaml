@@ -17,7 +17,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 2, serverCrashes: 0,
     controllerMoves: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 22, steps: 283, shrunkFrom: 19, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 22, steps: 283, shrunkFrom: 19 }
 where: { what: a dead leader, partition: orders-0, leader: 1, isr: [ 1, 2 ] }
 steps:
   - action: RemoveBroker # 1

@@ -16,7 +16,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, serverCrashes: 0,
     controllerMoves: 0 }
-found: { by: random, seed: 1, path: "5:0:0", runs: 6, steps: 8, shrunkFrom: 2, shortest: true }
+found: { by: random, seed: 1, path: "5:0:0", runs: 6, steps: 8, shrunkFrom: 2 }
 where: { partition: orders-0, leader: null, isr: [ 2 ] }
 steps:
   - action: RemoveBroker # 1

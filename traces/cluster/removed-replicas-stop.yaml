@@ -15,7 +15,7 @@ config:
   prompt: [ clients, zookeeper, control, checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 15, steps: 43, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 15, steps: 43, shrunkFrom: 4 }
 where: { what: a stray replica, partition: orders-0, broker: 1, replicas: [ 2 ] }
 steps:
   - action: ReassignReplica # 1

@@ -15,7 +15,7 @@ config:
   prompt: [ checkpoints ]
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, serverCrashes: 0, controllerMoves: 0 }
-found: { by: random, seed: 1, path: "75:0:0", runs: 431, steps: 7131, shrunkFrom: 11, shortest: true }
+found: { by: random, seed: 1, path: "75:0:0", runs: 431, steps: 7131, shrunkFrom: 11 }
 where: { what: a living replica out of sync, partition: orders-0, broker: 1, leader: 1, isr: [ 2, 1 ] }
 steps:
   - action: ElectPreferredLeader # 1

@@ -11,7 +11,7 @@ config:
   compaction: { gaps: rejected }
   prompt: [ fetches ]
   budgets: { records: 2, cleanings: 1, retentionPeriods: 0 }
-found: { by: random, seed: 1, path: "172:0:0", runs: 673, steps: 2600, shrunkFrom: 5, shortest: true }
+found: { by: random, seed: 1, path: "172:0:0", runs: 673, steps: 2600, shrunkFrom: 5 }
 where: { broker: 2, offset: 0, end: 2 }
 steps:
   - action: CrashBroker # 1

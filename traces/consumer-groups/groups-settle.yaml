@@ -14,7 +14,7 @@ config:
     b: { client: java, protocol: classic, instanceId: s, autoCommit: true, commitOnRevoke: false, offsetReset: latest, handler: quick, starts: later } }
   prompt: [ log, requests, answers, callbacks, polls, heartbeats ]
   budgets: { records: 0, consumerCrashes: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 25, steps: 55, shrunkFrom: 2, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 25, steps: 55, shrunkFrom: 2 }
 where: { what: "Nobody owns payments-0, although a member subscribes to it" }
 steps:
   - action: CloseConsumer # 1

@@ -12,7 +12,7 @@ config:
   consumers: { a: { protocol: classic, starts: first, listener: false } }
   prompt: [ log, requests, answers, callbacks, polls, heartbeats, writes, markers ]
   budgets: { consumerStarts: 0, consumerCloses: 0, consumerCrashes: 0, coordinatorChanges: 0, applicationAborts: 1 }
-found: { by: random, seed: 1, path: "1:0:0", runs: 51, steps: 162, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "1:0:0", runs: 51, steps: 162, shrunkFrom: 4 }
 where: { record: orders-0@0, what: an output that consumers can read }
 steps:
   - action: AppendRecord # 1

@@ -20,7 +20,7 @@ config:
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, controllerFailovers: 0,
     controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0, memberChanges: 0,
     secondBrokers: 0 }
-found: { by: random, seed: 1, path: "440:0:0", runs: 1323, steps: 17183, shrunkFrom: 9, shortest: true }
+found: { by: random, seed: 1, path: "440:0:0", runs: 1323, steps: 17183, shrunkFrom: 9 }
 where: { what: a broker is not registered, broker: 2 }
 steps:
   - action: CrashBroker # 1

@@ -18,7 +18,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 1, slowFollowers: 0, records: 0, topicsCreated: 0,
     preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0,
     electionTimeouts: 0, memberChanges: 0, secondBrokers: 0 }
-found: { by: random, seed: 1, path: "55:0:0", runs: 556, steps: 6811, shrunkFrom: 15, shortest: true }
+found: { by: random, seed: 1, path: "55:0:0", runs: 556, steps: 6811, shrunkFrom: 15 }
 where: { what: a broker is not registered, broker: 1 }
 steps:
   - action: CrashBroker # 1

@@ -18,7 +18,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, controllerCrashes: 0,
     controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0, memberChanges: 0, secondBrokers: 0 }
-found: { by: random, seed: 1, path: "54:0:0", runs: 555, steps: 3406, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "54:0:0", runs: 555, steps: 3406, shrunkFrom: 4 }
 where: { what: a partition without a leader, partition: orders-0, leader: 1, isr: [ 2, 1 ] }
 steps:
   - action: RemoveBroker # 1

@@ -18,7 +18,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerTailLosses: 0,
     electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "29:0:0", runs: 332, steps: 2292, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "29:0:0", runs: 332, steps: 2292, shrunkFrom: 6 }
 where: { what: no active controller }
 steps:
   - action: RemoveVoter # 1

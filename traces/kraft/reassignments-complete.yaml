@@ -17,7 +17,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 2, controllerFailovers: 0,
     controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "4:0:0", runs: 18, steps: 188, shrunkFrom: 21, shortest: true }
+found: { by: random, seed: 1, path: "4:0:0", runs: 18, steps: 188, shrunkFrom: 21 }
 where: { what: a reassignment left unfinished, partition: orders-0, replicas: [ 2, 1 ], target: [ 2 ] }
 steps:
   - action: ReassignReplica # 1

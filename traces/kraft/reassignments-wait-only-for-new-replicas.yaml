@@ -18,7 +18,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, reassignments: 1, brokersRemoved: 1,
     controllerFailovers: 0, controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 71, steps: 852, shrunkFrom: 18, shortest: true }
+found: { by: random, seed: 1, path: "2:0:0", runs: 71, steps: 852, shrunkFrom: 18 }
 where: { what: a reassignment that waits for nothing, partition: orders-0, replicas: [ 2, 3, 1 ], adding: [ 3 ] }
 steps:
   - action: ReassignReplica # 1

@@ -19,7 +19,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, removalTimeouts: 1, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "9:0:0", runs: 92, steps: 505, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "9:0:0", runs: 92, steps: 505, shrunkFrom: 6 }
 where: { controller: 1, voters: [ 2, 3 ] }
 steps:
   - action: RemoveVoter # 1

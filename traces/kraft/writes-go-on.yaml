@@ -14,7 +14,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, brokersRemoved: 1, controllerFailovers: 0,
     controllerCrashes: 0, controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 4, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 4, shrunkFrom: 4 }
 where: { partition: orders-0, leader: 2, isr: [ 2 ] }
 steps:
   - action: RemoveBroker # 1

@@ -12,7 +12,7 @@ config:
     application: exactly-once, inputs: 1, afterAbort: readsOn }
   prompt: [ answers, coordinator, verification ]
   budgets: { transactionsBegun: 0, producerStarts: 0, applicationAborts: 1, coordinatorChanges: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 43, steps: 458, shrunkFrom: 11, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 43, steps: 458, shrunkFrom: 11 }
 where: { input: 0 }
 steps:
   - action: FetchOffset # 1

@@ -11,7 +11,7 @@ config:
   transactions: { producers: [ { protocol: KIP-98 } ], verification: recordsOnly, application: exactly-once, inputs: 1 }
   prompt: [ answers, coordinator, verification ]
   budgets: { transactionsBegun: 0, producerStarts: 0, lateRequests: 1, coordinatorChanges: 0 }
-found: { by: random, seed: 1, path: "853:0:0", runs: 2044, steps: 25432, shrunkFrom: 16, shortest: true }
+found: { by: random, seed: 1, path: "853:0:0", runs: 2044, steps: 25432, shrunkFrom: 16 }
 where: { what: a pending offset }
 steps:
   - action: FetchOffset # 1

@@ -11,7 +11,7 @@ config:
   transactions: { producers: [ { protocol: KIP-890 } ], recordsPerTransaction: 1, failedStateWrite: staysPending }
   prompt: [ answers, partitions, verification ]
   budgets: { transactionsBegun: 1, producerStarts: 0, stateWriteTimeouts: 1, coordinatorChanges: 0 }
-found: { by: random, seed: 1, path: "3:0:0", runs: 48, steps: 263, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "3:0:0", runs: 48, steps: 263, shrunkFrom: 6 }
 where: { what: an unfinished id, id: app, status: Empty }
 steps:
   - action: BeginTransaction # 1

@@ -12,7 +12,7 @@ config:
     snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, zxidRollover: goesOn,
     bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 0, transactions: 2, writes: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 11, steps: 147, shrunkFrom: 21, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 11, steps: 147, shrunkFrom: 21 }
 where: { leader: 3, zxid: 2000000 }
 steps:
   - action: ProposeWrite # 1

@@ -9,7 +9,7 @@ baseline: defaults-2026
 config:
   zookeeper: { synchronisation: onlyAtElection }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 6, shrunkFrom: 6, shortest: true }
+found: { by: random, seed: 1, path: "0:0:0", runs: 1, steps: 6, shrunkFrom: 6 }
 where: { what: not serving, server: 1 }
 steps:
   - action: CrashServer # 1

@@ -10,7 +10,7 @@ config:
   attachedTo: 3
   zookeeper: { synchronisation: withoutTruncation }
   budgets: { serverCrashes: 0, cuts: 3, writes: 2 }
-found: { by: random, seed: 1, path: "799:0:0", runs: 2400, steps: 28251, shrunkFrom: 71, shortest: true,
+found: { by: random, seed: 1, path: "799:0:0", runs: 2400, steps: 28251, shrunkFrom: 71,
     unsettledAfter: 5000 }
 where: { what: another tree, server: 3 }
 steps:

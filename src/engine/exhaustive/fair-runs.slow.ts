@@ -6,6 +6,7 @@ import { judgedByAll } from "../../../test/generated/fair-oracle.ts"
 import { sameData } from "../data.ts"
 import { type Action, type ActionKind, action, type EnabledStep, type Model } from "../model.ts"
 import { type AfterHealing, afterHealing } from "../property.ts"
+import { explore } from "../random/explore.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { enabledSteps, take } from "../walk.ts"
@@ -95,6 +96,15 @@ describe("a run ends where no step is left", () => {
     expect(judged("1 a 2, 2 idle 2", "2")).toMatchObject({ length: 0, where: { at: "2" } })
     expect(judged("1 a 2, 1 idle 1", "1")).toBeUndefined()
   })
+})
+
+test.each([
+  ["1 a 2, 1 b 9", 0],
+  ["1 !f 2, 2 a 3, 2 b 9", 1],
+])("random runs do not rule out a shorter stall that heals in another order: %s", (text, length) => {
+  expect(judged(text, "9")).toMatchObject({ length, shortest: true })
+  const { violation } = explore(graph(text), [not("9")], { seed: 1 })
+  expect(violation).toMatchObject({ length: length + 1, shortest: null, searchedTo: 0 })
 })
 
 describe("a run stays in a loop forever", () => {

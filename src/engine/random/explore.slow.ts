@@ -24,7 +24,7 @@ test.each(seeds)("what random runs find shrinks to the shortest trace (seed %i)"
 
 test.each(seeds)("a trace that does not heal shrinks to the steps that matter (seed %i)", (seed) => {
   const { violation } = explore(ring(3, "forgetful"), [everyoneServed], { seed })
-  expect(violation).toMatchObject({ property: "everyone-served", length: 2, shortest: true })
+  expect(violation).toMatchObject({ property: "everyone-served", length: 2, shortest: null })
   expect(violation?.steps.map(({ action }) => action).sort()).toEqual(["Crash", "Wish"])
   expect(violation?.healing).toEqual([{ action: "Restart", choice: "1" }])
 })

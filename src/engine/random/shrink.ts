@@ -11,7 +11,7 @@ import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 /** A trace after shrinking. */
 export interface ShrunkTrace<S> {
   readonly trace: FailingTrace<S>
-  /** No trace of up to so many steps violates the property. */
+  /** The tester rejects every trace of up to so many steps. */
   readonly searchedTo: number
 }
 
@@ -55,9 +55,11 @@ export function confirmShrunk<S extends object>(
   shrunkFrom: number,
 ): Violation {
   const { broken, healed } = trace.found
+  // The tester heals each state in one order. A shorter trace may stall in another one, which only an exhaustive search tries.
+  const provedTo = healed === undefined ? searchedTo : -1
   const known = {
-    shortest: isShortest(trace, searchedTo) ? true : null,
-    ...(isThorough && { searchedTo: Math.min(searchedTo, Math.max(0, trace.steps.length - 1)) }),
+    shortest: isShortest(trace, provedTo) ? true : null,
+    ...(isThorough && { searchedTo: Math.max(0, Math.min(provedTo, trace.steps.length - 1)) }),
     shrunkFrom,
     ...(healed && { healed }),
   }

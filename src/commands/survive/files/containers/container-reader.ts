@@ -44,7 +44,7 @@ export class ContainerReader {
   readonly notes: InputNote[] = []
   /** The paths of configuration files that the server reads and that are not among the inputs. */
   readonly missing: string[] = []
-  /** The commands that run a script which is not among the inputs, and which may change settings. */
+  /** The commands that may change settings in unseen ways: scripts that are not among the inputs, and unknown launchers. */
   readonly unreadScripts = new Set<readonly string[]>()
   /** The commands that run a script whose text was read. */
   readonly inlinedScripts = new Set<readonly string[]>()

@@ -7,6 +7,10 @@ const leading = /^(if|then|elif|else|do|while|until|!|\{|exec|nohup|env|time|sud
 const succeeding =
   /^(\w+=.*|export|unset|set|cd|cp|mv|rm|ln|mkdir|touch|chmod|chown|echo|printf|cat|tee|sed|envsubst|sleep|true|:|\})$/s
 
+/** Options are not interpreted, and `sudo` hides the container's variables from a shell or an image's script. */
+const changesVariables = (word: string, next = ""): boolean =>
+  (/^(exec|env|time|sudo)$/.test(word) && next.startsWith("-")) || (word === "sudo" && /sh$|\/docker\//.test(next))
+
 /** Splits off the keywords of a command. Those that matter for the control flow become commands of their own. */
 export function splitKeywords(all: ShellCommand): {
   readonly keywords: readonly ShellCommand[]
@@ -16,7 +20,7 @@ export function splitKeywords(all: ShellCommand): {
     const { keywords, words } = splitKeywords(all.slice(2))
     return { keywords: [["()"], ...keywords], words }
   }
-  const found = all.findIndex((word) => !leading.test(word))
+  const found = all.findIndex((word, at) => !leading.test(word) || changesVariables(word, all[at + 1]))
   const first = found < 0 ? all.length : found
   const keywords = all.slice(0, first).flatMap((word) => {
     if (/^(if|while|until)$/.test(word)) return [["if"]]

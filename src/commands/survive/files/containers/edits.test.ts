@@ -129,3 +129,31 @@ test.each([
   for (const { says } of [read(start, { init }), read(`${init}; ${start}`)])
     expect(says.includes("is not interpreted")).toBe(isNamed)
 })
+
+test.each([
+  ["env -u TWO", true],
+  ["sudo -u kafka", true],
+  ["exec env $(cat /in/env)", true],
+  ["dockerize -template /in/a.properties:/shared/b", true],
+  ["tini -- chamber exec kafka --", true],
+  ["/opt/with-secrets.sh", true],
+  ["/usr/bin/env TWO=1", true],
+  ["exec /usr/bin/tini -g -- gosu kafka", false],
+  ["/usr/bin/env", false],
+  ["./wait-for-it.sh zookeeper:2181 -t 0 --", false],
+])("only a known launcher leaves the settings as they are: %s", (launcher, isNamed) => {
+  const direct = `kafka-server-start.sh ${stock}`
+  for (const start of ["/etc/kafka/docker/run", direct, `bash -c '${direct}'`])
+    expect(read(`${launcher} ${start}`).says.includes("is not interpreted"), start).toBe(isNamed)
+})
+
+test.each([
+  "KAFKA_MIN_INSYNC_REPLICAS=1 bash -c",
+  "sudo",
+  "export -n TWO;",
+  "unset ${!KAFKA_*};",
+  "declare -x $(cat /in/env);",
+  "sudo -u kafka edit-settings;",
+])("the variables of an image's script are unknown after: %s", (code) => {
+  expect(read(`${code} /etc/kafka/docker/run`).says).toContain("is not interpreted")
+})

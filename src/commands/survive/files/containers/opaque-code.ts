@@ -10,6 +10,8 @@ const configFile = /(server|kafka|broker|controller|zookeeper)\.properties|zoo\.
 const configFolder = /(\bconf(ig)?|\/kraft|\/etc\/kafka)(\/\.?|\/[^/]*\*[^/]*)?$|\*\.(properties|cfg)$/
 /** A setting's name in full. `findEditedNames` tells whether its edit matters. */
 const literalName = /[a-z]\\?\.[a-z\d]|[a-z]=|listeners/
+/** The computed name of a variable, or an option that hides a variable or makes it a reference. */
+const indirectName = /^\w*[$`]|^-\w*n|^\+/
 /** Without these, a `zoo.cfg` is reported as broken. */
 const neededByZooKeeper = /\b(initLimit|syncLimit|clientPort)\b|\bserver\.[$`%]/
 
@@ -32,7 +34,7 @@ export function findOpaqueCode(
     const [program = "", ...rest] = words
     if (program === "eval" || reader.unreadScripts.has(words)) return true
     if (before[at - 1]?.[0] === "source") return program !== "{" && !isImageScript(program)
-    if (program === "export") return rest.some((word) => /^\w*[$`]/.test(word))
+    if (/^(export|unset|declare|typeset)$/.test(program)) return rest.some((word) => indirectName.test(word))
     const text = rest.filter((word) => !isConfig(word)).join(" ")
     const isRedirected = words.some((word, index) => /^>>?$/.test(words[index - 1] ?? "") && isConfig(word))
     if (

@@ -33,6 +33,9 @@ const mentioning = /^(sed|echo|printf|chmod|chown|cat|cp|mv|ln|ls|grep|test|\[\[
 /** Programs that only prepare or use a cluster, or keep a container open, by their names. */
 const helping =
   /topic|acl|client|connect|console|consum|produc|mirror|config|storage|perf|shell|cli|test|wait|health|^(sleep|tail|true|cub|k(afka)?cat)$/i
+/** Launchers that run a program with its variables and files unchanged, as file names that each end with a space. */
+const passingOn =
+  /^((tini|dumb-init|(ba|a|da|z)?sh)( -\S+)* |(gosu|su-exec|timeout) \S+ |(env|__cacert_entrypoint\.sh) |wait\S*( (?!-- )\S+)* -- )*((java|kafka-run-class(\.sh)?) .*)?$/s
 /** Scripts that run scripts go no deeper. */
 const depthMax = 5
 
@@ -52,7 +55,9 @@ export function findStart(reader: ContainerReader): ServerStart | undefined {
     const words = running[at]
     if (words === undefined) return undefined
     assign(commands.slice(0, at + 1), reader)
-    return { before: commands.slice(0, at), words: words.slice(words.findIndex(isStart) + 1) }
+    const index = words.findIndex(isStart)
+    const launcher = listUnknownLauncher(words.slice(listAssignments(words).length, index), reader)
+    return { before: [...commands.slice(0, at), ...launcher], words: words.slice(index + 1) }
   }
   const { family } = reader.image
   const kafka = find((word) => ofKafka.test(word))
@@ -115,11 +120,15 @@ function inlineScripts(
   const shell = words.findIndex((word) => shells.test(word))
   const option =
     shell < 0 ? -1 : words.findIndex((word, index) => index > shell && /^-[a-z]{0,5}c[a-z]{0,5}$/.test(word))
-  if (option >= 0) return inner(words.slice(option + 1).find((word) => !word.startsWith("-")) ?? "")
+  const launcherOf = (word = ""): readonly ShellCommand[] =>
+    listUnknownLauncher(words.slice(0, words.indexOf(word)), reader)
+  if (option >= 0)
+    return [...launcherOf(words[shell]), ...inner(words.slice(option + 1).find((word) => !word.startsWith("-")) ?? "")]
   const program = words.slice(shell + 1).find((word) => !/^-|^\w+=/.test(word)) ?? ""
   const isScript = /\.sh$|^\.?\//.test(program) && !/^\/(usr\/)?s?bin\/[^.]*$|^\/etc\/\w+\/docker\//.test(program)
   const waited = words.indexOf("--")
-  if (/wait/.test(program) && waited > 0) return inlineScripts(words.slice(waited + 1), reader, scripts, depth + 1)
+  if (/wait/.test(program) && waited > 0)
+    return [...launcherOf(program), ...inlineScripts(words.slice(waited + 1), reader, scripts, depth + 1)]
   const isOfImage = program === "start-kafka.sh" && reader.strayFiles.length === 0
   if (!isScript || isOfImage || scripts.seen.has(program)) return [words]
   scripts.seen.add(program)
@@ -130,7 +139,18 @@ function inlineScripts(
   else reader.inlinedScripts.add(words)
   const isTool = /^(kafka|zookeeper)-|^zk[A-Z]|wait|health|topic/.test(posix.basename(program))
   if (text === undefined && !isTool && !isImageScript(program)) reader.unreadScripts.add(words)
-  return text === undefined ? [words] : [...inner(text), ...(ofImages.test(program) ? [] : [words])]
+  return text === undefined
+    ? [words]
+    : [...launcherOf(program), ...inner(text), ...(ofImages.test(program) ? [] : [words])]
+}
+
+/** The words before a program, as one unread command, if they may change its variables or files. */
+function listUnknownLauncher(words: ShellCommand, reader: ContainerReader): readonly ShellCommand[] {
+  const names = words.flatMap((word) => (isImageScript(word) ? [] : `${posix.basename(word)} `))
+  if (passingOn.test(names.join(""))) return []
+  const launcher = [words.join(" ")]
+  reader.unreadScripts.add(launcher)
+  return [launcher]
 }
 
 /** Whether a script belongs to a known image, whose effect on the settings is known. */

@@ -74,7 +74,7 @@ test("the README's acronyms, KIPs, and names in mixed case or bold are explained
 test("the README's other terms are explained, as it spells them", () => {
   const terms =
     `model checker, property tester, cluster, crashes, network partitions, properties, acknowledged record, shrinks,
-    violation, counterexample, split brain, actions, arbitrary, twin, rule, seed, draft, engine, steps, traces,
+    violation, counterexample, split brain, actions, arbitrary, twin, rule, seed, draft, engine, steps, traces, depth first,
     exhaustive search, follower, high watermark, leader change, in-sync replica, leader election, truncates, data loss, faults,
     scenario, reachable state, invariant, two-phase commit, known bugs, consumer group, rebalancing, wire protocol, broker, locks,
     races, Raft, replicated log, client history, Random runs, proof, admin requests, transactions, Share groups, tiered storage,

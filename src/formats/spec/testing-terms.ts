@@ -109,6 +109,11 @@ export const testingTerms: readonly GlossaryEntry[] = [
     says: "A search that visits every reachable state. If it finishes, it proves the checked properties, but only for that configuration.",
   },
   {
+    term: "breadth first",
+    also: ["depth first"],
+    says: "Two orders of an exhaustive search. Quorate searches breadth first: it visits the states nearest to the start first, so an invariant's counterexample is a shortest one. A depth-first search follows one run to its end, and then backtracks.",
+  },
+  {
     term: "engine",
     also: [],
     says: "The code that picks steps and checks properties. `--engine` selects how it searches.",

@@ -19,7 +19,7 @@ export function headlineFigures(): string {
     `| Mutation score: bugs planted in the model that a default \`check\` finds | ${mutants.found} of the ${mutants.harmful} known to violate a property | An upper bound, because more of the ${mutants.sample} planted bugs may violate one |`,
     `| Failures found by \`chaos\` that [real servers confirm](docs/guides/real-servers.md) | ${confirmedFailures()} | With the same plan, in three attempts. The other bugs needed another plan there |`,
     `| Exhaustive search of the KIP-320 specification, ${ours(small).states} states | Quorate ${ours(small).seconds} s, Spin ${measured(small, spin).seconds} s, TLC ${measured(small, "TLC, 1 worker").seconds} s | All include start-up. Spin searches depth first, and its compilation is excluded |`,
-    `| The same with ${ours(large).states} states | Quorate ${ours(large).seconds} s, Spin ${measured(large, spin).seconds} s | Which is faster depends on the processor. The full cluster model is much slower per state |`,
+    `| The same with ${ours(large).states} states | Quorate ${ours(large).seconds} s, Spin ${measured(large, spin).seconds} s | The difference is within the noise. The full cluster model is much slower per state |`,
   ].join("\n")
 }
 

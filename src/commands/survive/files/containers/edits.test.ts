@@ -136,7 +136,7 @@ test.each([
   ["exec env $(cat /in/env)", true],
   ["dockerize -template /in/a.properties:/shared/b", true],
   ["tini -- chamber exec kafka --", true],
-  ["/opt/with-secrets.sh", true],
+  ["/scripts/with-secrets.sh", true],
   ["/usr/bin/env TWO=1", true],
   ["exec /usr/bin/tini -g -- gosu kafka", false],
   ["/usr/bin/env", false],

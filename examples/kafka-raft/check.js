@@ -1,0 +1,5 @@
+// Builds the adapter and checks it: see README.md. Node 20 cannot run TypeScript, so jiti compiles it.
+import { createJiti } from "jiti"
+
+const { main } = await createJiti(import.meta.url, { fsCache: false }).import("./main.ts")
+await main(process.argv.slice(2))

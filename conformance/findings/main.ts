@@ -9,6 +9,7 @@ import { backgroundRejoin } from "./background-rejoin.ts"
 import { compactedEpoch } from "./compaction/compacted-epoch.ts"
 import { deletedEpoch } from "./compaction/deleted-epoch.ts"
 import { returningKey } from "./compaction/returning-key.ts"
+import { defeatedCandidate } from "./defeated-candidate.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { FindingResult, RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { newGroupFinding } from "./groups/java-consumers.ts"
@@ -16,6 +17,7 @@ import { groupScripts } from "./groups/scripts.ts"
 import { kafkajsLostRecord } from "./kafkajs-lost-record.ts"
 import { kazooTwoLeaders } from "./kazoo-two-leaders.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"
+import { lateAcknowledgement } from "./late-acknowledgement.ts"
 import { lateCommit, lateMarker } from "./late-requests.ts"
 import { newLockOutFinding } from "./lock-out.ts"
 import { missedEpoch } from "./missed-epoch.ts"
@@ -27,6 +29,7 @@ import { removedReplica } from "./removed-replica.ts"
 import { returningProducer } from "./returning-producer.ts"
 import { revivedProducer } from "./revived-producer.ts"
 import { skippedMarker } from "./skipped-marker.ts"
+import { skippedVoters } from "./skipped-voters.ts"
 import { staleElrIndex } from "./stale-elr-index.ts"
 import { staleOffset } from "./stale-offset.ts"
 import { tornTransaction } from "./torn-transaction.ts"
@@ -41,6 +44,9 @@ const findings: Readonly<Record<string, AnyFinding>> = {
   "removed-replica": removedReplica,
   "removed-controller": removedController,
   "unaware-voter": unawareVoter,
+  "skipped-voters": skippedVoters,
+  "late-acknowledgement": lateAcknowledgement,
+  "defeated-candidate": defeatedCandidate,
   "early-answer": earlyAnswer,
   "stale-elr-index": newLockOutFinding(staleElrIndex),
   "removed-last-leader": newLockOutFinding(removedLastLeader),

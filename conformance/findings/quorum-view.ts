@@ -14,8 +14,8 @@ export class QuorumView {
   }
 
   /** Only a leader answers without an error. */
-  async leader(): Promise<QuorumMetadata | undefined> {
-    for (const controller of this.#controllers.filter((one) => this.#cluster.isRunning(one))) {
+  async leader(among = this.#controllers): Promise<QuorumMetadata | undefined> {
+    for (const controller of among.filter((one) => this.#cluster.isRunning(one))) {
       const response = await this.#cluster.ask(controller, "DescribeQuorum", { topics: [metadataLog] })
       const quorum = response?.topics[0]?.partitions[0]
       if (quorum?.errorCode === 0) return quorum
@@ -30,15 +30,32 @@ export class QuorumView {
     return quorum !== undefined && quorum.highWatermark > 0 && Math.min(...ends) >= quorum.highWatermark && quorum
   }
 
-  /** The voters in the log of a controller. It prints them whenever they change, and when it starts. */
+  /** Whether the leader has had a fetch of this voter or observer after a time of `Date.now()`. */
+  async hasFetchedSince(controller: number, time: number): Promise<boolean> {
+    const { currentVoters = [], observers = [] } = (await this.leader()) ?? {}
+    return [...currentVoters, ...observers].some((one) => one.replicaId === controller && one.lastFetchTimestamp > time)
+  }
+
+  /** The voters that a controller uses. It prints them whenever they change, and when it starts. */
   voters(controller: number): readonly string[] {
     const [last = ""] = this.#printed(controller, /Latest set of voters is/).slice(-1)
-    return [...last.matchAll(/(\d+)=VoterNode/g)].map(([, id = ""]) => id)
+    return [...last.matchAll(/(\d+)=VoterNode/g)].map(([, id = ""]) => id).sort()
   }
 
   /** How a controller answered when others stood for election. */
   refusals(controller: number): readonly string[] {
     return this.#printed(controller, /Vote request .* is rejected/)
+  }
+
+  /** The votes and pre-votes that a controller gave to a candidate. */
+  grants(controller: number, candidate: number): readonly string[] {
+    return this.#printed(controller, new RegExp(`Vote request .*replicaId=${candidate},.* is granted`))
+  }
+
+  /** The exception with which a controller last exited. */
+  fatalFault(controller: number): string | undefined {
+    const log = this.#cluster.processes.log(`${controller}`)
+    return [...log.matchAll(/Encountered fatal fault.*\n(.*)/g)].at(-1)?.[1]
   }
 
   head(): string {
@@ -50,10 +67,11 @@ export class QuorumView {
   }
 
   async row(what: string): Promise<string> {
-    const leader = (await this.leader())?.leaderId ?? "none"
+    const responses = await Promise.all(this.#controllers.map((controller) => this.leader([controller])))
+    const leaders = responses.flatMap((quorum) => quorum?.leaderId ?? [])
     return this.#line(
       what,
-      leader,
+      leaders.join() || "none",
       this.#controllers.map((controller) => this.voters(controller).join()),
     )
   }
@@ -65,7 +83,7 @@ export class QuorumView {
       .filter((line) => what.test(line))
   }
 
-  #line(what: string, leader: unknown, voters: readonly string[]): string {
-    return [what.padEnd(62), `${leader}`.padEnd(6), ...voters.map((ids) => ids.padEnd(12))].join(" ").trimEnd()
+  #line(what: string, leader: string, voters: readonly string[]): string {
+    return [what.padEnd(62), leader.padEnd(6), ...voters.map((ids) => ids.padEnd(12))].join(" ").trimEnd()
   }
 }

@@ -38,6 +38,16 @@ export function buildAdapter(moreSourceFolders: readonly string[] = []): readonl
   return [classes, jars]
 }
 
+const jvmFlags = [
+  // The adapter has one thread, and the optimizing compiler would take more time than it saves in a default check.
+  ...["-XX:+UseSerialGC", "-Xmn64m", "-XX:TieredStopAtLevel=1"],
+  ...(process.platform === "linux" ? ["-XX:+UseTransparentHugePages"] : []),
+  // Kafka formats numbers in its messages. They must be the same everywhere, and this locale is the fastest.
+  ...["-Duser.language=en", "-Duser.country=US"],
+  // The JVM's own warnings would go to stdout, between the responses.
+  ...["-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr"],
+]
+
 interface JavaOptions {
   /** The name of a class in Kafka's package. */
   readonly main?: string
@@ -52,7 +62,7 @@ export function javaCommand(classpath: readonly string[], options: JavaOptions =
   const { main = "StepAdapter", logLevel = "off", flags = [] } = options
   return [
     jdkProgram("java"),
-    ...["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmn64m"],
+    ...jvmFlags,
     `-Dorg.slf4j.simpleLogger.defaultLogLevel=${logLevel}`,
     ...flags,
     ...["-cp", classpath.join(delimiter)],

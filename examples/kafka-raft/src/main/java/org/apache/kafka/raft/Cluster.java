@@ -53,6 +53,15 @@ final class Cluster {
         return messages;
     }
 
+    /** Returns a message for its delivery, and leaves null in its place. TCP repeats nothing. */
+    Message takeMessage(int index) {
+        Message message = messages.set(index, null);
+        if (message == null) {
+            throw new AdapterFault("Message " + index + " was delivered before");
+        }
+        return message;
+    }
+
     void boot(NodeSettings settings) {
         int id = settings.id();
         run(id, () -> nodes.put(id, new RaftNode(settings, machine(id), this::send)));

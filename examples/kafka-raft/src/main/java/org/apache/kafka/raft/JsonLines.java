@@ -1,15 +1,19 @@
 package org.apache.kafka.raft;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SequenceWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.BufferedOutputStream;
-import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.FilterInputStream;
+import java.io.Flushable;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.util.function.Function;
 
 /** Reads one JSON request per line from stdin, and writes one response per line to stdout. */
@@ -23,17 +27,30 @@ final class JsonLines {
 
     /** Returns when stdin ends. {@code handler} returns the result, as anything that Jackson can write, or null. */
     static void serve(Function<JsonNode, Object> handler) throws IOException {
-        var json = new ObjectMapper();
-        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), BUFFER_BYTES);
-        try (var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES)) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                out.write(json.writeValueAsBytes(respond(json.readTree(line), handler)));
-                out.write('\n');
-                if (!in.ready()) {
-                    out.flush();
-                }
+        var json = new ObjectMapper().disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+        var stdout = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES);
+        try (JsonGenerator out = json.createGenerator(stdout).setRootValueSeparator(null);
+                SequenceWriter responses = json.writerFor(Response.class).writeValues(out);
+                MappingIterator<JsonNode> requests =
+                        json.readerFor(JsonNode.class).readValues(flushingStdin(out))) {
+            while (requests.hasNextValue()) {
+                responses.write(respond(requests.nextValue(), handler));
+                out.writeRaw('\n');
             }
         }
+    }
+
+    /** Many requests arrive at once, so the responses are flushed only before a read would wait. */
+    private static InputStream flushingStdin(Flushable out) {
+        return new FilterInputStream(System.in) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                if (available() == 0) {
+                    out.flush();
+                }
+                return super.read(buffer, offset, length);
+            }
+        };
     }
 
     private static Response respond(JsonNode request, Function<JsonNode, Object> handler) {

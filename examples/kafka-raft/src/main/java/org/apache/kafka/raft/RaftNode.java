@@ -30,7 +30,7 @@ final class RaftNode {
             new AbstractConfig(QuorumConfig.CONFIG_DEF, Map.of(QuorumConfig.QUORUM_LINGER_MS_CONFIG, 0), false));
 
     /** A poll that changes the node's role sends nothing and does not wait, but the next one may do more. */
-    private static final int IDLE_POLLS_WITHOUT_WAIT = 3;
+    private static final int IDLE_POLLS_MAX = 3;
 
     private static final int POLLS_MAX = 10_000;
 
@@ -107,21 +107,20 @@ final class RaftNode {
     void pollUntilQuiet() {
         int idlePolls = 0;
         for (int polls = 0; polls < POLLS_MAX; polls++) {
-            long before = activity();
+            long events = queue.events();
+            int requests = channel.requestsSent();
             client.poll();
             if (responseError != null) {
                 throw new AdapterFault("A response could not be sent", responseError);
             }
-            idlePolls = activity() == before ? idlePolls + 1 : 0;
-            if (idlePolls >= (queue.lastTimeoutMs() > 0 ? 1 : IDLE_POLLS_WITHOUT_WAIT)) {
+            boolean wasWoken = queue.events() != events;
+            boolean wouldWait = !wasWoken && queue.lastTimeoutMs() > 0;
+            idlePolls = wasWoken || channel.requestsSent() != requests ? 0 : idlePolls + 1;
+            if (wouldWait || idlePolls == IDLE_POLLS_MAX) {
                 return;
             }
         }
         throw new AdapterFault("Node " + settings.id() + " is still busy after " + POLLS_MAX + " polls");
-    }
-
-    private long activity() {
-        return queue.events() + channel.requestsSent();
     }
 
     /** Moves the clock, and fires the timeouts of waiting fetches and of requests. */

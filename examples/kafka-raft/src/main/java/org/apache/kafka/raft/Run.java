@@ -65,8 +65,7 @@ final class Run {
             case "boot" -> boot(id);
             case "tick" -> cluster.step(id, this::tick);
             case "receive" -> {
-                Message message =
-                        cluster.messages().get(step.required("message").asInt());
+                Message message = cluster.takeMessage(step.required("message").asInt());
                 cluster.step(id, node -> node.receive(message));
             }
             case "write" -> write(id, step.required("request").asInt(), responses);

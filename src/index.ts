@@ -22,6 +22,7 @@ export type {
   ImplementationOptions,
   ImplementationReport,
   ImplementationRun,
+  KnownFailure,
   LeadershipClaim,
   PartitionImplementation,
   PartitionSetup,

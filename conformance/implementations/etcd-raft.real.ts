@@ -47,6 +47,7 @@ describe("with the subject nodes", () => {
     expect(report).toMatchObject({ verdict: "passed", runs: 1800, leftOut: [], unused: [], notes: [] })
     for (const count of [report.messages.MsgSnap, report.seen.finishedReads, report.seen.voterChanges])
       expect(count).toBeGreaterThan(100)
+    expect(report.seen.recoveriesThatNeedChangedVoters).toBeGreaterThan(5)
   })
 
   test("without CheckQuorum and PreVote, a new voter with a higher term stalls a majority", async () => {
@@ -60,6 +61,7 @@ describe("with the subject nodes", () => {
   test.each([
     ["lease-read", "reads-are-linearizable"],
     ["no-sync", "one-leader-per-epoch"],
+    ["stale-voters", "voters-agree"],
   ])("%s violates %s", async (bug, rule) => {
     expect((await check(nodes, "-bug", bug)).difference?.rule).toBe(rule)
   })

@@ -1,4 +1,4 @@
-// One check of an adapter: its runs until the first failure, the shrinking of that, and the report.
+// One check of an adapter: its runs until the first new failure, the shrinking of that, and the report.
 //
 // Invariants: a run depends only on the plan and its number. Workers take the runs in order, and results are counted in order, up to
 // the first failure. So with a deterministic adapter, the number of workers changes no result.
@@ -10,6 +10,7 @@ import { TooManyOutcomes } from "./cluster/oracle.ts"
 import { runCluster } from "./cluster/run.ts"
 import { type AdapterConnection, AdapterError, adapterTimeoutDefault } from "./connection.ts"
 import {
+  type AdapterEvents,
   type AdapterReport,
   type AdapterRun,
   type AdapterRunLimits,
@@ -17,13 +18,16 @@ import {
   type FinishedAdapterRun,
   newRunCounts,
 } from "./finished-run.ts"
+import { KnownFailures, type KnownHits } from "./known.ts"
 import { listNodeOperations } from "./nodes/protocol.ts"
+import { replayNodes } from "./nodes/replay.ts"
 import { runNodes } from "./nodes/run.ts"
-import { type AdapterPlan, planAdapterRuns } from "./plan.ts"
+import { type AdapterPlan, planAdapterRuns, replayRuns } from "./plan.ts"
 import { formatAdapterError, formatAdapterReport } from "./report.ts"
 import { adapterRules, RuleViolation } from "./rules.ts"
 import { saveAdapterRun } from "./saved-run.ts"
-import { failsAsBadly, type ShrinkBudget, shrinkAdapterRun } from "./shrink-run.ts"
+import { type ShrinkBudget, shrinkAdapterRun } from "./shrink-run.ts"
+import { haveSameSymptom } from "./symptom.ts"
 import type { ImplementationOptions } from "./types.ts"
 
 /** A longer run is often a local minimum, so other random runs get a chance to shrink further. */
@@ -36,6 +40,13 @@ const repeatedRuns = 10
 const leadMax = 4
 /** Labels that are no message types must not fill the memory. */
 const countedNamesMax = 50
+/** Each detour around a known failure makes the run again from its start. */
+const detoursMax = 4
+/** If known failures cut more of the runs short, a pass would say too little. */
+const cutShortShareMax = 0.9
+
+/** A run of the search. Its failure is a new one. */
+type SearchedRun = FinishedAdapterRun & { readonly hits?: KnownHits }
 
 const notes = {
   passedReplay:
@@ -44,6 +55,8 @@ const notes = {
     "The adapter is not deterministic: the same steps gave other results. So a failure shrinks poorly, and may not replay. Seed all randomness, read no clock, keep nothing between runs, and iterate over maps in a fixed order.",
   notAlone:
     "A run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
+  mostlyCutShort:
+    "Known failures cut nearly all runs short, so little else was checked. Fix them, or leave out the operation that they need.",
   shrinkLimit: "Shrinking ended early, so a shorter run may exist. Its limit is shrinkRuns (--shrink-runs).",
 } as const
 
@@ -54,6 +67,7 @@ export class AdapterCheck {
   readonly #plan: AdapterPlan
   readonly #limits: AdapterRunLimits
   readonly #counts = newRunCounts()
+  readonly #known = new KnownFailures()
   readonly #notes = new Set<string>()
   readonly #sizes = new Set<number>()
   #runCount = 0
@@ -75,17 +89,32 @@ export class AdapterCheck {
   async run(): Promise<AdapterReport> {
     const { runCount } = this.#plan
     const { replay, budget } = this.#options
-    const failed = await this.#search(
-      replay === undefined ? this.#connections : this.#connections.slice(0, 1),
-      runCount,
-      budget,
-    )
+    const [first] = this.#connections
+    for (const [file, run] of this.#plan.known) this.#known.add(file, await this.#replayKnown(file, run))
+    // A known failure that ends the program would end the runs of all its clusters.
+    const usable = this.#connections.filter(({ isSibling }) => !(isSibling && first.hasEnded?.()))
+    const failed = await this.#search(replay === undefined ? usable : [first], runCount, budget)
     if (failed) return this.#report(await this.#examine(failed))
     if (this.#limits.shouldStop()) this.#leaveUndecided("The check was stopped before its end.")
     if (!this.#isUndecided && this.#runCount < runCount && Number.isFinite(runCount))
       this.#leaveUndecided(`The budget ended before all ${formatCount(runCount, "run")} were made.`)
     if (replay !== undefined && !this.#isUndecided) this.#judgeReplay()
+    if (this.#known.cutShortCount > cutShortShareMax * this.#runCount) this.#leaveUndecided(notes.mostlyCutShort)
     return this.#report(undefined)
+  }
+
+  async #replayKnown(file: string, run: AdapterRun): Promise<FinishedAdapterRun> {
+    this.#options.onProgress?.(`replaying ${file}`)
+    // Only an adapter for a whole cluster may have real timers.
+    for (let left = run.subject === "nodes" ? 1 : replayRuns; ; left -= 1) {
+      const finished = await this.#makeRun(this.#connections[0], run, replayNodes)
+      const { failure } = finished
+      if (failure instanceof AdapterError) {
+        failure.message += `\nThat was in the known run ${file}. Only a violation can be a known failure.`
+        throw failure
+      }
+      if (failure || left === 1 || this.#limits.shouldStop()) return finished
+    }
   }
 
   /** Makes the runs below `end` that are not counted yet, and returns the first that fails. */
@@ -98,7 +127,7 @@ export class AdapterCheck {
     const { shouldStop } = this.#limits
     const deadline = performance.now() + 1000 * seconds
     const total = Number.isFinite(runCount) ? ` of ${runCount}` : ""
-    const uncounted = new Map<number, FinishedAdapterRun>()
+    const uncounted = new Map<number, SearchedRun>()
     const unfinished = new Map<number, Promise<unknown>>()
     let begun = this.#runCount
     const errors: unknown[] = []
@@ -115,11 +144,12 @@ export class AdapterCheck {
         const planned = runAt(number)
         begun += 1
         this.#options.onProgress?.(`run ${number + 1}${total}, with ${planned.nodes} nodes`)
-        const running = this.#makeRun(connection, planned).finally(() => unfinished.delete(number))
+        const running = this.#makeSearchRun(connection, planned).finally(() => unfinished.delete(number))
         unfinished.set(number, running)
         const first = await running
-        const again = number < repeatedRuns && !first.failure ? await this.#repeat(connection, first) : undefined
-        const finished = again?.failure ? again : first
+        const isRepeated = number < repeatedRuns && !first.failure && !first.hits?.endedBy.length
+        const again = isRepeated ? await this.#repeat(connection, first) : undefined
+        const finished = again?.failure && this.#known.match(again).length === 0 ? again : first
         if (shouldStop() && finished.failure instanceof AdapterError) return
         isOver ||= finished.failure !== undefined || shouldStop() || performance.now() > deadline
         uncounted.set(number, finished)
@@ -137,7 +167,7 @@ export class AdapterCheck {
     await Promise.all(connections.map((connection) => work(connection).catch(giveUp)))
     const failed = [...uncounted].sort(([a], [b]) => a - b).find(([, { failure }]) => failure)?.[1]
     if (failed === undefined && errors.length > 0) throw errors[0]
-    if (failed && connections[1]?.sharesProgram) return this.#confirmAlone(failed, begun)
+    if (failed && connections[1]?.isSibling) return this.#confirmAlone(failed, begun)
     if (failed) this.#count(failed)
     return failed
   }
@@ -149,15 +179,35 @@ export class AdapterCheck {
     return again
   }
 
+  /** Goes around known failures where it can. The run that it returns has none of them, so it replays and shrinks on its own. */
+  async #makeSearchRun(connection: AdapterConnection, planned: AdapterRun): Promise<SearchedRun> {
+    if (this.#options.replay !== undefined) return this.#makeRun(connection, planned, replayNodes)
+    const files: string[] = []
+    let finished = await this.#makeRun(connection, planned)
+    for (let detours = 0; ; detours += 1) {
+      const matching = this.#known.match(finished)
+      files.push(...matching)
+      if (matching.length === 0 || finished.detour === undefined || detours === detoursMax) {
+        const failure = matching.length === 0 ? finished.failure : undefined
+        return { ...finished, failure, hits: { files, endedBy: matching } }
+      }
+      finished = await this.#makeRun(connection, finished.detour)
+    }
+  }
+
   /** Throws if the cluster does not start. */
-  async #makeRun(connection: AdapterConnection, run: AdapterRun): Promise<FinishedAdapterRun> {
+  async #makeRun(
+    connection: AdapterConnection,
+    run: AdapterRun,
+    makeNodeRun: typeof replayNodes = runNodes,
+  ): Promise<FinishedAdapterRun> {
     async function addLog(error: unknown): Promise<void> {
       if (error instanceof AdapterError) error.message += (await connection.readLog?.()) ?? ""
     }
     try {
       const limits = this.#limits
       const finished = await (run.subject === "nodes"
-        ? runNodes(connection, run, limits)
+        ? makeNodeRun(connection, run, limits)
         : runCluster(connection, run, limits))
       await addLog(finished.failure)
       return finished
@@ -185,8 +235,9 @@ export class AdapterCheck {
     this.#notes.add(reason)
   }
 
-  #count({ counts, run, notes: ofRun }: FinishedAdapterRun): void {
+  #count({ counts, run, notes: ofRun, hits }: SearchedRun): void {
     this.#runCount += 1
+    if (hits) this.#known.count(hits)
     this.#sizes.add(run.nodes)
     for (const note of ofRun) this.#notes.add(note)
     for (const kind of ["operations", "seen", "messages"] as const) {
@@ -196,7 +247,8 @@ export class AdapterCheck {
     }
     if (this.#options.replay === undefined) return
     const { events } = this.#plan.runAt(0)
-    const at = events.findIndex((event, index) => run.events[index] !== event)
+    const keyOf = (event: AdapterEvents[number] | undefined): unknown => (event && "id" in event ? event.id : event)
+    const at = events.findIndex((event, index) => keyOf(run.events[index]) !== keyOf(event))
     const skipped = events[at]
     if (skipped === undefined) this.#wholeRunCount += 1
     else {
@@ -226,6 +278,7 @@ export class AdapterCheck {
       throw failure
     }
     await this.#repeat(connection, shrunk)
+    for (const note of this.#known.explainMismatches(shrunk)) this.#notes.add(note)
     return {
       rule: failure.rule,
       explanation: adapterRules[failure.rule],
@@ -260,7 +313,7 @@ export class AdapterCheck {
       number += 1
     ) {
       const other = await budget.tryRun(runAt(number))
-      const shrunk = other && failsAsBadly(other, best) ? await shrinkAdapterRun(other, budget) : best
+      const shrunk = other && haveSameSymptom(other, best) ? await shrinkAdapterRun(other, budget) : best
       if (shrunk.run.events.length < best.run.events.length) best = shrunk
     }
     return best
@@ -280,6 +333,7 @@ export class AdapterCheck {
         runsLeft -= 1
         this.#options.onProgress?.(`shrinking a failure; trying ${formatCount(run.events.length, "event")}`)
         const finished = await this.#makeRun(this.#connections[0], run).catch(giveUp)
+        if (finished && this.#known.match(finished).length > 0) return undefined
         return finished && hangs(finished) ? giveUp(finished.failure) : finished
       },
     }
@@ -307,6 +361,7 @@ export class AdapterCheck {
       ...(subject === "nodes" && { seen: Object.fromEntries(seen), messages: Object.fromEntries(messages) }),
       leftOut: all.filter((op) => !has(op)),
       unused: all.filter((op) => has(op) && !used.includes(op)),
+      ...(this.#plan.known.size > 0 && { known: this.#known.list(), cutShort: this.#known.cutShortCount }),
       notes: [...this.#notes, ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : [])],
       ...(difference && { difference }),
     }

@@ -18,6 +18,10 @@ export interface AdapterConnection {
   readonly isProgram: boolean
   /** Set if other runs go on in the same program at the same time. */
   readonly sharesProgram?: boolean
+  /** Set for each cluster of such a program but the first. It cannot start the program again. */
+  readonly isSibling?: boolean
+  /** Whether the program has ended since the check began. */
+  hasEnded?(): boolean
   /** Valid once a cluster has started. */
   has(op: string): boolean
   /** The end of a program's stderr, to follow the message of an error. */
@@ -49,10 +53,13 @@ const problemLengthMax = 2000
 export class AdapterError extends QuorateError {
   /** A hanging adapter gets no further run. */
   readonly isTimeout: boolean
+  /** The message without the call and the log. */
+  readonly problem: string
 
   constructor(call: string, problem: string, cause?: unknown) {
     super("BAD_ADAPTER", `The adapter failed in ${call}: ${truncateLine(problem, problemLengthMax)}`, { cause })
     this.isTimeout = cause instanceof AdapterTimeout
+    this.problem = truncateLine(problem, problemLengthMax)
   }
 }
 
@@ -82,9 +89,10 @@ export async function callAdapter(
     })
   } catch (cause) {
     if (cause instanceof AdapterError) throw cause
+    const problem = describeThrown(cause)
     if (isNodeFailure(cause) && op !== "describe" && op !== "start")
-      throw new RuleViolation("no-node-fails", `A node fails in ${describe()}: ${describeThrown(cause)}`)
-    throw new AdapterError(describe(), describeThrown(cause), cause)
+      throw new RuleViolation("no-node-fails", `A node fails in ${describe()}: ${problem}`, problem)
+    throw new AdapterError(describe(), problem, cause)
   } finally {
     clearTimeout(timer)
   }

@@ -1,4 +1,5 @@
 import { AdapterError } from "./connection.ts"
+import type { RandomNodeRun } from "./nodes/run.ts"
 import type { NodeRun, NodeTimelineRow } from "./nodes/types.ts"
 import { RuleViolation } from "./rules.ts"
 import type { ComparisonRow, ImplementationReport, ImplementationRun } from "./types.ts"
@@ -36,6 +37,8 @@ export interface FinishedAdapterRun {
   /** Similar runs that are easier to read. Repeating such changes comes to an end. */
   listSimplerRuns(): Iterable<AdapterRun>
   buildTimeline(): readonly AdapterRow[]
+  /** After the failure of a node in a random run: the same run, but it goes on past that event. */
+  readonly detour?: RandomNodeRun | undefined
 }
 
 export async function catchFailure(work: () => Promise<void>): Promise<FinishedAdapterRun["failure"]> {

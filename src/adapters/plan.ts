@@ -6,6 +6,7 @@ import { checkOptions } from "../support/validate.ts"
 import { generateAdapterEvents } from "./cluster/events.ts"
 import { clusterSizeSchema, referenceDefaults } from "./cluster/partition-model.ts"
 import type { AdapterRun } from "./finished-run.ts"
+import { listKnownFiles } from "./known.ts"
 import type { RandomNodeRun } from "./nodes/run.ts"
 import { sampleValues } from "./sample.ts"
 import { adapterDepthMax, readSavedRun } from "./saved-run.ts"
@@ -30,6 +31,7 @@ const optionsSchema = z
     timeout: z.number().positive().max(86_400),
     save: z.string().min(1),
     replay: z.string().min(1),
+    known: z.union([z.string().min(1), z.array(z.string().min(1))]),
     shouldStop: callback,
     onProgress: callback,
   } satisfies Record<keyof ImplementationOptions, z.ZodType>)
@@ -45,7 +47,7 @@ const defaults = {
 } as const
 
 /** A system with real timers elects other leaders each time, so a single replay often misses the difference. */
-const replayRuns = 10
+export const replayRuns = 10
 
 /** The runs of a check. */
 export interface AdapterPlan {
@@ -54,6 +56,8 @@ export interface AdapterPlan {
   /** Infinite if only the budget ends the check. */
   readonly runCount: number
   readonly shrinkRuns: number
+  /** The saved runs of the known failures, by file. */
+  readonly known: ReadonlyMap<string, AdapterRun>
   /** Numbers count from 0, within the shard. */
   runAt(number: number): AdapterRun | RandomNodeRun
 }
@@ -70,6 +74,7 @@ export function planAdapterRuns(subject: AdapterSubject, options: Implementation
   const runsOfSize = isEndless ? Number.POSITIVE_INFINITY : Math.ceil((runs - index + 1) / count)
   if (runsOfSize < 1)
     throw new QuorateError("USAGE", `shard ${index}/${count} would be empty; expected at least ${count} runs`)
+  const known = new Map(listKnownFiles([options.known ?? []].flat()).map((file) => [file, readRun(subject, file)]))
   const seeds = sampleValues(fc.nat(), seed, runs)
 
   /** Small clusters and short runs come first, because they shrink best. But sizes take turns where time may run out. */
@@ -87,20 +92,25 @@ export function planAdapterRuns(subject: AdapterSubject, options: Implementation
       events: generateAdapterEvents(subject, setup, length),
     }
   }
-  return { nodes: sizes, seed, runCount: runsOfSize * sizes.length, shrinkRuns, runAt }
+  return { nodes: sizes, seed, runCount: runsOfSize * sizes.length, shrinkRuns, known, runAt }
 }
 
 function planReplay(subject: AdapterSubject, file: string, options: ImplementationOptions): AdapterPlan {
   refuseOptions(
     options,
-    ["nodes", "minInsyncReplicas", "kafka", "depth", "seed", "shrinkRuns", "save", "budget", "shard"],
+    ["nodes", "minInsyncReplicas", "kafka", "depth", "seed", "shrinkRuns", "save", "budget", "shard", "known"],
     "a replay runs its file as it is",
   )
+  const run = readRun(subject, file)
+  const runCount = options.runs ?? replayRuns
+  return { nodes: [run.nodes], seed: run.seed, runCount, shrinkRuns: 0, known: new Map(), runAt: () => run }
+}
+
+function readRun(subject: AdapterSubject, file: string): AdapterRun {
   const saved = readSavedRun(file)
   if (saved.subject !== subject)
     throw new QuorateError("USAGE", `${file} has the subject ${saved.subject}, but the adapter has ${subject}`)
-  const run = saved.subject === "nodes" ? saved : { ...saved, ...getTopicSettings(subject, saved) }
-  return { nodes: [run.nodes], seed: run.seed, runCount: options.runs ?? replayRuns, shrinkRuns: 0, runAt: () => run }
+  return saved.subject === "nodes" ? saved : { ...saved, ...getTopicSettings(subject, saved) }
 }
 
 type TopicSettings = Pick<ImplementationRun, "minInsyncReplicas" | "kafka">

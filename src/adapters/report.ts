@@ -4,7 +4,7 @@ import { AdapterError, ProtocolError } from "./connection.ts"
 import type { AdapterReport, FinishedAdapterRun } from "./finished-run.ts"
 import { formatNodeTimeline } from "./nodes/timeline.ts"
 import type { NodeTiming } from "./nodes/types.ts"
-import type { ComparisonRow } from "./types.ts"
+import type { ComparisonRow, KnownFailure } from "./types.ts"
 
 type ReportData = Omit<AdapterReport, "text">
 
@@ -31,7 +31,19 @@ const limits = {
 export function formatAdapterReport(report: ReportData, timing: NodeTiming | undefined): string {
   const { difference, notes } = report
   const lines = difference ? formatDifference(report, difference) : formatCoverage(report, timing)
-  return [...lines, ...notes.flatMap((note) => wrapLines(note))].join("\n")
+  return [...lines, ...formatKnownFailures(report), ...notes.flatMap((note) => wrapLines(note))].join("\n")
+}
+
+function formatKnownFailures({ known, cutShort = 0, runs }: ReportData): readonly string[] {
+  if (known === undefined) return []
+  const rows = known.map((one) => [`    ${one.file}`, one.rule ?? "", describeHits(one)])
+  return [`  Known failures cut ${formatNumber(cutShort)} of ${formatCount(runs, "run")} short:`, ...alignColumns(rows)]
+}
+
+function describeHits({ reproduces, runs, cutShort }: KnownFailure): string {
+  if (!reproduces) return "does not fail with this adapter, so it was not used"
+  if (runs === 0) return "no run hit it"
+  return `hit in ${formatCount(runs, "run")}, ${formatNumber(cutShort)} cut short`
 }
 
 const wrapLines = (text: string): readonly string[] => text.split("\n").flatMap((line) => wrapText(line, width, "  "))
@@ -57,8 +69,10 @@ function formatCoverage(report: ReportData, timing: NodeTiming | undefined): rea
     "Not used by any run": unused,
   }
   const sizes = formatList(nodes.map(String))
+  const outcome = subject === "nodes" ? "no rule was violated" : `no difference from a ${subject}`
+  const hasHits = report.known?.some((one) => one.runs > 0)
   return [
-    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${subject === "nodes" ? "no rule was violated" : `no difference from a ${subject}`} in ${formatCount(runs, "run")} with ${sizes} nodes (seed ${seed})`,
+    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} nodes (seed ${seed})`,
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .flatMap(([label, items]) => wrapText(`${label}: ${items.join(", ")}`, width, "  ", "    ")),

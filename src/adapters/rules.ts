@@ -27,6 +27,7 @@ export const adapterRules = {
   "reads-are-linearizable":
     "A read returns committed values only. It has every write that was acknowledged, and every value that was read, before it began.",
   "every-node-catches-up": "Once the faults have stopped, every connected voter commits the acknowledged writes.",
+  "voters-agree": "A voter that has caught up with its leader has the same voters as that leader.",
   "no-node-fails": "No node stops with an assertion or a panic of its own.",
 } as const
 
@@ -35,12 +36,12 @@ export type AdapterRule = keyof typeof adapterRules
 /** Ends a run that has violated a rule. Its message has the facts, if the timeline does not show them. */
 export class RuleViolation extends Error {
   readonly rule: AdapterRule
+  /** The part of the message that is typical of the cause. */
+  readonly problem: string
 
-  constructor(rule: AdapterRule, detail = "") {
+  constructor(rule: AdapterRule, detail = "", problem = detail) {
     super(detail)
     this.rule = rule
+    this.problem = problem
   }
 }
-
-export const isLivenessRule = (rule: AdapterRule): boolean =>
-  rule === "majority-acknowledges-writes" || rule === "every-node-catches-up"

@@ -1,24 +1,17 @@
 import { shrink } from "../commands/lockstep/shrink.ts"
 import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "./finished-run.ts"
-import { isLivenessRule, RuleViolation } from "./rules.ts"
+import { haveSameSymptom } from "./symptom.ts"
 
 /** Makes the runs of a shrinker. */
 export interface ShrinkBudget {
   isSpent(): boolean
-  /** Undefined if the run could not be made. */
+  /** Undefined if the run could not be made, or has a known failure. */
   tryRun(run: AdapterRun): Promise<FinishedAdapterRun | undefined>
 }
 
 const listSingles = (events: AdapterEvents): readonly AdapterEvents[] => events.map((event) => [event])
 
-/** A shorter run may violate another rule, but a loss must not turn into a stall, nor a violation into an error. */
-export function failsAsBadly({ failure }: FinishedAdapterRun, { failure: original }: FinishedAdapterRun): boolean {
-  if (failure instanceof RuleViolation && original instanceof RuleViolation)
-    return isLivenessRule(original.rule) || !isLivenessRule(failure.rule)
-  return failure?.constructor === original?.constructor
-}
-
-/** The shortest and simplest run that has failed. */
+/** The shortest and simplest run that fails in the same way. */
 export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: ShrinkBudget): Promise<FinishedAdapterRun> {
   let best = failed
   const tried = new Set<string>()
@@ -29,7 +22,7 @@ export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: Shrin
     if (tried.has(key) || budget.isSpent()) return undefined
     tried.add(key)
     const finished = await budget.tryRun(run)
-    if (finished === undefined || !failsAsBadly(finished, best)) return undefined
+    if (finished === undefined || !haveSameSymptom(finished, best)) return undefined
     if (isSimpler || finished.run.events.length < best.run.events.length) best = finished
     return finished.run.events
   }

@@ -86,10 +86,11 @@ export async function testAdapterProgram(
 
   /** Returns a connection for each cluster of one program. */
   async function connect(worker: number): Promise<readonly AdapterConnection[]> {
-    const description = await describe(startProgram(worker), seconds)
+    const firstProgram = startProgram(worker)
+    const description = await describe(firstProgram, seconds)
     const { sharesProgram } = description
     return Array.from({ length: sharesProgram ? clustersInProgram : 1 }, (_, cluster): AdapterConnection => {
-      let program = programs[worker] as AdapterProgram
+      let program = firstProgram
       const send: SendOperation = (op, fields) => program.send(op, sharesProgram ? { cluster, ...fields } : fields)
       /** A program that has ended starts again, so that its failure can be shrunk. Only the first cluster shrinks. */
       const restart: SendOperation = async (op, fields) => {
@@ -101,6 +102,8 @@ export async function testAdapterProgram(
       return {
         ...description,
         isProgram: true,
+        isSibling: cluster > 0,
+        hasEnded: () => firstProgram.isSpent,
         readLog: () => program.readLog(),
         send: (op, fields) => (op === "start" && program.isSpent && cluster === 0 ? restart : send)(op, fields),
       }

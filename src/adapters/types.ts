@@ -130,6 +130,8 @@ export interface ImplementationOptions {
   readonly save?: string | undefined
   /** Such a file, to run in place of random events. */
   readonly replay?: string | undefined
+  /** Such files, or folders of them. The check counts their failures, and goes on. */
+  readonly known?: string | readonly string[] | undefined
   readonly shouldStop?: (() => boolean) | undefined
   readonly onProgress?: ((message: string) => void) | undefined
 }
@@ -154,6 +156,19 @@ export interface ImplementationDifference<Run = ImplementationRun, Row = Compari
   readonly file?: string
 }
 
+/** A file of the option `known`, and how often the check has hit its failure. */
+export interface KnownFailure {
+  readonly file: string
+  /** False if the saved run does not fail with this adapter. It then matches nothing. */
+  readonly reproduces: boolean
+  readonly rule?: string
+  readonly detail?: string
+  /** The runs that hit it. */
+  readonly runs: number
+  /** Those of them that could not go on. */
+  readonly cutShort: number
+}
+
 export interface ImplementationReport<
   Run extends { readonly subject: string } = ImplementationRun,
   Row = ComparisonRow,
@@ -172,6 +187,9 @@ export interface ImplementationReport<
   readonly leftOut: readonly string[]
   /** Those that it has, and that no run used. */
   readonly unused: readonly string[]
+  /** With the option `known`: each file, and the number of runs that any of them has cut short. */
+  readonly known?: readonly KnownFailure[]
+  readonly cutShort?: number
   readonly notes: readonly string[]
   readonly difference?: ImplementationDifference<Run, Row>
   /** The report for people. */

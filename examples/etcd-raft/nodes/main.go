@@ -16,7 +16,7 @@ import (
 	"slices"
 )
 
-var bug = flag.String("bug", "", "misuse the library: lease-read, no-sync or no-check-quorum")
+var bug = flag.String("bug", "", "misuse the library: lease-read, no-sync, no-check-quorum or stale-voters")
 
 type request struct {
 	ID      int
@@ -62,7 +62,7 @@ type response struct {
 
 func main() {
 	flag.Parse()
-	if !slices.Contains([]string{"", "lease-read", "no-sync", "no-check-quorum"}, *bug) {
+	if !slices.Contains([]string{"", "lease-read", "no-sync", "no-check-quorum", "stale-voters"}, *bug) {
 		log.Fatalf("unknown bug %q", *bug)
 	}
 	// Idle threads of the runtime would spin after each request.

@@ -171,6 +171,10 @@ func (n *node) advance(out *output) []raftpb.Message {
 func (n *node) apply(entry raftpb.Entry, out *output) {
 	n.applied = entry.Index
 	if entry.Type == raftpb.EntryConfChange {
+		// The bug assumes that an entry of an earlier term is one that the node has applied before.
+		if *bug == "stale-voters" && entry.Term < n.raft.BasicStatus().Term {
+			return
+		}
 		var change raftpb.ConfChange
 		must(change.Unmarshal(entry.Data))
 		n.members = *n.raft.ApplyConfChange(change)

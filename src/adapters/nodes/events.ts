@@ -5,6 +5,7 @@ import { upTo } from "../../model/up-to.ts"
 import { isOptionalOperation, optionalOperations } from "./protocol.ts"
 import type { EventRecord, Simulation } from "./simulation.ts"
 import type { NodeEvent, NodeRun } from "./types.ts"
+import { isSureMajority, listFirstVoters, listRequestedRemovals } from "./voters.ts"
 
 /** The nodes that a run can add to its first ones. */
 const newNodesMax = 2
@@ -28,14 +29,12 @@ export const nodeEventSchema = z.strictObject({
     .optional(),
   count: z.int().min(1).max(1000).optional(),
   beforeSending: z.boolean().optional(),
+  catchUp: z.boolean().optional(),
 }) satisfies z.ZodType<NodeEvent>
 
 /** The nodes of an event that exist. */
 export const listGroup = ({ nodes }: Simulation, { node, peers }: NodeEvent): readonly number[] =>
   nodes.map(({ id }) => id).filter((id) => id === node || peers.includes(id))
-
-const listTargets = ({ records }: Simulation, op: NodeEvent["op"]): readonly (number | undefined)[] =>
-  records.flatMap(({ event }) => (event?.op === op ? event.target : []))
 
 /** Keeps a run to what a careful operator would do, also after shrinking or in an edited file. */
 export function isEventPossible(simulation: Simulation, event: NodeEvent): boolean {
@@ -43,9 +42,9 @@ export function isEventPossible(simulation: Simulation, event: NodeEvent): boole
   const { nodes, records, network, timing } = simulation
   const status = nodes[node - 1]?.status
   if (status === undefined || (isOptionalOperation(op) && !simulation.has(op))) return false
-  const firstVoters = upTo(records[0]?.statuses.length ?? 0)
+  const firstVoters = listFirstVoters(simulation)
   const { role, voters = firstVoters } = status
-  const listRemoved = (): readonly (number | undefined)[] => listTargets(simulation, "removeVoter")
+  const listRemoved = (): readonly (number | undefined)[] => listRequestedRemovals(records)
   switch (op) {
     case "deliver":
       return messages.some((name) => network.find(node, name))
@@ -65,13 +64,8 @@ export function isEventPossible(simulation: Simulation, event: NodeEvent): boole
         voters.includes(target) &&
         voters.filter((id) => id !== target && !listRemoved().includes(id)).length >= 2
       )
-    case "recover": {
-      // Nobody knows which requested changes are in effect, so the group must be a majority with any of them.
-      const group = listGroup(simulation, event)
-      const staying = group.filter((id) => !listRemoved().includes(id))
-      const certainVotes = staying.filter((id) => firstVoters.includes(id)).length
-      return group.length === nodes.length || certainVotes > nodes.length - staying.length
-    }
+    case "recover":
+      return isSureMajority(simulation, listGroup(simulation, event))
     default:
       return true
   }

@@ -71,6 +71,8 @@ interface EventDraw {
   readonly seed: number
   readonly role?: NodeRole
   readonly reach?: Reach
+  /** Its messages run their course, and a wait lasts a whole election timeout. */
+  readonly isCalm?: true
 }
 
 /** Events that take the place of the next random ones. */
@@ -110,6 +112,16 @@ const interruptChange = (pick: Picker): FollowUps =>
     ],
   ])
 
+/** A change that has settled is in effect, so the next recovery may need a new voter, or do without a removed one. */
+const settleChange = (pick: Picker): FollowUps => [
+  { op: "wait", role: "leader", reach: "all", isCalm: true },
+  { op: "wait", role: "leader", reach: "all", isCalm: true },
+  pick<Partial<EventDraw>>([
+    { op: "addVoter", reach: "all", isCalm: true },
+    { op: "recover", role: "newest", reach: "majority" },
+  ]),
+]
+
 /** Each run picks for each type of follow-up how many of four chances it takes. */
 const followUpRates = [0, 1, 2, 4] as const
 
@@ -138,7 +150,8 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
     if (hasCommitted && (isMinority || event.op === "deliver" || (!followUp && takes(rates.commit))))
       followUps = [...pick([[], crashPeer(simulation)]), ...replaceLeader("majority")]
     if (hasCommitted || later.length > 0) continue
-    if (event.op.endsWith("Voter") && takes(rates.change)) followUps = interruptChange(pick)
+    if (event.op.endsWith("Voter") && takes(rates.change))
+      followUps = pick([interruptChange, interruptChange, settleChange])(pick)
     else if (event.op === "write" && isMinority && takes(rates.comeback))
       followUps = bringLeaderBack(simulation, draw, pick)
     else if (["write", "read", "timeout"].includes(event.op) && takes(rates.request))
@@ -170,6 +183,7 @@ function newPicker(seed: number): Picker {
 
 function resolveDraw(simulation: Simulation, draw: EventDraw, id: number, runSeed: number): NodeEvent {
   const { seed } = draw
+  const { electionTicks } = simulation.timing
   const pick = newPicker(seed)
   const ids = simulation.nodes.map((one) => one.id)
   const op = draw.op === "write" && simulation.listLeaders().length === 0 ? "elect" : draw.op
@@ -184,15 +198,16 @@ function resolveDraw(simulation: Simulation, draw: EventDraw, id: number, runSee
     op,
     node,
     peers: findPeers(simulation, node, reach, pick),
-    hops: hasTiming ? pick(hopLimits[op === "elect" ? op : "other"]) : undefined,
+    hops: hasTiming && !draw.isCalm ? pick(hopLimits[op === "elect" ? op : "other"]) : undefined,
     jitter: hasTiming && seed % jitterOdds === 0 ? seed : undefined,
     target: drawTarget(op, ids, pick),
-    count: drawCount(op, simulation.timing.electionTicks, pick),
+    count: op === "wait" && draw.isCalm ? electionTicks : drawCount(op, electionTicks, pick),
     messages:
       op === "deliver"
         ? pickOldMessages(simulation, node, pick).map((one) => simulation.network.nameOf(one))
         : undefined,
     beforeSending: isCrash ? pick([true, undefined]) : undefined,
+    catchUp: op === "addVoter" ? draw.isCalm || pick([true, true, true, false]) : undefined,
   }
 }
 

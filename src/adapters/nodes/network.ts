@@ -72,9 +72,11 @@ export class Network {
     return lost.length
   }
 
-  /** Removes the messages that arrive in the next hop within a group. It is empty only if none is left. */
-  takeHop(group: readonly number[], jitter: number | undefined): readonly SentMessage[] {
-    const possible = this.#moving.filter(({ from, to }) => group.includes(from) && group.includes(to))
+  /** Removes the messages that arrive in the next hop within a group, or only those from and to its `hub`. It is empty only if none is left. */
+  takeHop(group: readonly number[], jitter: number | undefined, hub?: number): readonly SentMessage[] {
+    const possible = this.#moving.filter(
+      ({ from, to }) => group.includes(from) && group.includes(to) && (hub === undefined || from === hub || to === hub),
+    )
     const due = (jitter === undefined ? possible : this.#disturb(possible, jitter)).slice(0, messagesInHopMax)
     this.#moving = due.length === this.#moving.length ? [] : this.#moving.filter((message) => !due.includes(message))
     return due

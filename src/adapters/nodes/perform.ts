@@ -14,15 +14,18 @@ const hopsMax = 14
 /** A candidate may first have to step down, to learn the current epoch, and to wait for the voters' leases. */
 const campaignsMax = 3
 
+/** A leader may refuse a new voter until it has committed an entry of its epoch, and the last change. */
+const additionRequestsMax = 3
+
 /** Delivers the messages within a group, and those that they cause. */
 export async function exchangeMessages(
   simulation: Simulation,
   group: readonly number[],
-  { hops = hopsMax, jitter }: Pick<NodeEvent, "hops" | "jitter"> = {},
+  { hops = hopsMax, jitter, hub }: Pick<NodeEvent, "hops" | "jitter"> & { readonly hub?: number } = {},
   isDone: () => boolean = () => false,
 ): Promise<void> {
   for (let hop = 0; hop < hops && !isDone(); hop += 1) {
-    const due = simulation.network.takeHop(group, jitter === undefined ? undefined : mixHash(jitter, hop))
+    const due = simulation.network.takeHop(group, jitter === undefined ? undefined : mixHash(jitter, hop), hub)
     if (due.length === 0) return
     await simulation.deliver(due)
   }
@@ -63,8 +66,11 @@ export async function performEvent(simulation: Simulation, event: NodeEvent, rec
     case "snapshot":
       addCount(simulation.counts.seen, "snapshots")
       return simulation.take([{ op, node }])
-    case "transferLeadership":
     case "addVoter":
+      if (event.catchUp) return addCaughtUpVoter(simulation, event, target)
+      await simulation.take([{ op, node, target }])
+      break
+    case "transferLeadership":
     case "removeVoter":
       await simulation.take([{ op, node, target }])
   }
@@ -74,6 +80,40 @@ export async function performEvent(simulation: Simulation, event: NodeEvent, rec
     await runTimer(simulation, node)
     await exchangeMessages(simulation, group, event)
   }
+}
+
+/** Does what an operator does. The event's `peers` and `hops` decide only how far the change itself gets. */
+async function addCaughtUpVoter(simulation: Simulation, event: NodeEvent, target: number): Promise<void> {
+  const leader = simulation.node(event.node)
+  const group = listGroup(simulation, event)
+  const isOver = (): boolean => leader.status.role !== "leader" || leader.status.voters?.includes(target) === true
+  const isObserver = await letCatchUp(simulation, leader.id, target)
+  for (let requests = 1; !isOver(); requests += 1) {
+    await simulation.take([{ op: "addVoter", node: leader.id, target }])
+    // The leader may have questions for the new node, such as its version.
+    if (isObserver) await exchangeMessages(simulation, [leader.id, target], {}, isOver)
+    await exchangeMessages(simulation, group, event)
+    if (isOver() || requests === additionRequestsMax || event.hops !== undefined || group.length === 1) return
+    await runTimer(simulation, leader.id)
+    await exchangeMessages(simulation, group, event)
+  }
+}
+
+/** Returns false if the new node stays silent, because its library sends it the log only after the request. */
+async function letCatchUp(simulation: Simulation, leaderId: number, id: number): Promise<boolean> {
+  const { network, nodes, timing } = simulation
+  const [leader, node] = [simulation.node(leaderId), simulation.node(id)]
+  const everyone = nodes.map((one) => one.id)
+  const hasCaughtUp = (): boolean =>
+    node.status.epoch >= leader.status.epoch && node.status.committed.length >= leader.status.committed.length
+  const hasSpoken = (): boolean => network.hasSentSince(id, 0)
+  // A request to a node that is cut off may have to time out first.
+  for (let ticks = 0; ticks < (hasSpoken() ? 2 : 1) * timing.electionTicks; ticks += 1) {
+    await simulation.tick([id])
+    await exchangeMessages(simulation, everyone, { hub: id })
+    if (hasSpoken() && hasCaughtUp()) break
+  }
+  return hasSpoken()
 }
 
 /** Advances one clock until the node campaigns or, if it leads, sends a heartbeat. */

@@ -4,7 +4,7 @@ import { groupBy } from "../../support/collections.ts"
 import type { SentMessage } from "./network.ts"
 import type { Simulation } from "./simulation.ts"
 
-/** `staleLeader` still claims an old epoch. `outsider` is one of the `outsiders`. `active` took the last step. `same` and `peer` are those of the last event. */
+/** `staleLeader` still claims an old epoch. `outsider` is one of the `outsiders`. `active` took the last step. `same` and `peer` are those of the last event. `newest` has the highest id. */
 export type NodeRole =
   | "leader"
   | "staleLeader"
@@ -14,6 +14,7 @@ export type NodeRole =
   | "active"
   | "same"
   | "peer"
+  | "newest"
   | "any"
 
 /** `majority` is a bare one. `outsiders` is the bare majority whose last messages are oldest, so it exposes what was committed too early. */
@@ -40,6 +41,8 @@ export function findNode(simulation: Simulation, role: NodeRole, pick: Picker): 
       return pick(simulation.records.at(-1)?.event?.peers ?? [])
     case "same":
       return simulation.records.at(-1)?.event?.node
+    case "newest":
+      return simulation.nodes.length
     case "active":
       return simulation.lastActive
     case "any":

@@ -6,22 +6,57 @@ import { isEventPossible, listGroup, listSimplerRuns } from "./events.ts"
 import { generateEvents } from "./generate.ts"
 import { performEvent } from "./perform.ts"
 import { recover } from "./recover.ts"
-import { Simulation } from "./simulation.ts"
+import { type EventRecord, Simulation } from "./simulation.ts"
 import { buildNodeTimeline } from "./timeline.ts"
 import type { NodeEvent, NodeRun } from "./types.ts"
+import { areVotersInDoubt } from "./voters.ts"
 
 /** A run whose events are chosen while it runs. It ends with a recovery. */
 export interface RandomNodeRun extends NodeRun {
   readonly randomEvents?: number
+  /** By id: what takes the place of an event in which a node is known to fail. */
+  readonly detours?: ReadonlyMap<number, readonly NodeEvent[]>
 }
 
-/** Runs events on new nodes, until the first violation. With `splitsLastEvent`, that event sends its steps one by one. */
+export interface FinishedNodeRun extends FinishedAdapterRun {
+  readonly run: NodeRun
+  readonly records: readonly EventRecord[]
+  readonly endsWithVotersInDoubt: boolean
+  /** The node that has failed, if the run knows it. */
+  readonly failedNode: number | undefined
+}
+
+/** The faults stop at all nodes. */
+export const newRecovery = (id: number, nodes: number): NodeEvent => ({
+  id,
+  op: "recover",
+  node: 1,
+  peers: upTo(nodes).slice(1),
+})
+
+/** Runs events on new nodes, until the first violation. */
 export async function runNodes(
   connection: AdapterConnection,
   planned: RandomNodeRun,
   limits: AdapterRunLimits,
+): Promise<FinishedNodeRun> {
+  const finished = await runEvents(connection, planned, limits)
+  const { failedNode: node, run } = finished
+  const last = run.events.at(-1)
+  if (node === undefined || last === undefined || planned.randomEvents === undefined) return finished
+  // An adapter has no state to go on from after a failure. So the node crashes just before, which also ends its connections.
+  const crashes = last.op !== "crash" && last.op !== "powerLoss"
+  const instead: readonly NodeEvent[] = crashes ? [{ id: last.id, op: "crash", node, peers: [] }] : []
+  return { ...finished, detour: { ...planned, detours: new Map(planned.detours).set(last.id, instead) } }
+}
+
+/** With `splitsLastEvent`, that event sends its steps one by one. */
+async function runEvents(
+  connection: AdapterConnection,
+  planned: RandomNodeRun,
+  limits: AdapterRunLimits,
   splitsLastEvent = false,
-): Promise<FinishedAdapterRun> {
+): Promise<FinishedNodeRun> {
   const { subject, nodes, seed } = planned
   const simulation = new Simulation(connection, limits.timeout)
   const call = async (op: string, fields = {}): Promise<void> => {
@@ -55,12 +90,16 @@ export async function runNodes(
     !(failure instanceof AdapterError && failure.isTimeout) &&
     !limits.shouldStop()
   ) {
-    const exact = await runNodes(connection, run, limits, true).catch(() => undefined)
+    const exact = await runEvents(connection, run, limits, true).catch(() => undefined)
     if (exact?.failure) return exact
   }
   const { counts, digest, records } = simulation
+  const hasNodeFailed = ofEvents instanceof RuleViolation && ofEvents.rule === "no-node-fails"
   return {
     run,
+    records,
+    endsWithVotersInDoubt: areVotersInDoubt(simulation),
+    failedNode: hasNodeFailed && !simulation.isInBatch ? simulation.lastAsked : undefined,
     failure,
     counts,
     digest,
@@ -71,9 +110,12 @@ export async function runNodes(
   }
 }
 
-function* listEvents(simulation: Simulation, { events, randomEvents, seed }: RandomNodeRun): Iterable<NodeEvent> {
+function* listEvents(simulation: Simulation, planned: RandomNodeRun): Iterable<NodeEvent> {
+  const { events, randomEvents, seed, detours } = planned
   yield* events
   if (randomEvents === undefined) return
-  yield* generateEvents(simulation, seed, randomEvents)
-  yield { id: randomEvents + 1, op: "recover", node: 1, peers: simulation.nodes.slice(1).map(({ id }) => id) }
+  for (const event of generateEvents(simulation, seed, randomEvents)) yield* detours?.get(event.id) ?? [event]
+  let id = randomEvents + 1
+  for (; detours?.has(id); id += 1) yield* detours.get(id) ?? []
+  yield newRecovery(id, simulation.nodes.length)
 }

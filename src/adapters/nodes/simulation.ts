@@ -63,6 +63,8 @@ export class Simulation {
   readonly records: EventRecord[] = []
   /** The node that took the last step. */
   lastActive = 1
+  /** The node of the first step in the last batch. If a batch of one step fails, it is the node that has failed. */
+  lastAsked = 1
   stepCount = 0
   digest = 0
   /** Set to learn which step of a batch fails. */
@@ -146,6 +148,7 @@ export class Simulation {
     const describe = (): string => (steps.length === 1 ? describeStep(first, messages[0]?.label) : "steps")
     // A failure in the first step still shows its message.
     this.#noteDelivery(messages[0])
+    this.lastAsked = first.node
     this.isInBatch = steps.length > 1
     const outputs = await callAdapter(this.#connection, { op: "steps", fields: { steps }, describe }, this.#seconds)
     this.isInBatch = false

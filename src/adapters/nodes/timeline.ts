@@ -86,6 +86,7 @@ function describeAction(
       return `Node ${node} is asked to hand over to ${target}`
     case "addVoter":
     case "removeVoter":
+      if (event.catchUp) return `Node ${target} gets time to catch up, and node ${node} is asked to add it as a voter`
       return `Node ${node} is asked to ${op === "addVoter" ? "add" : "remove"} voter ${target}`
     case "recover":
       return `The faults stop${group.length < statuses.length ? ` among ${formatIds(group)}` : ""}, and a client writes`

@@ -106,6 +106,8 @@ export interface NodeEvent {
   readonly count?: number | undefined
   /** For a crash: the messages of the node's last step have not left it yet. */
   readonly beforeSending?: boolean | undefined
+  /** For `addVoter`: the new node first gets time to catch up, and a leader that does not add it is asked again. */
+  readonly catchUp?: boolean | undefined
 }
 
 /** All that is needed to repeat a run. */

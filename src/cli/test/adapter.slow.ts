@@ -93,6 +93,17 @@ posixTest("a program that aborts starts again, so that its failure is shrunk", a
   expect([code, out]).toEqual([1, expect.stringMatching(/SIGABRT: assertion failed.*: [1-3] events?, shrunk/s)])
 })
 
+posixTest("a check goes on past a known failure, also if that ends a program with many clusters", async () => {
+  const abort = "process.kill(process.pid, 'SIGABRT')"
+  const file = `${root}/abort.json`
+  await runNodes(abort, ["--save", file, "--shrink-runs", "0"], true)
+  const { out } = await runNodes(abort, ["--known", file, "--runs", "6", "--json"], true)
+  const { known, difference } = JSON.parse(out)
+  expect(known).toMatchObject([{ file, reproduces: true }])
+  expect(known[0].runs).toBeGreaterThan(0)
+  expect(difference?.rule).not.toBe("no-node-fails")
+})
+
 test("the pictures have the messages, as text", async () => {
   const svg = await runNodes(fail, ["--svg", "--html", `${root}/nodes.html`])
   for (const picture of [svg.out, readFileSync(`${root}/nodes.html`, "utf8")]) {

@@ -15,7 +15,7 @@ import { drawCounterexample } from "./adapter-pictures.ts"
 import type { TestArguments } from "./arguments.ts"
 import { adapterFlags } from "./arguments.ts"
 
-const sharedFlags = ["runs", "seed", "timeout", "replay", "save", "budget", "html", "json", "verbose"]
+const sharedFlags = ["runs", "seed", "timeout", "replay", "known", "save", "budget", "html", "json", "verbose"]
 
 /** One thread drives all copies of the program. Shards go beyond that. */
 const workersMax = 64
@@ -41,6 +41,7 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
     shard: parseShard(values.shard),
     save: values.save,
     replay: values.replay,
+    known: values.known,
     shouldStop: io.isInterrupted,
     onProgress: progress.show,
   }

@@ -97,6 +97,25 @@ test("two bugs with the same message are told apart by the faults that they need
   expect((await testImplementation(both, { ...few, known: join(root, "alike") })).verdict).toBe("passed")
 })
 
+test("a bug that needs a snapshot is not hidden by one that needs less", async () => {
+  const needsBoth: Change = (node, host) => {
+    const disk = host.disk(() => ({})) as { hasSnapshot?: boolean; isCorrupt?: boolean }
+    return {
+      snapshot() {
+        disk.hasSnapshot = true
+      },
+      crash() {
+        disk.isCorrupt = host.id === 1 || disk.hasSnapshot === true
+      },
+      status: async () => ({ ...(await node.status()), ...(disk.isCorrupt && { committed: [999] }) }),
+    }
+  }
+  const known = await save("crash.json", changing([(node, host) => ({ ...needsBoth(node, host), snapshot() {} })]))
+  const { difference, notes } = await testImplementation(changing([needsBoth]), { runs: 30, known })
+  expect(difference?.run.events.map(({ op }) => op)).toEqual(["snapshot", "crash"])
+  expect(notes).toEqual([expect.stringContaining("but without a snapshot")])
+})
+
 test("a file that no longer fails is named, and excuses nothing", async () => {
   const known = await save("read.json", changing([failsAtRead]))
   const report = await testImplementation(changing([failsAtLateWrite]), { ...few, known })

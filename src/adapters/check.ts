@@ -149,7 +149,7 @@ export class AdapterCheck {
         const first = await running
         const isRepeated = number < repeatedRuns && !first.failure && !first.hits?.endedBy.length
         const again = isRepeated ? await this.#repeat(connection, first) : undefined
-        const finished = again?.failure && this.#known.match(again).length === 0 ? again : first
+        const finished = again?.failure && (await this.#matchKnown(connection, again)).length === 0 ? again : first
         if (shouldStop() && finished.failure instanceof AdapterError) return
         isOver ||= finished.failure !== undefined || shouldStop() || performance.now() > deadline
         uncounted.set(number, finished)
@@ -185,7 +185,7 @@ export class AdapterCheck {
     const files: string[] = []
     let finished = await this.#makeRun(connection, planned)
     for (let detours = 0; ; detours += 1) {
-      const matching = this.#known.match(finished)
+      const matching = await this.#matchKnown(connection, finished)
       files.push(...matching)
       if (matching.length === 0 || finished.detour === undefined || detours === detoursMax) {
         const failure = matching.length === 0 ? finished.failure : undefined
@@ -193,6 +193,10 @@ export class AdapterCheck {
       }
       finished = await this.#makeRun(connection, finished.detour)
     }
+  }
+
+  #matchKnown(connection: AdapterConnection, finished: FinishedAdapterRun): Promise<readonly string[]> {
+    return this.#known.match(finished, (run) => this.#makeRun(connection, run))
   }
 
   /** Throws if the cluster does not start. */
@@ -332,9 +336,14 @@ export class AdapterCheck {
       tryRun: async (run) => {
         runsLeft -= 1
         this.#options.onProgress?.(`shrinking a failure; trying ${formatCount(run.events.length, "event")}`)
-        const finished = await this.#makeRun(this.#connections[0], run).catch(giveUp)
-        if (finished && this.#known.match(finished).length > 0) return undefined
-        return finished && hangs(finished) ? giveUp(finished.failure) : finished
+        const [connection] = this.#connections
+        try {
+          const finished = await this.#makeRun(connection, run)
+          if (hangs(finished)) throw finished.failure
+          return (await this.#matchKnown(connection, finished)).length > 0 ? undefined : finished
+        } catch (error) {
+          return giveUp(error)
+        }
       },
     }
   }

@@ -4,10 +4,12 @@
 
 import { readdirSync, statSync } from "node:fs"
 import { join } from "node:path"
+import { groupBy } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { describeFileError } from "../support/file.ts"
 import { formatList } from "../support/text.ts"
 import type { AdapterRun, FinishedAdapterRun } from "./finished-run.ts"
+import type { NodeEvent } from "./nodes/types.ts"
 import { RuleViolation } from "./rules.ts"
 import { haveSameSymptom } from "./symptom.ts"
 import type { KnownFailure } from "./types.ts"
@@ -54,11 +56,37 @@ interface KnownEntry {
   cutShort: number
 }
 
-/** Many bugs can lose a write in the same way, so a run must also have what the saved one needs. A node's own message says enough. */
-function listMissingTriggers({ replayed }: KnownEntry, run: AdapterRun): readonly string[] {
-  if (replayed.failure instanceof RuleViolation && replayed.failure.rule === "no-node-fails") return []
+/** Many bugs can lose a write in the same way, so the events count too. Only a node's own message says enough. */
+const isNodeFailure = ({ failure }: FinishedAdapterRun): boolean =>
+  failure instanceof RuleViolation && failure.rule === "no-node-fails"
+
+function listMissingTriggers(run: AdapterRun, known: AdapterRun): readonly string[] {
   const present = listTriggers(run)
-  return listTriggers(replayed.run).filter((trigger) => !present.includes(trigger))
+  return listTriggers(known).filter((trigger) => !present.includes(trigger))
+}
+
+/**
+ * The run without snapshots and power loss, where the known run has none. Unlike other events, they can go without changing who
+ * leads. So a failure that goes with them probably has its cause there. Undefined if the run has nothing to leave out.
+ */
+function withoutDiskEvents(run: AdapterRun, known: AdapterRun): AdapterRun | undefined {
+  if (run.subject !== "nodes") return undefined
+  const isExtra = (op: string): boolean =>
+    (op === "snapshot" || op === "powerLoss") && !known.events.some((event) => event.op === op)
+  if (!run.events.some(({ op }) => isExtra(op))) return undefined
+  const events = run.events.flatMap((event): readonly NodeEvent[] => {
+    if (!isExtra(event.op)) return [event]
+    return event.op === "powerLoss" ? [{ ...event, op: "crash" }] : []
+  })
+  return { ...run, events }
+}
+
+type MakeRun = (run: AdapterRun) => Promise<FinishedAdapterRun>
+
+async function isSameBug(found: FinishedAdapterRun, known: AdapterRun, makeRun: MakeRun): Promise<boolean> {
+  if (listMissingTriggers(found.run, known).length > 0) return false
+  const plainer = withoutDiskEvents(found.run, known)
+  return plainer === undefined || haveSameSymptom(await makeRun(plainer), found)
 }
 
 /** What known failures did to one run. */
@@ -77,18 +105,28 @@ export class KnownFailures {
     this.#entries.push({ file, replayed, runs: 0, cutShort: 0 })
   }
 
-  /** The files that have the failure of this run. */
-  match(finished: FinishedAdapterRun): readonly string[] {
-    return this.#listAlike(finished)
-      .filter((entry) => listMissingTriggers(entry, finished.run).length === 0)
-      .map(({ file }) => file)
+  /** The files that have the failure of this run. If several fit, those that need the least. */
+  async match(finished: FinishedAdapterRun, makeRun: MakeRun): Promise<readonly string[]> {
+    const alike = this.#listAlike(finished)
+    if (isNodeFailure(finished)) return alike.map(({ file }) => file)
+    const byNeeds = groupBy(alike, ({ replayed }) => listTriggers(replayed.run).length)
+    for (const [, entries] of [...byNeeds].sort(([a], [b]) => a - b)) {
+      const files: string[] = []
+      for (const { file, replayed } of entries) if (await isSameBug(finished, replayed.run, makeRun)) files.push(file)
+      if (files.length > 0) return files
+    }
+    return []
   }
 
   /** Says why a new failure is not the known one that it looks like. */
   explainMismatches(finished: FinishedAdapterRun): readonly string[] {
-    return this.#listAlike(finished).map((entry) => {
-      const missing = formatList(listMissingTriggers(entry, finished.run))
-      return `${entry.file} fails in the same way, but with ${missing}. If both runs show the same bug, list both as known.`
+    return this.#listAlike(finished).map(({ file, replayed }) => {
+      const missing = listMissingTriggers(finished.run, replayed.run)
+      const difference =
+        missing.length > 0
+          ? `with ${formatList(missing)}`
+          : `without ${formatList(listMissingTriggers(replayed.run, finished.run))}`
+      return `${file} fails in the same way, but ${difference}. If both runs show the same bug, list both as known.`
     })
   }
 

@@ -67,11 +67,14 @@ export async function recover(simulation: Simulation, group: readonly number[]):
   }
   if (behind === undefined && disagreement !== undefined) return
   const waited = `After ${formatNumber(ticks)} ticks without a fault`
-  if (behind === undefined)
-    throw new RuleViolation(
-      "majority-acknowledges-writes",
-      `${waited}, ${writes.length === 0 ? "there is no leader" : `none of ${writes.length} writes to a leader is acknowledged`}.${describeVoterDispute(simulation, group)}`,
-    )
+  if (behind === undefined) {
+    const outcome =
+      writes.length === 0 ? "there is no leader" : `none of ${writes.length} writes to a leader is acknowledged`
+    const dispute = describeVoterDispute(simulation, group)
+    // A former leader may get some writes before it steps down, so only the end tells one stall from another.
+    const problem = `${findLeader() ? "A" : "No"} leader is left.${dispute}`
+    throw new RuleViolation("majority-acknowledges-writes", `${waited}, ${outcome}.${dispute}`, problem)
+  }
   throw new RuleViolation(
     "every-node-catches-up",
     `${waited}, node ${behind.id} has committed ${formatValues(behind.status.committed)}, but ${formatValues(simulation.history.acknowledged)} is acknowledged.`,

@@ -1,0 +1,40 @@
+import { readdirSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { buildAdapter, exampleFolder, javaCommand } from "../../examples/kafka-raft/build.ts"
+import { quorateLive, toyRoot } from "../../test/toy-io.ts"
+
+const folder = join(exampleFolder, "known")
+
+/** The rule and the message of each saved run. */
+const failures: Readonly<Record<string, readonly [string, string]>> = {
+  "defeated-candidate-vote": ["no-node-fails", "unexpected invalid request error"],
+  "defeated-candidate": ["no-node-fails", "must be in the set of voters"],
+  "forgotten-voters": ["voters-agree", "still has no voters"],
+  "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
+  "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
+  "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
+  "unaware-voter": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],
+  "unknown-endpoints": ["no-node-fails", "Unknown leader endpoints"],
+}
+
+test("each saved run shows its bug in Kafka, and a check goes on past them", async () => {
+  const options = ["--json", "--known", folder, "--seed", "2", "--runs", "8"]
+  const { out, err } = await quorateLive(toyRoot(), [
+    "test",
+    "--adapter",
+    ...options,
+    "--",
+    ...javaCommand(buildAdapter()),
+  ])
+  expect(out, err).not.toBe("")
+  const { verdict, known, seen } = JSON.parse(out)
+  expect(readdirSync(folder)).toHaveLength(Object.keys(failures).length)
+  for (const [name, [rule, text]] of Object.entries(failures))
+    expect(known).toContainEqual(
+      expect.objectContaining({ file: join(folder, `${name}.json`), rule, detail: expect.stringContaining(text) }),
+    )
+  expect(verdict).toBe("passed")
+  expect(known).toContainEqual(expect.objectContaining({ rule: "no-node-fails", runs: 1, cutShort: 0 }))
+  expect(seen.voterChanges).toBeGreaterThan(0)
+})

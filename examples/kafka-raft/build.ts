@@ -30,6 +30,7 @@ export const exampleFolder: string = join(packageFolder, "examples/kafka-raft")
  */
 export function buildAdapter(moreSourceFolders: readonly string[] = []): readonly string[] {
   requireJdkProgram("java")
+  requireJdkProgram("javac")
   const pom = join(exampleFolder, "pom.xml")
   const sources = [join(exampleFolder, "src/main/java"), ...moreSourceFolders].flatMap(listJavaFiles)
   const jarFolder = ensureCached("jars", [pom], (folder) => downloadJars(pom, folder))
@@ -38,33 +39,20 @@ export function buildAdapter(moreSourceFolders: readonly string[] = []): readonl
   return [classes, jars]
 }
 
-const jvmFlags = [
-  // The adapter has one thread, and the optimizing compiler would take more time than it saves in a default check.
-  ...["-XX:+UseSerialGC", "-Xmn64m", "-XX:TieredStopAtLevel=1"],
-  ...(process.platform === "linux" ? ["-XX:+UseTransparentHugePages"] : []),
-  // Kafka formats numbers in its messages. They must be the same everywhere, and this locale is the fastest.
-  ...["-Duser.language=en", "-Duser.country=US"],
-  // The JVM's own warnings would go to stdout, between the responses.
-  ...["-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr"],
-]
-
 interface JavaOptions {
   /** The name of a class in Kafka's package. */
   readonly main?: string
   /** The level of Kafka's own log, which goes to stderr. */
   readonly logLevel?: string | undefined
-  /** More flags for the JVM. */
-  readonly flags?: readonly string[]
 }
 
 /** The command that starts the adapter. Its arguments may follow. */
 export function javaCommand(classpath: readonly string[], options: JavaOptions = {}): [string, ...string[]] {
-  const { main = "StepAdapter", logLevel = "off", flags = [] } = options
+  const { main = "StepAdapter", logLevel } = options
   return [
     jdkProgram("java"),
-    ...jvmFlags,
-    `-Dorg.slf4j.simpleLogger.defaultLogLevel=${logLevel}`,
-    ...flags,
+    `@${join(exampleFolder, "jvm.options")}`,
+    ...(logLevel === undefined ? [] : [`-Dorg.slf4j.simpleLogger.defaultLogLevel=${logLevel}`]),
     ...["-cp", classpath.join(delimiter)],
     `org.apache.kafka.raft.${main}`,
   ]
@@ -93,16 +81,9 @@ function downloadJars(pom: string, folder: string): void {
 }
 
 function compile(sources: readonly string[], jarFolder: string, folder: string): void {
-  requireJdkProgram("javac")
   const flags = ["-J-XX:TieredStopAtLevel=1", "--release", "17", "-encoding", "UTF-8", "-proc:none"]
-  const { isOk, printed } = runTool(jdkProgram("javac"), [
-    ...flags,
-    "-cp",
-    join(jarFolder, "*"),
-    "-d",
-    folder,
-    ...sources,
-  ])
+  const paths = ["-cp", join(jarFolder, "*"), "-d", folder, ...sources]
+  const { isOk, printed } = runTool(jdkProgram("javac"), [...flags, ...paths])
   if (!isOk) throw new SetupError("badInput", `The adapter does not compile.\n${printed}`)
 }
 

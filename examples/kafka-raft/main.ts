@@ -7,7 +7,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { buildAdapter, javaCommand, packageFolder } from "./build.ts"
 import { help, type Options, parseOptions } from "./options.ts"
-import { classLogFlag, describeLoadedClasses, listLoadedClasses, resolveOwnClasses } from "./own-classes.ts"
+import { describeLoadedClasses, listLoadedClasses, logLoadedClasses, resolveOwnClasses } from "./own-classes.ts"
 import { SetupError } from "./tools.ts"
 
 const exitPassed = 0
@@ -30,15 +30,15 @@ export async function main(args: readonly string[]): Promise<void> {
 async function check({ isStatic, logLevel, ownClasses, forQuorate }: Options): Promise<void> {
   const ownPaths = ownClasses.map(resolveOwnClasses)
   const classpath = [...ownPaths, ...buildAdapter()]
-  const flags = ownPaths.length > 0 ? [reportOwnClassesAtExit(ownPaths, forQuorate)] : []
-  const adapter = [...javaCommand(classpath, { logLevel, flags }), ...(isStatic ? ["--static"] : [])]
+  if (ownPaths.length > 0) reportOwnClassesAtExit(ownPaths, forQuorate)
+  const adapter = [...javaCommand(classpath, { logLevel }), ...(isStatic ? ["--static"] : [])]
   const verbose = logLevel === undefined || forQuorate.includes("--verbose") ? [] : ["--verbose"]
   await runQuorate(["test", "--adapter", ...forQuorate, ...verbose, "--", ...adapter])
 }
 
-/** Returns the flag that the JVM needs for this. */
-function reportOwnClassesAtExit(paths: readonly string[], forQuorate: readonly string[]): string {
+function reportOwnClassesAtExit(paths: readonly string[], forQuorate: readonly string[]): void {
   const logFolder = mkdtempSync(join(tmpdir(), "kafka-raft-"))
+  logLoadedClasses(logFolder)
   const isStdoutData = forQuorate.some((arg) => ["--json", "--svg", "--mermaid"].includes(arg))
   process.on("exit", (exitCode) => {
     for (const path of paths) {
@@ -50,7 +50,6 @@ function reportOwnClassesAtExit(paths: readonly string[], forQuorate: readonly s
     }
     rmSync(logFolder, { recursive: true, force: true })
   })
-  return classLogFlag(logFolder)
 }
 
 async function runQuorate(args: readonly string[]): Promise<void> {

@@ -28,9 +28,14 @@ function listEntries(path: string): readonly string[] {
   return entries.map((entry) => `org/${entry.replaceAll(sep, "/")}`)
 }
 
-/** The flag with which each JVM writes the classes that it loads to a file in this folder. */
-export const classLogFlag = (folder: string): string =>
-  `-Xlog:class+load:file="${join(folder, "%p.log")}":none:filecount=0`
+/**
+ * Makes each JVM that starts from now on write the classes that it loads to a file in this folder.
+ * The flag is not in the adapter's command, because a report prints that command for a later replay.
+ */
+export function logLoadedClasses(logFolder: string): void {
+  const flag = `'-Xlog:class+load:file="${join(logFolder, "%p.log")}":none:filecount=0'`
+  process.env.JDK_JAVA_OPTIONS = `${process.env.JDK_JAVA_OPTIONS ?? ""} ${flag}`
+}
 
 /** The top-level classes that were loaded from a path. Undefined if no JVM has started. */
 export function listLoadedClasses(logFolder: string, path: string): readonly string[] | undefined {

@@ -229,6 +229,13 @@ describe("installed from npm pack, where there is nothing else", () => {
     },
   )
 
+  test("one command builds and checks the adapter for Kafka's Raft, and leaves node_modules unchanged", () => {
+    const before = listChangeTimes(join(gitApp, "node_modules"))
+    const command = "node_modules/quorate/examples/kafka-raft/check.js --static --nodes 3 --runs 2 --seed 1"
+    expect(run(gitApp, process.execPath, ...command.split(" "))).toMatch(/^✓ passed: /)
+    expect(listChangeTimes(join(gitApp, "node_modules"))).toEqual(before)
+  })
+
   test("the command and the library test a live server", async () => {
     const server = await startFakeZooKeeper()
     onTestFinished(server.close)

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
@@ -24,7 +25,8 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
  * and it outlives its node.
  *
  * <p>Always {@code startOffset <= highWatermark <= end()}, and if the log does not start at 0, its earliest snapshot
- * ends where it starts.
+ * ends where it starts. Deleted records stay deleted, as if a segment had ended there. Kafka deletes only whole
+ * segments, and serves the rest of the first one again after a restart.
  *
  * <p>A real flush takes time, and the power can fail during it. So a flush stays unfinished here until the node does
  * something that could be seen afterwards: it sends, applies, stores its election state, or takes another step.
@@ -141,10 +143,14 @@ final class MemoryLog implements RaftLog {
 
     @Override
     public int lastFetchedEpoch() {
-        if (batches.isEmpty()) {
-            return latestSnapshotId().map(OffsetAndEpoch::epoch).orElse(0);
+        if (!batches.isEmpty()) {
+            return batches.get(batches.size() - 1).epoch();
         }
-        return batches.get(batches.size() - 1).epoch();
+        OffsetAndEpoch snapshotId = latestSnapshotId().orElse(new OffsetAndEpoch(0, 0));
+        if (snapshotId.offset() != startOffset) {
+            throw new KafkaException("The log is empty at " + startOffset + ", but has the snapshot " + snapshotId);
+        }
+        return snapshotId.epoch();
     }
 
     @Override
@@ -190,13 +196,17 @@ final class MemoryLog implements RaftLog {
     }
 
     private boolean isAfterLog(OffsetAndEpoch snapshotId) {
-        return snapshotId.compareTo(new OffsetAndEpoch(end(), lastFetchedEpoch())) > 0;
+        int lastEpoch = batches.isEmpty() ? 0 : lastFetchedEpoch();
+        return snapshotId.epoch() > lastEpoch || (snapshotId.epoch() == lastEpoch && snapshotId.offset() > end());
     }
 
     @Override
     public boolean deleteBeforeSnapshot(OffsetAndEpoch snapshotId) {
         if (!snapshots.containsKey(snapshotId) || snapshotId.offset() <= startOffset) {
             return false;
+        }
+        if (snapshotId.offset() > highWatermark) {
+            throw new OffsetOutOfRangeException("Deletion up to " + snapshotId + ", above the high watermark");
         }
         startAt(snapshotId);
         return batches.removeIf(batch -> batch.endOffset() <= startOffset);

@@ -11,6 +11,7 @@ await runSubcommand(
     wrong: ["Wrong rule choices that `check` finds", () => import("./bench/blind/wrong.ts")],
     chaos: ["Bugs of applications and clients that `chaos` finds", () => import("./bench/chaos.ts")],
     locks: ["Bugs of ZooKeeper locks that `chaos` finds", () => import("./bench/locks.ts")],
+    "kafka-raft": ["Steps a second of the adapter for Kafka's Raft", () => import("./bench/kafka-raft.ts")],
   },
   "speed",
 )

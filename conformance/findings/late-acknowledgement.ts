@@ -46,6 +46,9 @@ async function removeSlowFollower(quorum: QuorumFixture, isControl: boolean): Pr
     const fault = view.fatalFault(leader)
     if (fault !== undefined) {
       await waitFor(`controller ${leader} to exit`, hasExited)
+      cluster.restart(leader)
+      await quorum.settledLeader()
+      await quorum.show(`controller ${leader} has exited, and is restarted`)
       const result = `violated: the leader, controller ${leader}, has exited.`
       return { isViolated: true, result: [result], logs: [`controller ${leader}: ${fault}`] }
     }

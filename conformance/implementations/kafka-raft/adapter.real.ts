@@ -55,8 +55,11 @@ test("other JVMs respond with the same bytes", async () => {
   const expected = readFileSync(responses, "utf8").split("\n")
   expect(expected.length).toBeGreaterThan(1000)
   const input = readFileSync(requests)
-  const found = execFileSync(java, args, { input, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 30 }).split("\n")
-  expect(expected.filter((line, index) => line !== found[index]).slice(0, 1)).toEqual([])
+  // The order of Java's immutable sets changes with each JVM, but two can agree by chance.
+  for (let jvm = 0; jvm < 2; jvm += 1) {
+    const found = execFileSync(java, args, { input, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 30 }).split("\n")
+    expect(expected.filter((line, index) => line !== found[index]).slice(0, 1)).toEqual([])
+  }
 })
 
 test("a node that has failed is gone, and can boot again from its disk", async () => {

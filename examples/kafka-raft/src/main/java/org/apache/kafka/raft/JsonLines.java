@@ -15,6 +15,7 @@ import java.io.Flushable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Function;
+import org.apache.kafka.common.utils.Utils;
 
 /** Reads one JSON request per line from stdin, and writes one response per line to stdout. */
 final class JsonLines {
@@ -58,14 +59,18 @@ final class JsonLines {
         try {
             return new Response(id, handler.apply(request), null, null);
         } catch (NodeFailure failure) {
-            failure.getCause().printStackTrace();
+            log(failure.getCause());
             return new Response(id, null, failure.getMessage(), null);
         } catch (LinkageError error) {
-            error.printStackTrace();
             return new Response(id, null, null, "The classes do not fit Kafka 4.4.0: " + error);
         } catch (AdapterFault | RuntimeException error) {
-            error.printStackTrace();
+            log(error);
             return new Response(id, null, null, error.toString());
         }
+    }
+
+    /** Quorate would show a tab as an escape. */
+    private static void log(Throwable error) {
+        System.err.print(Utils.stackTrace(error).replace("\t", "    "));
     }
 }

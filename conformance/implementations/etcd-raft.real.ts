@@ -50,6 +50,11 @@ describe("with the subject nodes", () => {
     expect(report.seen.recoveriesThatNeedChangedVoters).toBeGreaterThan(5)
   })
 
+  test("a joint configuration violates no rule", async () => {
+    const { out } = await quorateLive(root, ["test", "--adapter", "--runs", "100", "--", nodes, "-joint"])
+    expect(out).toMatch(/^✓.*recoveries\s+that\s+need\s+changed\s+voters/s)
+  })
+
   test("without CheckQuorum and PreVote, a new voter with a higher term stalls a majority", async () => {
     const file = join(packageRoot, "examples/etcd-raft/nodes/stuck-voter.json")
     const replay = (...flags: string[]) =>

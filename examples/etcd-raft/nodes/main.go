@@ -17,6 +17,7 @@ import (
 )
 
 var bug = flag.String("bug", "", "misuse the library: lease-read, no-sync, no-check-quorum or stale-voters")
+var joint = flag.Bool("joint", false, "change the voters through a joint configuration")
 
 type request struct {
 	ID      int

@@ -95,16 +95,31 @@ func (c *cluster) take(s step) *output {
 	case "transferLeadership":
 		n.raft.TransferLeader(s.Target)
 	case "addVoter":
-		_ = n.raft.ProposeConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: s.Target})
+		n.changeVoters(raftpb.ConfChangeAddNode, s.Target)
 	case "removeVoter":
-		_ = n.raft.ProposeConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: s.Target})
+		n.changeVoters(raftpb.ConfChangeRemoveNode, s.Target)
 	}
 	for n.raft.HasReady() {
 		c.send(n, n.advance(&out), &out)
 	}
 	status := n.raft.BasicStatus()
-	out.Role, out.Epoch, out.Committed, out.Voters = roles[status.RaftState], status.Term, n.values, n.members.Voters
+	out.Role, out.Epoch, out.Committed, out.Voters = roles[status.RaftState], status.Term, n.values, n.voters()
 	return &out
+}
+
+func (n *node) changeVoters(kind raftpb.ConfChangeType, id uint64) {
+	change := raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{{Type: kind, NodeID: id}}}
+	if *joint {
+		change.Transition = raftpb.ConfChangeTransitionJointImplicit
+	}
+	_ = n.raft.ProposeConfChange(change)
+}
+
+// A joint configuration has two sets.
+func (n *node) voters() []uint64 {
+	both := slices.Concat(n.members.Voters, n.members.VotersOutgoing)
+	slices.Sort(both)
+	return slices.Compact(both)
 }
 
 func (c *cluster) boot(id uint64) *node {
@@ -170,12 +185,12 @@ func (n *node) advance(out *output) []raftpb.Message {
 
 func (n *node) apply(entry raftpb.Entry, out *output) {
 	n.applied = entry.Index
-	if entry.Type == raftpb.EntryConfChange {
+	if entry.Type == raftpb.EntryConfChangeV2 {
 		// The bug assumes that an entry of an earlier term is one that the node has applied before.
 		if *bug == "stale-voters" && entry.Term < n.raft.BasicStatus().Term {
 			return
 		}
-		var change raftpb.ConfChange
+		var change raftpb.ConfChangeV2
 		must(change.Unmarshal(entry.Data))
 		n.members = *n.raft.ApplyConfChange(change)
 		// A new voter refuses a snapshot that does not list it.

@@ -14,6 +14,7 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
   "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],
+  "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],
   "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
   "unattached-fetch": ["no-node-fails", "Expected to be Follower"],
   "unaware-voter": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],

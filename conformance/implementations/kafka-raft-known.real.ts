@@ -17,6 +17,7 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],
   "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
   "unattached-fetch": ["no-node-fails", "Expected to be Follower"],
+  "unaware-voter-snapshot": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],
   "unaware-voter": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],
   "unknown-endpoints": ["no-node-fails", "Unknown leader endpoints"],
 }

@@ -14,11 +14,13 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
   "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],
+  "skipped-voters-truncation": ["no-node-fails", "below the current high watermark"],
   "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],
   "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
   "unattached-fetch": ["no-node-fails", "Expected to be Follower"],
   "unaware-voter-snapshot": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],
   "unaware-voter": ["majority-acknowledges-writes", "Node 4 does not know that it is a voter"],
+  "unknown-endpoints-fetch": ["no-node-fails", "receive of FetchResponse from 2 at node 4"],
   "unknown-endpoints": ["no-node-fails", "Unknown leader endpoints"],
 }
 

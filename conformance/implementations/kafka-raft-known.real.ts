@@ -13,6 +13,7 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "forgotten-voters": ["voters-agree", "still has no voters"],
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
   "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
+  "skipped-voters-power-loss": ["voters-agree", "still has the voters [1,2,3,4,5]"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],
   "skipped-voters-truncation": ["no-node-fails", "below the current high watermark"],
   "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],

@@ -16,6 +16,7 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "skipped-voters-power-loss": ["voters-agree", "still has the voters [1,2,3,4,5]"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],
   "skipped-voters-truncation": ["no-node-fails", "below the current high watermark"],
+  "skipped-voters-two-leaders": ["one-leader-per-epoch", "both lead in epoch 9"],
   "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],
   "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
   "unattached-fetch": ["no-node-fails", "Expected to be Follower"],

@@ -95,4 +95,5 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   ["index", "adapters commands engine formats library model oracle properties search serve support", "The library"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
+  ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],
 ]

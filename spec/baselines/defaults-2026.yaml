@@ -210,6 +210,11 @@
     kraft.endAtElection: { was: missed, now: missed }
     kraft.lastLeaderOnMinIsrChange: { was: kept, now: cleared }
     kraft.replicaDirectories: { was: untracked, now: tracked }
+    kraft.votersAfterTruncation: { was: read, now: skipped }
+    kraft.defeatedCandidate: { was: follows, now: stands }
+    kraft.lateAcknowledgement: { was: ignored, now: fails }
+    kraft.unknownEndpoints: { was: sent, now: fails }
+    kraft.unattachedFetch: { was: follows, now: fails }
   frozen:
     kraft.grain: log
     kraft.controllers: 3

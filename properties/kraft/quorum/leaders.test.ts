@@ -16,7 +16,7 @@ test("a follower may reject a binding vote in the epoch of a leader that has res
     { action: "StopLeading", choice: { voter: 2 } },
     { action: "RequestVote", choice: { from: 3, to: 1 } },
   ]
-  expect(replay(model, steps).states.at(-1)?.quorum[3]).toMatchObject({ role: "candidate", refusals: [1] })
+  expect(replay(model, steps).states.at(-1)?.quorum[3]).toMatchObject({ role: "follower", leader: 2, epoch: 2 })
   expect(
     retrace(model, [resignedLeadersAreForgotten], { property: resignedLeadersAreForgotten.name, steps }),
   ).toBeUndefined()

@@ -52,8 +52,9 @@
   says: >-
     Before it starts an election, a controller asks who would vote for it, so that it raises no epoch in vain.
   details: >-
-    Leaders say no, and so do followers that have fetched from their leader. Under `off` it starts the election at
-    once.
+    Leaders say no, and so do followers that have fetched from their leader. While it asks, a controller ignores the
+    announcements of the leader that it knows. It follows that leader again if it loses or times out. If it votes for
+    another one, it begins to ask again. Under `off` it starts the election at once.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
@@ -80,7 +81,8 @@
   says: >-
     A quorum leader tells all voters that it leads, until they fetch from it.
   details: >-
-    Voters of an earlier epoch follow it. A response from a later epoch ends its own.
+    Voters of an earlier epoch follow it. A response from a later epoch ends its own, and it follows the leader that the
+    response names. So does a controller that asks for votes and knows no leader.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -101,6 +103,7 @@
   says: >-
     A quorum leader that restarts neither leads nor votes in the epoch that it has led.
   details: >-
+    After an election timeout it stands in the next epoch. The only voter does so at its start.
     Under `unattached` it can vote for another one, and under `leads` it reuses offsets that other logs already
     contain.
   source:
@@ -134,7 +137,8 @@
   says: >-
     Followers in the quorum fetch the metadata log from their leader, and truncate their own where it diverges.
   details: >-
-    If the leader has nothing in common with a follower, the follower loads a snapshot.
+    A fetch that truncates counts as a fetch. If the model has forgotten all records that the two have in common, the
+    follower gets all that is committed at once.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -182,7 +186,8 @@
   status: modelled
   coarse: >-
     In the model, a log begins with the metadata that results from its deleted records. Writing a snapshot and
-    deleting records are not separate steps, because they only matter if the snapshot is lost.
+    deleting records are not separate steps, and loading one gives the right voters. So the model cannot show
+    the bug forgotten-voters.
   hides:
     - see: KAFKA-14238
       until: 3.3.0
@@ -338,7 +343,8 @@
   says: >-
     One controller at a time can join the voters, after it has caught up and the last change is committed.
   details: >-
-    It must not wait for the commit of its own record, which can need its next fetch, as under `atCommit`.
+    It has caught up once a fetch reaches the end that the leader's log had at its previous fetch, and may lag again by
+    then. It must not wait for the commit of its own record, which can need its next fetch, as under `atCommit`.
   source:
     repo: apache/kafka
     commit: 1eb7644349cb07139d6a3c1ad1986979647cac99
@@ -475,6 +481,7 @@
   says: >-
     A quorum leader that stops tells the voters that it resigns, and which of them should start an election first.
   details: >-
+    A voter that did not know that leader now follows it.
     A follower still rejects pre-votes because it has fetched from that leader, so the election takes another round.
     Under `granted` it responds as if it had no leader.
   source:
@@ -489,7 +496,7 @@
     granted: This is the safer rule, and no release has it.
   status: modelled
   coarse: >-
-    All reachable voters learn of the resignation at once. Any of them can start the election.
+    All reachable followers learn of the resignation at once. Any of them can start the election.
   hides: none found
 
 - id: kraft.late-removal
@@ -533,3 +540,84 @@
       until: 3.8.0
       says: >-
         A broker stops with a fatal error when it learns of a leader that is not in its own voter list.
+
+- id: kraft.voter-records
+  says: >-
+    A controller reads each offset of its log only once, so after a truncation it skips the voter records that replace
+    the truncated batches.
+  details: >-
+    It stores and replicates those records, but counts votes and fetches by the voters that it had before. It has the
+    right voters again after it restarts, or reads a later change. Under `read` a truncation moves the reader back.
+  source: { document: Apache Kafka 4.4.0, section: KRaftControlRecordStateMachine.truncateNewEntries and maybeLoadLog }
+  also: [KIP-853]
+  choice: kraft.votersAfterTruncation
+  unnoticed:
+    read: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    A batch of the model stands for one record. A real batch can have hundreds, so one truncated batch can be enough to
+    skip several changes.
+  hides: none found
+
+- id: kraft.defeated-candidate
+  says: >-
+    A controller that has voted for itself restarts as a candidate, even if it has followed the winner of that epoch.
+  details: >-
+    It cannot start if it is no voter any more, and leads the winner's epoch if it is the only one. If it has records of
+    the epoch, its vote requests are invalid, and a response that names no leader ends it. Under `follows` it restarts
+    as a follower.
+  source: { document: Apache Kafka 4.4.0, section: QuorumState.initialize and transitionToFollower }
+  also: [KIP-996]
+  choice: kraft.defeatedCandidate
+  history:
+    - { is: follows, until: 4.0.0, see: KIP-996 }
+  unnoticed:
+    follows: This is the safer rule.
+  status: modelled
+
+- id: kraft.late-acknowledgement
+  says: >-
+    A quorum leader stops with an exception if a controller that it has removed from the voters responds to its
+    announcement.
+  details: >-
+    Under `ignored` it continues.
+  source: { document: Apache Kafka 4.4.0, section: KafkaRaftClient.handleBeginQuorumEpochResponse }
+  also: [KIP-853]
+  choice: kraft.lateAcknowledgement
+  unnoticed:
+    ignored: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    Such a response is a fault, within a budget, and arrives before the removal is committed.
+  hides: none found
+
+- id: kraft.unknown-endpoints
+  says: >-
+    A controller stops with an exception if a message names a leader without its endpoint, and that leader is not among
+    its own voters.
+  details: >-
+    A resignation never has the endpoint. A response lacks it if the sender does not know it. Under `sent` each message
+    has the endpoint, or names no leader.
+  source: { document: Apache Kafka 4.4.0, section: KafkaRaftClient.handleEndQuorumEpochRequest and transitionToFollower }
+  also: [KIP-853]
+  choice: kraft.unknownEndpoints
+  unnoticed:
+    sent: This is the safer rule, and no release has it.
+  status: modelled
+
+- id: kraft.leader-discovery
+  says: >-
+    A controller that is not among the leader's voters finds the leader by fetching from its bootstrap servers.
+  details: >-
+    Such a fetch ends no leadership, even if it has a later epoch. A controller that restarts, and does not find its
+    leader among its voters, has to ask in the same way. It stops with an exception if that leader responds. Under
+    `follows` it follows the leader.
+  source: { document: Apache Kafka 4.4.0, section: KafkaRaftClient.pollUnattached and handleFetchResponse }
+  also: [KIP-853]
+  choice: kraft.unattachedFetch
+  unnoticed:
+    follows: This is the safer rule, and no release has it.
+  status: modelled
+  coarse: >-
+    Only the leader responds to such a fetch.
+  hides: none found

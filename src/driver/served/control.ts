@@ -20,7 +20,7 @@ const brokerSteps = [
   "HandleAlterPartitionResponse",
 ] as const
 
-const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "StandForElection"] as const
+const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "AbandonPreVote", "StandForElection"] as const
 
 /** Some older rules look at each version that a broker has missed. */
 const versionsKept = 50

@@ -25,7 +25,10 @@ export const withoutEffect = new Set([
   ...qualifyKeys("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
   ...qualifyKeys("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
   ...qualifyKeys("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
-  ...qualifyKeys("kraft", "addVoterAnswer observerPreVote"),
+  ...qualifyKeys(
+    "kraft",
+    "addVoterAnswer observerPreVote votersAfterTruncation lateAcknowledgement unknownEndpoints unattachedFetch",
+  ),
   ...qualifyKeys("compaction", "partialIndex replicas gaps epochStarts deletedEpochs nextOffset emptyMarkers"),
   ...qualifyKeys(
     "kafka",

@@ -25,7 +25,10 @@ export type ServedEvents = Record<
   Record<"RemoveLaggingFollowers", LaggingFollowers> &
   Record<"ElectPeriodically", OfPartition>
 
-type QuorumSteps = Record<"StandForElection" | "ResignWithoutMajority" | "LeaveEpoch" | "CommitAlone", OfVoter> &
+type QuorumSteps = Record<
+  "StandForElection" | "ResignWithoutMajority" | "LeaveEpoch" | "AbandonPreVote" | "CommitAlone",
+  OfVoter
+> &
   Record<"RequestVote" | "AnnounceLeader", { readonly from: VoterId; readonly to: VoterId }> &
   Record<"FetchMetadataLog", OfVoter & Newest>
 

@@ -1,11 +1,14 @@
 /** The choice of each action. Written by `npm run generate -- schema`. */
 export interface KraftChoices {
+  AbandonPreVote: { voter: number }
   AbortAbandonedTransaction: { broker: number; id: string }
   AcknowledgeAppend: { call: string }
+  AcknowledgeLeaderLate: { voter: number }
   AddBroker: { broker: number }
   AddVoter: { voter: number }
   AlterMinInsyncReplicas: { topic: string; minInsyncReplicas: number }
   AnnounceLeader: { from: number; to: number }
+  AnnounceResignation: { from: number; to: number }
   AnswerAsFollower: { call: string; broker: number }
   AnswerFetchLate: { from: number; to: number }
   AppendMarker: { call: string; broker: number }

@@ -26,7 +26,7 @@ const budgets = sharedBudgets.extend({
   controllerCrashes: budgetSchema(1, "A controller crashes. Not with `grain: log`."),
   lateAnswers: budgetSchema(
     0,
-    "A fetch response between controllers contains records that are newer than the request. Not with `grain: log`.",
+    "A response between controllers is late: that to a fetch has newer records, or that of a voter arrives after its removal. Not with `grain: log`.",
   ),
   controllerTailLosses: budgetSchema(
     1,

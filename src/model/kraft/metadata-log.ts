@@ -3,6 +3,8 @@ import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
 import { type CachedPartition, type PartitionName, topicOf } from "../broker/index.ts"
 import { mapValues } from "../tables.ts"
+import { isReadExactly, readNext } from "./quorum/voter-records.ts"
+import { isSameVersion, type Voter } from "./quorum/voters.ts"
 import type { KraftCluster, MetadataImage, MetadataLog, VersionedMetadata } from "./state.ts"
 
 type Log = Pick<KraftCluster, "metadataLog">
@@ -29,18 +31,20 @@ export const committedVersion = ({ metadataLog }: Log): VersionedMetadata =>
 
 /** Appends a batch, and returns its offset. */
 export function append(draft: Draft<Log>, metadata: MetadataImage): number {
-  const newest = newestVersion(draft)
-  const offset = newest.offset + 1
-  draft.metadataLog.versions.push({ offset, metadata, ...inQuorum(newest) } as Draft<VersionedMetadata>)
-  return offset
+  const version = versionAfter(newestVersion(draft), { metadata })
+  draft.metadataLog.versions.push(version as Draft<VersionedMetadata>)
+  return version.offset
 }
 
-/** What the next version of the same leader has from the last one. */
-const inQuorum = ({ epoch, voters, directories }: VersionedMetadata): Partial<VersionedMetadata> => ({
-  ...(epoch !== undefined && { epoch }),
-  ...(voters !== undefined && { voters }),
-  ...(directories !== undefined && { directories }),
-})
+/** The version that a leader appends to its log. */
+export function versionAfter(last: VersionedMetadata, changes: Partial<VersionedMetadata>): VersionedMetadata {
+  const { voterRecord: _, ...kept } = last
+  return readNext(last, { ...kept, offset: last.offset + 1, ...changes })
+}
+
+/** Whether the leader has appended a change of the voters that is not committed yet. */
+export const isChangingVoters = ({ metadataLog: { versions, committed } }: Log): boolean =>
+  versions.some(({ offset, voterRecord }) => offset > committed && voterRecord === "change")
 
 /** Leaves out the versions that nobody will read again. */
 export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" | "followers" | "quorum">>): void {
@@ -48,13 +52,26 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
   const voters = Object.values(draft.quorum)
   const positions = Object.values(draft.followers).map(({ position }) => position ?? committed)
   const onDisks = voters.map(({ onDisk }) => onDisk ?? committed)
-  const needed = versionAt(draft.metadataLog, Math.min(committed, ...positions, ...onDisks)).offset
+  const rereads = voters.flatMap((voter) => findRereadStart(versions, voter) ?? [])
+  const needed = versionAt(draft.metadataLog, Math.min(committed, ...positions, ...onDisks, ...rereads)).offset
   const old = current(versions).findIndex(({ offset }) => offset === needed)
   if (old > 0) versions.splice(0, old)
   for (const voter of voters) {
     const oldest = current(voter.log).findIndex((version) => version.offset >= needed)
     if (oldest > 0) voter.log.splice(0, oldest)
   }
+}
+
+/**
+ * A controller that lacks old versions skips to the committed one. That is not the same as a truncation and a fetch where it can
+ * miss a record of the voters. Returns the last offset that such a controller shares with the leader.
+ */
+function findRereadStart(versions: readonly VersionedMetadata[], voter: Draft<Voter>): number | undefined {
+  if (versions[0]?.voters === undefined) return undefined
+  const newest = current(versions)
+  const log = current(voter.log)
+  const common = log.findLast((own) => newest.some((version) => isSameVersion(version, own)))
+  return common !== undefined && (common !== log.at(-1) || !isReadExactly(common)) ? common.offset : undefined
 }
 
 /** How a broker gets newer metadata: as records, or as a snapshot of what they come to. */

@@ -1,3 +1,4 @@
+import { applyEffect } from "../../engine/draft/index.ts"
 import type { Components, Model } from "../../engine/model.ts"
 import {
   brokerProcess,
@@ -41,6 +42,8 @@ import { createKraft } from "./kraft.ts"
 import { metadataInLog } from "./metadata-in-log.ts"
 import { controllerProcess } from "./names.ts"
 import { controllerLinks, newQuorum, votersActions } from "./quorum/index.ts"
+import { hasStaticVoters } from "./quorum/new-disk.ts"
+import { leadIfAlone } from "./quorum/start.ts"
 import { changesStaticVoters, withoutRunningSpares } from "./quorum/static-voters.ts"
 import type { VoterId } from "./quorum/voters.ts"
 import { controllerName } from "./quorum/voters.ts"
@@ -75,7 +78,7 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
   ...promptBetweenBrokersAndClients,
   ...promptInTransactions,
   metadata: [followMetadata],
-  elections: [{ from: null, actions: ["RequestVote", "AnnounceLeader"] }],
+  elections: [{ from: null, actions: ["RequestVote", "AnnounceLeader", "AbandonPreVote"] }],
   control: [
     followMetadata,
     { from: "controllerChannels", actions: ["HandleAlterPartition", "HandleAlterPartitionResponse"] },
@@ -121,7 +124,8 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     ),
     kraftSchedule,
   )
-  const started = coldStart(config, kafka, voters)
+  const formatted = coldStart(config, kafka, voters)
+  const started = voters.length === 0 ? formatted : applyEffect(formatted, (draft) => leadIfAlone(kraft, draft, 1))
   const plain: Model<KraftCluster> = {
     name: "kraft",
     components,
@@ -178,6 +182,7 @@ export function coldStart(
     Object.entries(data.brokers).map(([id, broker]) => [id, { ...broker, isStarting: true as const }]),
   )
   const metadata = initialMetadata(kafka, kraft.eligibleLeaderReplicas === "on")
+  const observers = hasStaticVoters({ rules: kraft }) ? [] : voters.slice(kraft.controllers)
   const follower = { position: null, registering: null, stoppedCleanly: null }
   return {
     ...data,
@@ -192,7 +197,12 @@ export function coldStart(
           controller: { epoch: 1, sessions: [], stopping: {} },
           quorum: {},
         }
-      : newQuorum(voters, metadata, kraft.grain === "voters" ? voters.slice(0, kraft.controllers) : undefined)),
+      : newQuorum(
+          voters,
+          metadata,
+          kraft.grain === "voters" ? voters.slice(0, kraft.controllers) : undefined,
+          observers,
+        )),
     followers: Object.fromEntries(kafka.brokers.map((broker) => [broker, follower])),
     controllerChannels: Object.fromEntries(
       kafka.brokers

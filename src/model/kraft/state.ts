@@ -55,6 +55,21 @@ export interface VersionedMetadata {
   readonly voters?: readonly VoterId[]
   /** The directory ids with which controllers have joined the voters, except those of their first disks. */
   readonly directories?: Readonly<Record<VoterId, number>>
+  /** Set if the batch has a record of the voters. `initial`: a leader copies them from the bootstrap snapshot. */
+  readonly voterRecord?: "initial" | "change"
+  /** The voters that the controller with this log believes in, if it has skipped such a record. */
+  readonly assumed?: AssumedVoters
+  /** How many records after this batch that controller will skip, because it has read those offsets before a truncation. */
+  readonly readAhead?: number
+}
+
+export interface AssumedVoters {
+  readonly voters: readonly VoterId[]
+  readonly directories?: Readonly<Record<VoterId, number>>
+  /** Set if the controller has read no record of the voters in its log. */
+  readonly isFromBootstrap?: true
+  /** Set if it has skipped the kraft.version too, and had none on its disk. As a leader it then changes no voters. */
+  readonly lacksKRaftVersion?: true
 }
 
 /** The log of the KRaft quorum. In place of its records, it has the metadata after each batch. */

@@ -72,6 +72,8 @@ export const violationTemplates: ViolationTemplates = {
   "majorities-of-voters-overlap": [
     "A majority of the new voters {voters} need not overlap with a majority of the committed voters {committed}.",
   ],
+  "controllers-do-not-fail": ["An exception ends controller {controller}."],
+  "controllers-know-their-voters": ["Controller {controller} acts on the voters {voters}, but its log lists {logged}."],
   "removed-leaders-leave": ["Controller {controller} continues leading, although the voters are {voters}."],
   "committed-metadata-is-durable": ["No controller has the committed metadata at offset {offset}."],
   "committed-metadata-stays": [

@@ -98,4 +98,24 @@ export const quorumBehaviour = {
     { atAppend: "current", atCommit: "older" },
     "When a controller that joins the voters receives its response. It fetches nothing until then. `atAppend`: when the leader has appended its record. `atCommit`: when that is committed, which can need its own fetch (before 4.2, KAFKA-19400). Only with `grain: voters`.",
   ),
+  votersAfterTruncation: choice(
+    { skipped: "current", read: "unreleased" },
+    "What a controller does with a change of the voters at an offset that it has truncated before. `read`: it applies the change. `skipped`: it stores the record, but keeps its old voters until it restarts, as in all releases. Only with `grain: voters`.",
+  ),
+  defeatedCandidate: choice(
+    { stands: "current", follows: "older" },
+    "What a controller is after a restart, if it has lost the election of its epoch and followed the winner. `follows`: a follower (before 4.0). `stands`: a candidate again, which can end it. Not with `grain: log`.",
+  ),
+  lateAcknowledgement: choice(
+    { fails: "current", ignored: "unreleased" },
+    "What a quorum leader does if a voter that it has removed responds to its announcement. `ignored`: nothing. `fails`: it stops with an exception, as in all releases. Only with `grain: voters`.",
+  ),
+  unknownEndpoints: choice(
+    { fails: "current", sent: "unreleased" },
+    "What happens if a message names a leader that is not among the receiver's voters, without its endpoint. `sent`: no message does, because each has the endpoint or names no leader. `fails`: the receiver stops with an exception, as in all releases. Only with `grain: voters`.",
+  ),
+  unattachedFetch: choice(
+    { fails: "current", follows: "unreleased" },
+    "What a restarted controller does if its leader is not among its voters, and responds to its first fetch. `follows`: it follows that leader. `fails`: it stops with an exception, as in all releases. Only with `grain: voters`.",
+  ),
 } as const

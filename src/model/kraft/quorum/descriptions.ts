@@ -3,7 +3,7 @@ import { describeRestartWithMembers } from "../../member-lists.ts"
 import { type ActionDescriptions, describeAction, selectWhere, type TimelinePart } from "../../timeline-parts.ts"
 import type { KraftCluster } from "../state.ts"
 import { explainStuckElection } from "./stuck-election.ts"
-import { lastVersionOf, type Voter, type VoterId, votersOf } from "./voters.ts"
+import { type ControllerFailure, lastVersionOf, loggedVotersOf, type Voter, type VoterId, votersOf } from "./voters.ts"
 
 const formatController = (id: VoterId | null): string => `controller ${id}`
 
@@ -23,6 +23,16 @@ const changes: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
   candidate: ({ epoch }) => `stands for election in epoch ${epoch}`,
   resigned: () => "resigns",
   unattached: ({ epoch }) => `waits for a leader of epoch ${epoch}`,
+}
+
+/** Each exception that ends a controller, with the words of Kafka's log. */
+const controllerFailures: Readonly<Record<ControllerFailure, string>> = {
+  lateAcknowledgement: 'exits with "Unexpected acknowledgement from non-voter"',
+  removedCandidate: "cannot start, because it is a candidate and no voter",
+  invalidVoteRequest: 'exits with "Received unexpected invalid request error"',
+  unknownEndpoints: 'exits with "Unknown leader endpoints"',
+  unattachedFetch: 'exits with "Expected to be Follower"',
+  forgottenLeadership: "exits, because a response names it as the leader",
 }
 
 const voter = "controller {voter}"
@@ -48,6 +58,9 @@ const actionDescriptions: ActionDescriptions = {
   StandForElection: [voter, "times out", "minor"],
   LeaveEpoch: [voter, "leaves its epoch", "minor"],
   AnnounceLeader: ["controller {from}", "announces the leader to controller {to}", "minor"],
+  AnnounceResignation: ["controller {from}", "tells controller {to} that it has resigned"],
+  AbandonPreVote: [voter, "stops waiting for pre-votes", "minor"],
+  AcknowledgeLeaderLate: [voter, "responds late to the leader's announcement"],
   FetchMetadataLog: [voter, "fetches metadata", "minor"],
   CommitAlone: ["the quorum leader", "commits its metadata alone", "minor"],
 }
@@ -99,7 +112,8 @@ function describeVoter(before: KraftCluster, after: KraftCluster, id: VoterId, i
   const was = before.quorum[id]
   if (was === undefined || was === is) return []
   const who = formatController(id)
-  if (was.isUp !== is.isUp) return [{ who, does: is.isUp ? "restarts" : "crashes" }]
+  if (is.failure !== undefined && was.failure !== is.failure) return [{ who, does: controllerFailures[is.failure] }]
+  if (was.isUp !== is.isUp) return [{ who, does: is.isUp ? describeRestart(is) : "crashes" }]
   const isNew = was.role !== is.role || was.leader !== is.leader || was.epoch !== is.epoch
   const hasVoted =
     is.votedFor !== null && is.votedFor !== id && (was.votedFor !== is.votedFor || was.epoch !== is.epoch)
@@ -112,7 +126,16 @@ function describeVoter(before: KraftCluster, after: KraftCluster, id: VoterId, i
     [is.joining !== null && was.joining === null, { who, does: "waits for the response to its join request" }],
     [is.role === "follower" && has > had, { who, does: `replicates the metadata up to offset ${has}`, arrow }],
     [is.role === "follower" && has < had, { who, does: `truncates its metadata log to offset ${has}` }],
+    [skipsChange(before, after, id), { who, does: `skips the change of the voters, and keeps ${votersOf(after, id)}` }],
   )
+}
+
+const describeRestart = (is: Voter): string =>
+  is.role === "leader" || is.role === "candidate" ? `restarts, and ${changes[is.role](is)}` : "restarts"
+
+function skipsChange(before: KraftCluster, after: KraftCluster, id: VoterId): boolean {
+  const logged = loggedVotersOf(after, id).join()
+  return logged !== loggedVotersOf(before, id).join() && logged !== votersOf(after, id).join()
 }
 
 /** What the newest leader appends and commits. */

@@ -2,20 +2,22 @@ import { type Action, action } from "../../../engine/model.ts"
 import { carries, connected } from "../../network/channels.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { becomeFollower, enterEpoch } from "./leadership.ts"
-import { awaitsVote, canStand, isFirst, isWithoutLeader } from "./timing.ts"
+import { changeVoter } from "./leadership.ts"
+import { awaitsVote, canStand, hasLeader, isFirst, isWithoutLeader } from "./timing.ts"
 import { changesByVote, exchangeVote, startElection } from "./vote.ts"
-import { controllerName, isCampaigning, listsVoter, type VoterChoice, type VoterId, voterIn } from "./voters.ts"
-
-interface Exchange {
-  readonly from: VoterId
-  readonly to: VoterId
-}
+import {
+  controllerName,
+  type Exchange,
+  isCampaigning,
+  listPairs,
+  type VoterChoice,
+  type VoterId,
+  voterIn,
+} from "./voters.ts"
 
 /** Voters elect a leader. A request and its response are one step. */
 export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const voters: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
-  const pairs: readonly Exchange[] = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to })))
   const cites = [
     "kraft.vote",
     "kraft.pre-vote",
@@ -44,7 +46,7 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
   const requestVote = action<KraftCluster, Exchange>("RequestVote", {
     kind: "protocol",
     cites,
-    choices: pairs,
+    choices: listPairs(ids),
     guard: (state, { from, to }) =>
       awaitsVote(kraft, state, from, to) &&
       isFirst(kraft, state, from) &&
@@ -53,28 +55,17 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
     effect: (draft, { from, to }) => exchangeVote(kraft, draft, from, to),
   })
 
-  /** A leader tells voters that it leads, until they follow it (BeginQuorumEpoch). */
-  const announceLeader = action<KraftCluster, Exchange>("AnnounceLeader", {
+  /** A voter that asks for pre-votes ignores its leader. It follows again when its request times out. */
+  const abandonPreVote = action<KraftCluster, VoterChoice>("AbandonPreVote", {
     kind: "protocol",
-    cites: ["kraft.leader-announcement", "kraft.static-voters"],
-    choices: pairs,
-    guard(state, { from, to }) {
-      const leader = voterIn(state, from)
-      const other = voterIn(state, to)
-      if (leader.role !== "leader" || !leader.isUp || !other.isUp || other.role === "leader") return false
-      if (!carries(state.links, controllerName(from), controllerName(to))) return false
-      // A controller that the leader does not list finds it by a request of its own.
-      if (!listsVoter(state, from, to) && !listsVoter(state, to, from)) return false
-      if (other.epoch > leader.epoch) return carries(state.links, controllerName(to), controllerName(from))
-      return other.epoch < leader.epoch || (other.role !== "follower" && other.role !== "resigned")
+    cites: ["kraft.pre-vote"],
+    choices: voters,
+    guard(state, { voter }) {
+      const { role, lacksLeaderEndpoint } = voterIn(state, voter)
+      return role === "prospective" && !lacksLeaderEndpoint && hasLeader(state, voter)
     },
-    effect(draft, { from, to }) {
-      const leader = voterIn(draft, from)
-      const other = voterIn(draft, to)
-      if (other.epoch > leader.epoch) enterEpoch(draft, from, other.epoch)
-      else becomeFollower(draft, to, from, leader.epoch)
-    },
+    effect: (draft, { voter }) => changeVoter(draft, voter, { role: "follower" }),
   })
 
-  return [standForElection, timeOutEarly, requestVote, announceLeader]
+  return [standForElection, timeOutEarly, requestVote, abandonPreVote]
 }

@@ -3,6 +3,7 @@ import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
 import { allLinks } from "../../network/state.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster, MetadataImage } from "../state.ts"
+import { announcementActions } from "./announcements.ts"
 import { electionActions } from "./elections.ts"
 import { deletedSnapshotActions, failedReplayActions } from "./incomplete-metadata.ts"
 import { membershipActions } from "./membership.ts"
@@ -22,6 +23,7 @@ export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Bu
   ]
   return [
     ...electionActions(kraft, ids),
+    ...announcementActions(kraft, ids),
     ...replicationActions(kraft, ids),
     ...controllerProcessActions(kraft, ids),
     ...(kraft.rules.grain === "voters" ? ofVoters() : []),
@@ -30,16 +32,18 @@ export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Bu
 
 export const controllerLinks = (ids: readonly VoterId[]): readonly string[] => allLinks(ids.map(controllerName))
 
-/** Controllers that have just been started, on disks that were formatted alike. */
+/** Controllers that have just been started. The disks of the voters list them all, and those of the `observers` list none. */
 export function newQuorum(
   ids: readonly VoterId[],
   metadata: MetadataImage,
   voters: readonly VoterId[] | undefined,
+  observers: readonly VoterId[],
 ): Pick<KraftCluster, "quorum" | "metadataLog" | "controller"> {
   const first = { offset: 0, metadata, epoch: 0, ...(voters !== undefined && { voters }) }
   const voter = newVoter(first)
+  const observer = newVoter({ ...first, voters: [] })
   return {
-    quorum: Object.fromEntries(ids.map((id) => [id, voter])),
+    quorum: Object.fromEntries(ids.map((id) => [id, observers.includes(id) ? observer : voter])),
     metadataLog: { versions: [first], committed: 0 },
     controller: { epoch: 0, sessions: [], stopping: {}, voter: null, isActive: false },
   }

@@ -1,25 +1,43 @@
 import type { Draft } from "immer"
+import { original } from "../../../engine/draft/index.ts"
 import { commit, dropResponses, newController } from "../active-controller.ts"
 import type { Kraft } from "../kraft.ts"
-import { committedVersion, newestVersion, versionAt } from "../metadata-log.ts"
+import { isChangingVoters, newestVersion, versionAfter, versionAt } from "../metadata-log.ts"
 import type { ActiveController, KraftCluster, VersionedMetadata } from "../state.ts"
 import { listedKey } from "./directories.ts"
 import { recordElection } from "./fault-history.ts"
 import { isCommitQuorum } from "./quorums.ts"
-import { lastVersionOf, logOf, newRoleState, type Voter, type VoterId, votersOf } from "./voters.ts"
+import { readVotersAt } from "./voter-records.ts"
+import {
+  type ControllerFailure,
+  lastVersionOf,
+  logOf,
+  newRoleState,
+  type Voter,
+  type VoterId,
+  votersOf,
+} from "./voters.ts"
 
 /** Changes a controller. If it was the newest leader, it leads no longer. */
 export function changeVoter(draft: Draft<KraftCluster>, id: VoterId, to: Partial<Voter>): void {
   retire(draft, id)
-  Object.assign(draft.quorum[id] as Draft<Voter>, { ...newRoleState(), ...to })
+  const voter = draft.quorum[id] as Draft<Voter>
+  delete voter.catchUpAt
+  if (to.leader !== undefined) delete voter.lacksLeaderEndpoint
+  Object.assign(voter, { ...newRoleState(), ...to })
 }
 
-/** The newest leader keeps its log, and what was not committed has no response. */
+/** An exception in the thread of the quorum ends the process. */
+export const fail = (draft: Draft<KraftCluster>, id: VoterId, failure: ControllerFailure): void =>
+  changeVoter(draft, id, { isUp: false, role: "unattached", failure })
+
+/** The newest leader keeps its log, which it has flushed by then. What was not committed has no response. */
 function retire(draft: Draft<KraftCluster>, id: VoterId): void {
   const { controller, metadataLog, quorum } = draft
   if (controller.voter !== id) return
   const voter = quorum[id] as Draft<Voter>
   voter.log = [...metadataLog.versions]
+  voter.onDisk = null
   controller.voter = null
   controller.isActive = false
   dropResponses(draft, metadataLog.committed)
@@ -39,8 +57,10 @@ export function becomeFollower(draft: Draft<KraftCluster>, id: VoterId, leader: 
 export function becomeLeader(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const voter = draft.quorum[id] as Draft<Voter>
   const log = logOf(draft, id)
-  const last = lastVersionOf(draft, id)
-  const versions = [...log, { ...last, offset: last.offset + 1, epoch: voter.epoch }] as Draft<VersionedMetadata>[]
+  const versions = [
+    ...log,
+    firstVersionOf(voter.epoch, original(lastVersionOf(draft, id))),
+  ] as Draft<VersionedMetadata>[]
   recordElection(draft, id)
   changeVoter(draft, id, { role: "leader", leader: id })
   // A majority has moved on, so nobody will follow.
@@ -51,6 +71,13 @@ export function becomeLeader(kraft: Kraft, draft: Draft<KraftCluster>, id: Voter
   takeOver(draft, id, versions)
   if (claimsWhenElected(kraft)) activate(kraft, draft)
   advanceHighWatermark(kraft, draft)
+}
+
+/** A leader that knows the voters only from the bootstrap snapshot also writes them (LeaderState.appendStartOfEpochControlRecords). */
+function firstVersionOf(epoch: number, last: VersionedMetadata): VersionedMetadata {
+  const { voters, isFromBootstrap } = readVotersAt(last)
+  if (last.voters === undefined || !isFromBootstrap) return versionAfter(last, { epoch })
+  return versionAfter(last, { epoch, voters, voterRecord: "initial", ...(last.directories && { directories: {} }) })
 }
 
 /** A leader of the newest epoch has its log in the `metadataLog` of the cluster. */
@@ -93,10 +120,9 @@ export function advanceHighWatermark(kraft: Kraft, draft: Draft<KraftCluster>): 
     commit(kraft.kafka, draft, versionAt(metadataLog, reached))
   if (hasOwn && draft.controller.isActive !== true) activate(kraft, draft)
   // A leader that was removed from the voters leads until that is committed (RemoveVoterHandler.highWatermarkUpdated).
-  const { voters: committed = voters } = committedVersion(draft)
   // If the request for that removal has timed out, nobody notices the commit.
   const leadsOn = draft.controller.hasForgottenRemoval === true && !noticesLateRemoval(kraft)
-  if (!committed.includes(id) && !voters.includes(id) && !leadsOn) changeVoter(draft, id, { role: "resigned" })
+  if (!voters.includes(id) && !isChangingVoters(draft) && !leadsOn) changeVoter(draft, id, { role: "resigned" })
 }
 
 /** Before 3.6 (KAFKA-15345), a leader became the active controller before its first record was committed. */

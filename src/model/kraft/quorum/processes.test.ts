@@ -5,8 +5,7 @@ import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 test("the only voter does not resign because nobody fetches from it, except under evenAlone (KAFKA-16144)", () => {
   const resigns = (kraft: object) => {
     const model = withVoters({}, { controllers: 1, ...kraft }, "cold")
-    const led = run(model, model.initial, ["StandForElection", { voter: 1 }])
-    return canRun(model, led, "ResignWithoutMajority", { voter: 1 })
+    return canRun(model, model.initial, "ResignWithoutMajority", { voter: 1 })
   }
   expect([resigns({}), resigns({ checkQuorum: "evenAlone" })]).toEqual([false, true])
 })

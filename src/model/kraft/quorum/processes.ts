@@ -2,23 +2,20 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { reachesVoter } from "./directories.ts"
+import { isVoter, reachesVoter } from "./directories.ts"
 import { changeVoter, enterEpoch } from "./leadership.ts"
 import {
   checksLastOtherVoter,
   flushesSnapshotLate,
-  forgetsElections,
   grantsAfterResignation,
-  leaderWithoutResigning,
   leadsWithoutMajority,
   resignsAsSoleVoter,
-  resumeLeadership,
   startsWithoutSnapshot,
-  staysActive,
-  withoutElectionState,
 } from "./processes.variants.ts"
 import { isCommitQuorum, isElectionQuorum } from "./quorums.ts"
-import { withdrawsOnceRemoved } from "./vote.variants.ts"
+import { failsAgain, startFromDisk } from "./start.ts"
+import { startElection } from "./vote.ts"
+import { skipsPreVote } from "./vote.variants.ts"
 import {
   areConnected,
   type KraftQuorumState,
@@ -42,20 +39,18 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     choices,
     guard: (state, { voter }) => voterIn(state, voter).isUp,
     effect(draft, { voter }) {
-      const { controller, metadataLog, quorum } = draft
-      const crashing = quorum[voter] as Draft<Voter>
-      // A leader writes its newest records to disk after it has sent them, and before it counts a follower that has them.
-      if (rules.grain === "voters" && controller.voter === voter)
-        crashing.onDisk = Math.min(crashing.onDisk ?? metadataLog.committed, metadataLog.committed)
-      changeVoter(draft, voter, { isUp: false, role: "unattached" })
+      const hasTail = rules.grain === "voters" && draft.controller.voter === voter
+      const tail = hasTail && { onDisk: findFlushedOffset(draft, voter) }
+      changeVoter(draft, voter, { isUp: false, role: "unattached", ...tail })
     },
   })
 
   const restart = action<KraftCluster, VoterChoice>("RestartController", {
     kind: "healing",
-    cites: ["kraft.quorum-restart", "kraft.restarted-controller"],
+    cites: ["kraft.quorum-restart", "kraft.restarted-controller", "kraft.defeated-candidate"],
     choices,
-    guard: (state, { voter }) => canRestart(kraft, voterIn(state, voter)) && listsVoter(state, voter, voter),
+    guard: (state, { voter }) =>
+      canRestart(kraft, voterIn(state, voter)) && listsVoter(state, voter, voter) && !failsAgain(state, voter),
     effect: (draft, { voter }) => startFromDisk(kraft, draft, voter),
   })
 
@@ -103,20 +98,27 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     choices,
     guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "leader",
     effect(draft, { voter }) {
-      const follows = (id: VoterId) => id !== voter && draft.quorum[id]?.leader === voter
-      const told = ids.filter((id) => follows(id) && areConnected(draft, voter, id))
+      const { epoch } = voterIn(draft, voter)
+      const follows = (id: VoterId) =>
+        id !== voter && voterIn(draft, id).leader === voter && voterIn(draft, id).epoch === epoch
+      const told = votersOf(draft, voter).filter((id) => follows(id) && areConnected(draft, voter, id))
       changeVoter(draft, voter, { role: "resigned", told })
       if (grantsAfterResignation(kraft)) for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
     },
   })
 
-  /** After an election timeout, a leader that has resigned goes to the next epoch. */
+  /** After an election timeout, a leader that has resigned goes to the next epoch, and stands (KafkaRaftClient.pollResigned). */
   const leaveEpoch = action<KraftCluster, VoterChoice>("LeaveEpoch", {
     kind: "protocol",
     cites: ["kraft.quorum-restart"],
     choices,
     guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "resigned",
-    effect: (draft, { voter }) => enterEpoch(draft, voter, voterIn(draft, voter).epoch + 1),
+    effect(draft, { voter }) {
+      const stands = isVoter(draft, voter)
+      // A candidate raises the epoch itself.
+      if (!stands || !skipsPreVote(kraft)) enterEpoch(draft, voter, voterIn(draft, voter).epoch + 1)
+      if (stands) startElection(kraft, draft, voter, false)
+    },
   })
 
   const powerFailures = [restartWithoutTail, ...(flushesSnapshotLate(kraft) ? [loseSnapshot] : [])]
@@ -140,37 +142,15 @@ export const hasCommitted = ({ quorum, metadataLog }: KraftQuorumState, id: Vote
   quorum[id]?.lacksSnapshot !== true &&
   (quorum[id]?.log ?? []).some(({ offset }) => offset > 0 && offset <= metadataLog.committed)
 
-/** A controller starts from its disk. */
-export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
-  const known = voterIn(draft, id)
-  if (known.hasSkippedRecord) delete draft.quorum[id]?.hasSkippedRecord
-  const before = forgetsElections(kraft) ? withoutElectionState(known) : known
-  const { epoch, leader, votedFor } = before
-  changeVoter(draft, id, {
-    isUp: true,
-    onDisk: null,
-    epoch,
-    leader,
-    votedFor,
-    ...afterRestart(kraft, draft, id, before),
-  })
-  if (leader === id && staysActive(kraft, draft, id)) resumeLeadership(kraft, draft, id)
-}
-
 /**
- * What a controller does with the election state on its disk. A leader has lost what it knew of its followers, so it resigns
- * (QuorumState.initialize).
+ * A leader flushes its records after it has sent them, and before it handles the next fetch (KafkaRaftClient.flushLeaderLog). It
+ * has flushed those of earlier epochs as a follower.
  */
-function afterRestart(
-  kraft: Kraft,
-  state: KraftQuorumState,
-  id: VoterId,
-  { epoch, votedFor, leader }: Voter,
-): Partial<Voter> {
-  if (leader === id) return leaderWithoutResigning(kraft) ?? { role: "resigned" }
-  if (votedFor === id && leader === null && !withdrawsOnceRemoved(kraft, state, id))
-    return { role: "candidate", votes: [id], epoch }
-  return { role: leader === null ? "unattached" : "follower" }
+function findFlushedOffset(state: KraftQuorumState, leader: VoterId): number {
+  const { onDisk, ends, epoch } = voterIn(state, leader)
+  const { versions, committed } = state.metadataLog
+  const inherited = versions.findLast((version) => version.epoch !== epoch)?.offset ?? 0
+  return Math.max(onDisk ?? committed, inherited, ...Object.values(ends))
 }
 
 function hasLostQuorum(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {

@@ -22,6 +22,9 @@ export const flushesSnapshotLate = ({ rules }: Kraft): boolean => rules.snapshot
 /** Before 3.3 (KAFKA-14240), a controller started although it lacked both its first records and a snapshot of them. */
 export const startsWithoutSnapshot = ({ rules }: Kraft): boolean => rules.missingSnapshot === "starts"
 
+/** Before 4.0, a follower stored no vote. So a candidate that had lost was a follower after a restart too. */
+export const followsAfterDefeat = ({ rules }: Kraft): boolean => rules.defeatedCandidate === "follows"
+
 /** A mutant: the epoch, the vote and the leader are not on disk, so a controller can vote twice in an epoch. */
 export const forgetsElections = ({ rules }: Kraft): boolean => rules.electionState === "forgotten"
 

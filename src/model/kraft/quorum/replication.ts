@@ -6,11 +6,15 @@ import type { KraftCluster, VersionedMetadata } from "../state.ts"
 import { ownKey } from "./directories.ts"
 import { advanceHighWatermark } from "./leadership.ts"
 import { isCommitQuorum } from "./quorums.ts"
+import { appendFetched, readFromStart, truncate } from "./voter-records.ts"
 import {
   areConnected,
+  type Exchange,
   isSameVersion,
   type KraftQuorumState,
   lastVersionOf,
+  listPairs,
+  loggedVotersOf,
   logOf,
   type Voter,
   type VoterId,
@@ -27,7 +31,7 @@ interface Fetch {
 export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const fetchLog = action<KraftCluster, Fetch>("FetchMetadataLog", {
     kind: "protocol",
-    cites: ["kraft.quorum-fetch", "kraft.quorum-commit", "kraft.commit", "kraft.grains"],
+    cites: ["kraft.quorum-fetch", "kraft.quorum-commit", "kraft.commit", "kraft.grains", "kraft.voter-records"],
     choices: ids.flatMap((voter) => (["newest", "next"] as const).map((upTo) => ({ voter, upTo }))),
     guard(state, { voter, upTo }) {
       const leader = leaderOf(state, voter)
@@ -39,25 +43,9 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
         ends[ownKey(state, voter)] === lastVersionOf(state, voter).offset && voterIn(state, voter).hasFetched
       return missing === null || missing.length > 0 || !isKnown
     },
-    effect(draft, { voter, upTo }) {
-      const leader = leaderOf(draft, voter)
-      if (leader === undefined) return
-      const follower = draft.quorum[voter] as Draft<Voter>
-      const missing = findMissing(draft, voter, leader)
-      if (missing === null) {
-        follower.log = findCommonPrefix(draft, voter, leader) as Draft<VersionedMetadata>[]
-        return
-      }
-      const { ends } = draft.quorum[leader] as Draft<Voter>
-      ends[ownKey(draft, voter)] = lastVersionOf(draft, voter).offset
-      follower.hasFetched = true
-      const isFlushed = !skipsFlush(kraft, draft, voter)
-      const records = upTo === "next" ? missing.slice(0, 1) : missing
-      const { offset } = lastVersionOf(draft, voter)
-      follower.onDisk = isFlushed ? null : (follower.onDisk ?? offset)
-      follower.log.push(...(records as Draft<VersionedMetadata>[]))
-      follower.joining = null
-      if (draft.controller.voter === leader) advanceHighWatermark(kraft, draft)
+    effect(draft, fetch) {
+      const leader = leaderOf(draft, fetch.voter)
+      if (leader !== undefined) fetchFrom(kraft, draft, leader, fetch)
     },
   })
   /** A leader that is a quorum on its own needs nobody to commit its records. */
@@ -82,11 +70,11 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
   })
 
   /** A leader responds to a fetch with records that it got later, after it had lost its leadership. */
-  const respondLate = action<KraftCluster, { readonly from: VoterId; readonly to: VoterId }>("AnswerFetchLate", {
+  const respondLate = action<KraftCluster, Exchange>("AnswerFetchLate", {
     kind: "fault",
     spends: "lateAnswers",
     cites: ["kraft.later-records"],
-    choices: ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to }))),
+    choices: listPairs(ids),
     guard(state, { from, to }) {
       const { role, leader, hasFetched } = voterIn(state, to)
       if (role !== "follower" || leader !== from) return false
@@ -95,12 +83,60 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       return areConnected(state, from, to) && laterRecords(kraft, state, from, to).length > 0
     },
     effect(draft, { from, to }) {
-      const records = laterRecords(kraft, draft, from, to)
-      draft.quorum[to]?.log.push(...(records as Draft<VersionedMetadata>[]))
+      appendFetched(draft.quorum[to] as Draft<Voter>, laterRecords(kraft, draft, from, to))
     },
   })
 
   return [fetchLog, commitAlone, respondLate]
+}
+
+/** A follower appends what it lacks, or first truncates its log where it differs (KafkaRaftClient.handleFetchResponse). */
+export function fetchFrom(kraft: Kraft, draft: Draft<KraftCluster>, leader: VoterId, { voter, upTo }: Fetch): void {
+  const follower = draft.quorum[voter] as Draft<Voter>
+  follower.hasFetched = true
+  if (follower.refusals.length > 0) follower.refusals = []
+  const missing = findMissing(draft, voter, leader)
+  if (missing === null) {
+    const common = countCommon(draft, voter, leader)
+    if (common > 0) truncate(kraft, follower, common)
+    else skipToCommitted(draft, voter, leader)
+    return
+  }
+  const { offset } = lastVersionOf(draft, voter)
+  noteEnd(draft, voter, leader, offset)
+  follower.onDisk = skipsFlush(kraft, draft, voter) ? (follower.onDisk ?? offset) : null
+  appendFetched(follower, upTo === "next" ? missing.slice(0, 1) : missing)
+  follower.joining = null
+  if (draft.controller.voter === leader) advanceHighWatermark(kraft, draft)
+}
+
+/** The model forgets old versions. A follower that lacks them gets all that is committed in one fetch. */
+function skipToCommitted(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId): void {
+  const all = logOf(draft, leader)
+  const { committed } = draft.metadataLog
+  noteEnd(draft, id, leader, Math.min(lastVersionOf(draft, id).offset, (all[0]?.offset ?? 0) - 1))
+  const log = all.filter(({ offset }, index) => index === 0 || offset <= committed)
+  const follower = draft.quorum[id] as Draft<Voter>
+  // The bootstrap snapshot is not replicated, so an empty disk does not get its voters.
+  const start = log.at(-1)?.offset === 0 && { ...log[0], voters: [...loggedVotersOf(draft, id)] }
+  follower.log = (start ? [start] : log) as Draft<VersionedMetadata>[]
+  readFromStart(follower)
+}
+
+/** A leader learns from a fetch how much a controller has, unless their logs differ. */
+export function noteFetch(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId): void {
+  if (findMissing(draft, id, leader) !== null) noteEnd(draft, id, leader, lastVersionOf(draft, id).offset)
+}
+
+/** A controller has caught up once it has all that the leader had at its last fetch (LeaderState.updateFollowerState). */
+function noteEnd(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId, end: number): void {
+  const state = draft.quorum[leader] as Draft<Voter>
+  const key = ownKey(draft, id)
+  state.ends[key] = end
+  const { offset, voters } = lastVersionOf(draft, leader)
+  if (voters === undefined) return
+  state.catchUpAt ??= {}
+  state.catchUpAt[key] = Math.max(end, 0) >= (state.catchUpAt[key] ?? offset) ? 0 : offset
 }
 
 /** The records that a follower takes from a late response. Its former leader has filled that from the log that it has now. */
@@ -129,13 +165,10 @@ function findMissing(state: KraftQuorumState, id: VoterId, leader: VoterId): rea
   return at === -1 ? null : all.slice(at + 1)
 }
 
-/** A follower cuts its log where it differs. If nothing is left, it loads a snapshot (KafkaRaftClient.handleFetchResponse). */
-function findCommonPrefix(state: KraftQuorumState, id: VoterId, leader: VoterId): readonly VersionedMetadata[] {
-  const mine = logOf(state, id)
+/** How many versions of its log a follower keeps. 0 if the leader has none of them any more. */
+function countCommon(state: KraftQuorumState, id: VoterId, leader: VoterId): number {
   const all = logOf(state, leader)
-  const at = mine.findLastIndex((version) => all.some((other) => isSameVersion(version, other)))
-  if (at !== -1) return mine.slice(0, at + 1)
-  return all.filter(({ offset }, index) => index === 0 || offset <= state.metadataLog.committed)
+  return logOf(state, id).findLastIndex((version) => all.some((other) => isSameVersion(version, other))) + 1
 }
 
 /** Before 3.9 (KAFKA-17332), a controller flushed its log only once it had read that it was a voter. */

@@ -1,4 +1,3 @@
-import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { type Budgets, hasBudget } from "../../budgets.ts"
 import { listMemberChoices, type MemberList } from "../../member-lists.ts"
@@ -7,9 +6,9 @@ import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { changeVoter } from "./leadership.ts"
 import { hasStaticVoters } from "./new-disk.ts"
-import { canRestart, startFromDisk } from "./processes.ts"
-import { startElection } from "./vote.ts"
-import { type Voter, type VoterChoice, type VoterId, voterIn, votersOf } from "./voters.ts"
+import { canRestart } from "./processes.ts"
+import { startFromDisk } from "./start.ts"
+import { type VoterChoice, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** Whether the voters change by restarts with another controller.quorum.voters. Such a quorum refuses to add or remove one. */
 export const changesStaticVoters = (rules: KraftBehaviour, budgets: Budgets): boolean =>
@@ -37,8 +36,5 @@ export const restartWithVoters = (kraft: Kraft, ids: readonly VoterId[]): Action
     effect(draft, { voter, members }) {
       changeVoter(draft, voter, { isUp: false, role: "unattached", staticVoters: [...members] })
       startFromDisk(kraft, draft, voter)
-      const started = draft.quorum[voter] as Draft<Voter>
-      if (started.role === "follower" && !members.some((id) => id === started.leader)) started.role = "unattached"
-      if (members.length === 1) startElection(kraft, draft, voter, false)
     },
   })

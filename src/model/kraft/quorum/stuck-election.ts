@@ -12,7 +12,7 @@ export function explainStuckElection(state: KraftCluster): readonly string[] {
 
 function findObstacles(state: KraftCluster, id: VoterId): readonly string[] {
   const voters = votersOf(state, id)
-  if (voters.length === 0) return ["does not stand for election, because it has lost its disk"]
+  if (voters.length === 0) return ["does not stand for election, because its disk lists no voters"]
   if (!voters.includes(id))
     return [`does not stand for election, because according to its own log the voters are ${voters}`]
   const needs = `needs ${majorityOf(voters)} of the voters ${voters}`

@@ -4,9 +4,9 @@
  */
 
 import type { Kraft } from "../kraft.ts"
-import { hasListedDisk, reachesVoter } from "./directories.ts"
+import { hasListedDisk, isVoter, reachesVoter } from "./directories.ts"
 import { isElectionQuorum } from "./quorums.ts"
-import { hasLost, wouldSupport } from "./vote.ts"
+import { hasLost, isInvalidRequest, wouldSupport } from "./vote.ts"
 import { skipsPreVote, standsAsObserver, standsUntilRemoved } from "./vote.variants.ts"
 import {
   areConnected,
@@ -23,7 +23,7 @@ export function canStand(kraft: Kraft, state: KraftQuorumState, id: VoterId): bo
   const { isUp, role, votedFor } = voterIn(state, id)
   if (!isUp || role === "leader" || role === "resigned") return false
   if (standsAsObserver(kraft, { role, votedFor }) || standsUntilRemoved(kraft, state, id)) return true
-  return votersOf(state, id).includes(id) && hasListedDisk(state, id, id)
+  return isVoter(state, id)
 }
 
 /**
@@ -34,7 +34,8 @@ export function isWithoutLeader(kraft: Kraft, state: KraftQuorumState, id: Voter
   if (!canStand(kraft, state, id) || !isFirst(kraft, state, id)) return false
   const voter = voterIn(state, id)
   // To ask for pre-votes does no harm. Without them, a voter that cannot win would only end the epoch of others.
-  if (voter.role === "follower" && !skipsPreVote(kraft)) return !hasLeader(state, id)
+  // A follower that has lost a pre-vote already grants those of others, so asking in vain again would change nothing.
+  if (voter.role === "follower" && voter.refusals.length === 0 && !skipsPreVote(kraft)) return !hasLeader(state, id)
   // A voter that stands does not wait for responses of voters that it cannot reach.
   if (hasLeader(state, id) || isAsking(kraft, state, id)) return false
   const voters = votersOf(state, id)
@@ -52,7 +53,9 @@ export function isFirst(kraft: Kraft, state: KraftQuorumState, id: VoterId): boo
   if (own === "candidate" || isEarly) return true
   return !findReachable(state, id).some((other) => {
     const { role, epoch: known } = voterIn(state, other)
-    return role === "leader" ? known >= epoch : role === "candidate" && isAsking(kraft, state, other)
+    // A leader announces itself only to its voters. Any other controller that asks for votes finds it by their responses.
+    if (role === "leader") return known >= epoch && (own !== "prospective" || votersOf(state, other).includes(id))
+    return role === "candidate" && isAsking(kraft, state, other)
   })
 }
 
@@ -67,7 +70,9 @@ export const awaitsVote = (kraft: Kraft, state: KraftQuorumState, from: VoterId,
     !refusals.includes(to) &&
     votersOf(state, from).includes(to) &&
     hasListedDisk(state, from, to) &&
-    !hasLost(kraft, state, from)
+    !hasLost(kraft, state, from) &&
+    // A voter does not enter the epoch of an invalid request, so its response is ignored.
+    (voterIn(state, to).epoch >= voterIn(state, from).epoch || !isInvalidRequest(state, from))
   )
 }
 
@@ -83,10 +88,10 @@ const findReachable = (state: KraftQuorumState, id: VoterId): readonly VoterId[]
     .map(Number)
     .filter((other) => other !== id && areConnected(state, id, other) && listsVoter(state, other, id))
 
-/** Whether a voter leads, or can fetch from its leader. */
-function hasLeader(state: KraftQuorumState, id: VoterId): boolean {
-  const { role, leader, epoch } = voterIn(state, id)
+/** Whether a voter leads, or reaches a leader that it follows or will follow again. */
+export function hasLeader(state: KraftQuorumState, id: VoterId): boolean {
+  const { leader, epoch, lacksLeaderEndpoint } = voterIn(state, id)
   if (leader === null || !areConnected(state, id, leader)) return false
-  if (role !== "follower" && !listsVoter(state, leader, id)) return false
+  if (lacksLeaderEndpoint && !listsVoter(state, leader, id)) return false
   return voterIn(state, leader).role === "leader" && voterIn(state, leader).epoch === epoch
 }

@@ -37,13 +37,14 @@ describe.each(answers)("a controller that is %s", (_, voter, preVote, vote) => {
       epoch,
       isEarly: true,
       votes: [3],
-      ...(role === "candidate" && { votedFor: 3 }),
+      // A response that names a new leader would end the election.
+      ...(role === "candidate" ? { votedFor: 3 } : { leader: voter.leader ?? null }),
     } as Voter
     const to = { ...voters[1], epoch: 5, ...voter, ...more } as Voter
     const state = { ...model.initial, quorum: { ...voters, 1: to, 3: from } }
     return run(model, state, ["RequestVote", { from: 3, to: 1 }]).quorum
   }
-  const isGranted = (after: KraftCluster["quorum"]) => after[3]?.refusals.includes(1) === false
+  const isGranted = (after: KraftCluster["quorum"]) => after[3]?.role === "leader"
 
   test("answers a pre-vote of its epoch", () => {
     expect(asked("prospective", 5)[3]?.refusals.includes(1)).toBe(!preVote)

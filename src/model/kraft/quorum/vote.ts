@@ -4,15 +4,15 @@ import { connected } from "../../network/channels.ts"
 import type { KraftVoteInput } from "../../rule-inputs.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { becomeFollower, becomeLeader, changeVoter, enterEpoch } from "./leadership.ts"
+import { becomeLeader, changeVoter, enterEpoch, fail } from "./leadership.ts"
 import { isElectionQuorum } from "./quorums.ts"
+import { learnFromResponse } from "./responses.ts"
 import { skipsPreVote, timesOutAsObserver, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
 import {
   controllerName,
   isAsUpToDate,
   type KraftQuorumState,
   lastVersionOf,
-  newRoleState,
   type Voter,
   type VoterId,
   voterIn,
@@ -89,21 +89,31 @@ export function wouldSupport(kraft: Kraft, state: KraftQuorumState, to: VoterId,
 export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: VoterId, to: VoterId): void {
   const { epoch, role } = voterIn(draft, from)
   const isHeard = connected(draft.links, controllerName(from), controllerName(to))
-  const { epoch: known, leader } = voterIn(draft, to)
-  if (known > epoch && !votesForAnyEpoch(kraft)) {
-    if (isHeard && leader !== null && leader !== from) becomeFollower(draft, from, leader, known)
-    else if (isHeard) enterEpoch(draft, from, known)
+  const known = voterIn(draft, to).epoch
+  if (isInvalidRequest(draft, from) || (known > epoch && !votesForAnyEpoch(kraft))) {
+    if (isHeard && !learnFromResponse(kraft, draft, from, to)) fail(draft, from, "invalidVoteRequest")
     return
   }
   if (known < epoch) enterEpoch(draft, to, epoch)
   const isGranted = grants(kraft, draft, to, from, role === "prospective")
-  const asked = draft.quorum[to] as Draft<Voter>
-  if (isGranted && role === "candidate" && !votesTwice(kraft)) asked.votedFor = from
-  if (!isHeard) return
+  if (isGranted && role === "candidate" && !votesTwice(kraft)) storeVote(draft.quorum[to] as Draft<Voter>, to, from)
+  if (!isHeard || (known <= epoch && learnFromResponse(kraft, draft, from, to))) return
   const asking = draft.quorum[from] as Draft<Voter>
   if (isGranted) asking.votes.push(to)
   else asking.refusals.push(to)
   countVotes(kraft, draft, from)
+}
+
+/** A voter that votes while it asks for pre-votes begins to ask again (QuorumState.prospectiveAddVotedState). */
+function storeVote(voter: Draft<Voter>, id: VoterId, candidate: VoterId): void {
+  if (voter.role === "prospective" && voter.votedFor === null) Object.assign(voter, { votes: [id], refusals: [] })
+  voter.votedFor = candidate
+}
+
+/** A candidate cannot have records of its epoch. One that has lost and followed the winner can, after a restart. */
+export function isInvalidRequest(state: KraftQuorumState, from: VoterId): boolean {
+  const { role, epoch } = voterIn(state, from)
+  return role === "candidate" && lastVersionOf(state, from).epoch === epoch
 }
 
 /** A voter asks for pre-votes first, and for votes in the next epoch after that (QuorumState.transitionToProspective). */
@@ -112,8 +122,7 @@ export function startElection(kraft: Kraft, draft: Draft<KraftCluster>, id: Vote
     becomeCandidate(kraft, draft, id, isEarly)
     return
   }
-  const { epoch, votedFor, leader } = voterIn(draft, id)
-  changeVoter(draft, id, { role: "prospective", epoch, votedFor, leader, isEarly, votes: [id] })
+  changeVoter(draft, id, { role: "prospective", isEarly, votes: [id] })
   countVotes(kraft, draft, id)
 }
 
@@ -124,13 +133,19 @@ function becomeCandidate(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, 
 }
 
 /** Counts the responses so far. A voter that has lost waits until it is time to stand again. */
-function countVotes(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+export function countVotes(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const { votes, role, isEarly } = voterIn(draft, id)
   const hasWon = isElectionQuorum(kraft, id, votersOf(draft, id), (voter) => votes.includes(voter))
   if (hasWon && role === "prospective") becomeCandidate(kraft, draft, id, isEarly)
   else if (hasWon) becomeLeader(kraft, draft, id)
-  else if (role === "prospective" && hasLost(kraft, draft, id))
-    Object.assign(draft.quorum[id] as Draft<Voter>, { role: "unattached", ...newRoleState() })
+  else if (role === "prospective" && hasLost(kraft, draft, id)) losePreVote(draft, id)
+}
+
+/** A voter follows its leader again, if it can (KafkaRaftClient.prospectiveTransitionAfterElectionLoss). */
+function losePreVote(draft: Draft<KraftCluster>, id: VoterId): void {
+  const { leader, lacksLeaderEndpoint, refusals } = voterIn(draft, id)
+  if (leader === null || lacksLeaderEndpoint) changeVoter(draft, id, { role: "unattached" })
+  else changeVoter(draft, id, { role: "follower", refusals: [...refusals] })
 }
 
 /** Whether so many have rejected that the others make no quorum. */
@@ -143,6 +158,7 @@ export function hasLost(kraft: Kraft, state: KraftQuorumState, id: VoterId): boo
 export function changesByVote(kraft: Kraft, state: KraftQuorumState, from: VoterId, to: VoterId): boolean {
   const asking = voterIn(state, from)
   const asked = voterIn(state, to)
+  if (isInvalidRequest(state, from)) return false
   if (asked.epoch !== asking.epoch) return asked.epoch < asking.epoch
   const isVote = asking.role === "candidate" && asked.votedFor === null
   return isVote && grants(kraft, state, to, from, false)

@@ -11,12 +11,38 @@ export interface VoterChoice {
   readonly voter: VoterId
 }
 
+/** The choice of an action in which one controller sends something to another. */
+export interface Exchange {
+  readonly from: VoterId
+  readonly to: VoterId
+}
+
+export const listPairs = (ids: readonly VoterId[]): readonly Exchange[] =>
+  ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to })))
+
 /**
  * - `unattached`: it knows no leader that it could fetch from;
  * - `prospective`: it asks who would vote for it;
  * - `resigned`: it has led this epoch, and neither leads nor votes in it any more.
  */
 type Role = "unattached" | "prospective" | "candidate" | "leader" | "follower" | "resigned"
+
+/**
+ * The exceptions that end a controller:
+ * - `lateAcknowledgement`: a voter that it has removed responds to its announcement;
+ * - `removedCandidate`: it starts as a candidate, and is not a voter;
+ * - `invalidVoteRequest`: it requests votes for an epoch of which it has records;
+ * - `unknownEndpoints`: it learns of a leader, but not of its endpoint;
+ * - `unattachedFetch`: it knows the leader, but not its endpoint, and that leader responds to its fetch;
+ * - `forgottenLeadership`: a response names it as the leader, but it has lost the disk that says so.
+ */
+export type ControllerFailure =
+  | "lateAcknowledgement"
+  | "removedCandidate"
+  | "invalidVoteRequest"
+  | "unknownEndpoints"
+  | "unattachedFetch"
+  | "forgottenLeadership"
 
 /** A controller as a member of the quorum. Its epoch, vote, leader and log are on disk. */
 export interface Voter {
@@ -26,15 +52,19 @@ export interface Voter {
   readonly votedFor: VoterId | null
   /** The leader of this epoch, if it knows one. */
   readonly leader: VoterId | null
+  /** Set if it has restarted, and that leader is not among its voters. */
+  readonly lacksLeaderEndpoint?: true
   /** Whether it has fetched from that leader. */
   readonly hasFetched: boolean
   /** Whether it stands although another one does. Random timeouts make that rare. */
   readonly isEarly: boolean
-  /** The voters that have said yes and no since it asked for votes. */
+  /** The voters that have said yes and no since it asked for votes. A follower keeps the refusals until it fetches. */
   readonly votes: readonly VoterId[]
   readonly refusals: readonly VoterId[]
   /** For a leader: the last offset that each other voter has, as far as it knows. */
   readonly ends: Readonly<Record<ReplicaKey, number>>
+  /** For a leader whose voters can change: the offset at which each other controller has caught up. 0 once it has. */
+  readonly catchUpAt?: Readonly<Record<ReplicaKey, number>>
   /** For a leader that stops in a controlled shutdown: the voters that it has told. */
   readonly told: readonly VoterId[]
   /** The last offset on disk, if the log has later ones. */
@@ -47,6 +77,8 @@ export interface Voter {
   readonly isSnapshotDeleted?: true
   /** Set if the metadata in its memory lacks a committed record of its log. */
   readonly hasSkippedRecord?: true
+  /** The last exception that has ended it. This stays after a restart. */
+  readonly failure?: ControllerFailure
   /** The id of its metadata directory. Absent for its first disk. */
   readonly directory?: number
   /** Its controller.quorum.voters, if an operator has changed that or has yet to add it to the voters. */
@@ -100,8 +132,12 @@ export const lastVersionOf = (state: Omit<KraftQuorumState, "links">, id: VoterI
   logOf(state, id).at(-1) as VersionedMetadata
 
 /** The voters are those of the last record, committed or not, unless a controller has a list of its own. */
-export const votersOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): readonly VoterId[] =>
+export const loggedVotersOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): readonly VoterId[] =>
   voterIn(state, id).staticVoters ?? lastVersionOf(state, id).voters ?? Object.keys(state.quorum).map(Number)
+
+/** The voters that a controller acts on. They are those of its log, unless it has skipped a record. */
+export const votersOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): readonly VoterId[] =>
+  voterIn(state, id).staticVoters ?? lastVersionOf(state, id).assumed?.voters ?? loggedVotersOf(state, id)
 
 /**
  * Whether a controller sends requests to another one. Only lists that an operator has changed can prevent that. A controller that

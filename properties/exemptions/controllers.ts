@@ -18,6 +18,8 @@ type StepExemption = (where: Where, before: KraftCluster, after: KraftCluster) =
 const stepExemptions: Readonly<Record<string, StepExemption>> = {
   "quorum-epochs-never-fall": ({ controller }, before, { history: { lostVoterDisks = [] } }) =>
     lostVoterDisks.slice(before.history.lostVoterDisks?.length).some(({ voter }) => voter === controller),
+  "controllers-do-not-fail": ({ controller, failure }, _, { history: { lostVoterDisks = [] } }) =>
+    failure === "forgottenLeadership" && lostVoterDisks.some(({ voter }) => voter === controller),
   "commits-reach-a-majority": (_, __, after) =>
     wasOnMajority(after, after.controller.voter as number, committedVersion(after)),
   "commits-bind-elections": ({ supporters }, _, after) =>

@@ -146,6 +146,21 @@ export const kraftQuorumMutants: readonly PropertyMutant[] = [
     isRare: true,
   },
   {
+    property: "controllers-do-not-fail",
+    system: "kraft",
+    wrong: "a leader rejects the late acknowledgement of a voter that it has removed",
+    config: quorum({}, { voterChanges: 1, lateAnswers: 1 }),
+    set: { "kraft.lateAcknowledgement": "fails" },
+  },
+  {
+    property: "controllers-know-their-voters",
+    system: "kraft",
+    wrong: "a controller does not read a change of the voters at an offset that it has truncated before",
+    config: quorum({}, { controllerStops: 1, topicsDeleted: 1, topicsCreated: 1, voterChanges: 1 }),
+    set: { "kraft.votersAfterTruncation": "skipped" },
+    isRare: true,
+  },
+  {
     property: "removed-leaders-leave",
     system: "kraft",
     wrong: "a leader whose removal is committed late keeps leading",

@@ -59,4 +59,9 @@ export const fixedKraftRules = {
   lastOtherVoter: "checked",
   lateRemoval: "resigns",
   preVoteAfterResignation: "granted",
+  votersAfterTruncation: "read",
+  defeatedCandidate: "follows",
+  lateAcknowledgement: "ignored",
+  unknownEndpoints: "sent",
+  unattachedFetch: "follows",
 } as const

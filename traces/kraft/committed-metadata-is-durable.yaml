@@ -21,7 +21,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     configsAltered: 0, preferredElections: 0, controllerFailovers: 0, voterChanges: 0, electionTimeouts: 0,
     freeReassignments: 0, memberChanges: 0, secondBrokers: 0 }
-found: { by: random, seed: 1, path: "2:0:0", runs: 66, steps: 240, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "2:0:0", runs: 66, steps: 172, shrunkFrom: 4, shortest: true }
 where: { offset: 3 }
 steps:
   - action: CrashController # 1
@@ -38,6 +38,11 @@ steps:
     changes:
       budgets.controllerTailLosses: 1 → 0
       quorum.1.isUp: false → true
-      quorum.1.role: unattached → resigned
+      quorum.1.role: unattached → leader
+      quorum.1.epoch: 1 → 2
       quorum.1.onDisk: 2 → none
-      quorum.1.log: "[{offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, isSto… → [{offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, isSto…"
+      quorum.1.log: "− {offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, isStop…  − {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false,…"
+      metadataLog.versions: "[{offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, isSto… → [{offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, isSto…"
+      controller.epoch: 1 → 2
+      controller.voter: none → 1
+      controller.isActive: false → true

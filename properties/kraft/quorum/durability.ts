@@ -1,4 +1,4 @@
-import { afterHealing, always } from "../../../src/engine/index.ts"
+import { afterHealing, alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { isSameVersion, lastVersionOf, logOf, voterIn } from "../../../src/model/kraft/quorum/voters.ts"
@@ -26,16 +26,22 @@ export function hasLostMajority(state: KraftCluster): boolean {
 }
 
 /** `committed-metadata-stays` waits for the next leader, and there may never be one. */
-export const committedMetadataIsDurable = always<KraftCluster>({
+export const committedMetadataIsDurable = alwaysNext<KraftCluster>({
   name: "committed-metadata-is-durable",
   says: "Some controller has the committed metadata, also while nobody leads, unless half of the voters or more have lost their disks",
   cites: ["kraft.quorum-commit", "kraft.quorum-flush", "kraft.directory-ids"],
-  broken(state) {
-    const committed = committedVersion(state)
-    const hasCopy = (id: number): boolean => logOf(state, id).some((version) => isSameVersion(version, committed))
-    return listControllers(state).some(hasCopy) || lacksMajority(state, committed) ? null : { offset: committed.offset }
+  broken(before, after) {
+    // The only voter commits a new record in the step of its restart, so the one before counts too, unless it is forgotten.
+    const isKept = ({ offset }: VersionedMetadata): boolean => offset >= (after.metadataLog.versions[0]?.offset ?? 0)
+    const lost = [before, after].map(committedVersion).find((version) => isKept(version) && isLost(after, version))
+    return lost === undefined ? null : { offset: lost.offset }
   },
 })
+
+function isLost(state: KraftCluster, committed: VersionedMetadata): boolean {
+  const hasCopy = (id: number): boolean => logOf(state, id).some((version) => isSameVersion(version, committed))
+  return !listControllers(state).some(hasCopy) && !lacksMajority(state, committed)
+}
 
 /** `cluster-heals` checks the same, but leaves it to a scenario to exempt a lost majority. */
 export const majoritiesElectALeader = afterHealing<KraftCluster>({

@@ -19,8 +19,8 @@ import {
   noRecordOfALaterEpoch,
   snapshotsCoverTheStart,
 } from "./logs.ts"
-import { removedLeadersLeave, votersOverlap } from "./members.ts"
-import { onlyVotersStand, rolesChangeAsAllowed, votesStayInTheirEpoch } from "./roles.ts"
+import { controllersKnowTheirVoters, removedLeadersLeave, votersOverlap } from "./members.ts"
+import { controllersDoNotFail, onlyVotersStand, rolesChangeAsAllowed, votesStayInTheirEpoch } from "./roles.ts"
 
 /** What a quorum of several voters guarantees, and what must happen in some run of it. */
 export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Property<KraftCluster>[] {
@@ -32,6 +32,7 @@ export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Pro
     quorumEpochsNeverFall,
     onlyVotersStand,
     rolesChangeAsAllowed,
+    controllersDoNotFail,
     votesStayInTheirEpoch,
     commitsReachAMajority,
     commitsBindElections,
@@ -44,7 +45,14 @@ export function quorumProperties(grain: "log" | "raft" | "voters"): readonly Pro
     anotherControllerLeads,
     controllerTruncates,
     ...(grain === "voters"
-      ? [snapshotsCoverTheStart, leadersHaveAllMetadata, votersOverlap, removedLeadersLeave, voterJoins]
+      ? [
+          snapshotsCoverTheStart,
+          leadersHaveAllMetadata,
+          votersOverlap,
+          controllersKnowTheirVoters,
+          removedLeadersLeave,
+          voterJoins,
+        ]
       : []),
   ]
 }

@@ -3,7 +3,13 @@ import { always, alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { hasListedDisk, listedKey } from "../../../src/model/kraft/quorum/directories.ts"
-import { isAsUpToDate, isSameVersion, lastVersionOf, logOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import {
+  isAsUpToDate,
+  isSameVersion,
+  lastVersionOf,
+  loggedVotersOf,
+  logOf,
+} from "../../../src/model/kraft/quorum/voters.ts"
 
 /** The properties count votes independently. With the model's arithmetic they would share its bugs. */
 const isMajority = (some: readonly number[], voters: readonly number[]): boolean => 2 * some.length > voters.length
@@ -32,7 +38,7 @@ export const commitsReachAMajority = alwaysNext<KraftCluster>({
     const { voter } = after.controller
     if (after.metadataLog.committed === before.metadataLog.committed || voter == null) return null
     const committed = committedVersion(after)
-    const voters = votersOf(after, voter)
+    const voters = loggedVotersOf(after, voter)
     // A disk that was lost after its fetch still counts. It never votes again.
     const holders = voters.filter((id) =>
       hasListedDisk(after, voter, id)
@@ -52,7 +58,7 @@ export const commitsBindElections = alwaysNext<KraftCluster>({
     const { voter } = after.controller
     if (after.metadataLog.committed === before.metadataLog.committed || voter == null) return null
     const committed = committedVersion(after)
-    const voters = votersOf(after, voter)
+    const voters = loggedVotersOf(after, voter)
     const able = voters.filter((id) => hasListedDisk(after, voter, id))
     // The leader commits at a request. The response can still be lost, so the records in it do not count.
     const stateOf = (id: number): KraftCluster => (id === voter ? after : before)

@@ -1,7 +1,7 @@
 import { afterHealing, always } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
-import { majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { loggedVotersOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
 
 export const votersOverlap = always<KraftCluster>({
   name: "majorities-of-voters-overlap",
@@ -16,6 +16,21 @@ export const votersOverlap = always<KraftCluster>({
       Math.min(majorityOf(voters), voters.length - both) + Math.min(majorityOf(committed), committed.length - both)
     const needed = majorityOf(voters) + majorityOf(committed) - apart
     return needed > both ? null : { committed, voters }
+  },
+})
+
+/** With other voters, a controller counts a majority that need not overlap the true one. This fails long before a split brain. */
+export const controllersKnowTheirVoters = always<KraftCluster>({
+  name: "controllers-know-their-voters",
+  says: "Every running controller acts on the voters that its own log lists",
+  cites: ["kraft.voter-records"],
+  broken(state) {
+    for (const controller of Object.keys(state.quorum).map(Number)) {
+      const voters = votersOf(state, controller)
+      const logged = loggedVotersOf(state, controller)
+      if (state.quorum[controller]?.isUp && String(voters) !== String(logged)) return { controller, voters, logged }
+    }
+    return null
   },
 })
 

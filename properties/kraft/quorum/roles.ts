@@ -70,3 +70,22 @@ export const onlyVotersStand = alwaysNext<KraftCluster>({
 /** A controller that is being removed is a voter until that is committed. */
 const isVoter = (state: KraftCluster, id: VoterId): boolean =>
   votersOf(state, id).includes(id) || committedVersion(state).voters?.includes(id) === true
+
+export const controllersDoNotFail = alwaysNext<KraftCluster>({
+  name: "controllers-do-not-fail",
+  says: "No message and no restart ends a controller with an exception",
+  cites: [
+    "kraft.defeated-candidate",
+    "kraft.late-acknowledgement",
+    "kraft.unknown-endpoints",
+    "kraft.leader-discovery",
+  ],
+  broken({ quorum: before }, { quorum: after }) {
+    if (before === after) return null
+    for (const controller of Object.keys(after).map(Number)) {
+      const failure = after[controller]?.failure
+      if (failure !== undefined && failure !== before[controller]?.failure) return { controller, failure }
+    }
+    return null
+  },
+})

@@ -27,6 +27,7 @@ export const verdicts: Readonly<Record<string, string>> = {
   "published/transactions": "holds",
   "published/zab": "holds",
   "skipped-at-latest": "violated",
+  "skipped-voters": "violated",
   "slow-handler": "violated",
   smallest: "holds",
   "split-brain": "violated",

@@ -32,7 +32,7 @@ config:
     preferredElections: 0
     snapshotsDeleted: 1
 property: quorum-leaders-have-all-metadata
-length: 5
+length: 4
 affected: before 3.3.0
 fixed: 3.3.0
 fix: >-

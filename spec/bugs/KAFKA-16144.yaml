@@ -35,7 +35,7 @@ config:
     controllerTailLosses: 0
     voterChanges: 0
 property: quorum-leaders-stay
-length: 2
+length: 1
 affected: no release
 fixed: 3.7.0
 fix: >-

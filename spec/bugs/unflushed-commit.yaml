@@ -37,7 +37,7 @@ config:
     controllerTailLosses: 1
     voterChanges: 0
 property: committed-metadata-stays
-length: 4
+length: 2
 affected: every release
 fixed: not yet
 fix: >-

@@ -102,6 +102,11 @@ knownDefects:
   - unflushed-commit
   - lingering-leader
   - unchecked-leader
+  - skipped-voters
+  - late-acknowledgement
+  - defeated-candidate
+  - unknown-endpoints
+  - unattached-fetch
   - KAFKA-15591
   - KAFKA-20895
   # These need `transactions`.

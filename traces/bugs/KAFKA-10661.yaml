@@ -58,6 +58,7 @@ steps:
       quorum.1.leader: 1 → none
       quorum.1.ends: "{2: 3, 3: 3} → {}"
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
+      quorum.1.catchUpAt: "{2: 0, 3: 0} → absent"
       quorum.2.role: candidate → leader
       quorum.2.leader: none → 2
       quorum.2.isEarly: true → false

@@ -4,7 +4,7 @@
 # Fixed: A controller checks at its start that a snapshot reaches the start of its log.
 #
 # Violated: KAFKA-14240: A controller starts without the snapshot that its log needs, and can be elected although it cannot load the metadata.
-# by 5 steps.
+# by 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14240.yaml
 
 property: quorum-leaders-have-all-metadata
@@ -12,9 +12,12 @@ says: "KAFKA-14240: A controller starts without the snapshot that its log needs,
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { grain: voters, spareControllers: 0, missingSnapshot: starts }
+  kraft: { grain: voters, spareControllers: 0, missingSnapshot: starts, votersAfterTruncation: skipped,
+    defeatedCandidate: stands, lateAcknowledgement: fails, unknownEndpoints: fails, unattachedFetch: fails,
+    elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
   kafka: { brokers: 1, clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } } }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    lowerMinIsr: atNextChange }
   start: settled
   inFlight: kept
   diskReports: withControl
@@ -22,7 +25,7 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerTailLosses: 0, snapshotsDeleted: 1,
     voterChanges: 0, electionTimeouts: 0 }
-found: { by: exhaustive, states: 82, depth: 6, shortest: true }
+found: { by: exhaustive, states: 43, depth: 5, shortest: true }
 where: { controller: 1, lacks: its snapshot }
 steps:
   - action: CrashController # 1
@@ -34,6 +37,7 @@ steps:
       quorum.1.ends: "{2: 3, 3: 3} → {}"
       quorum.1.onDisk: none → 3
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
+      quorum.1.catchUpAt: "{2: 0, 3: 0} → absent"
       controller.voter: 1 → none
       controller.isActive: true → false
   - action: DeleteSnapshot # 2
@@ -50,19 +54,10 @@ steps:
   - action: LeaveEpoch # 4
     choice: { voter: 1 }
     changes:
-      quorum.1.role: resigned → unattached
-      quorum.1.epoch: 1 → 2
-      quorum.1.votedFor: 1 → none
-      quorum.1.leader: 1 → none
-  - action: StandForElection # 5
-    choice: { voter: 1 }
-    changes:
-      quorum.1.role: unattached → leader
-      quorum.1.epoch: 2 → 3
-      quorum.{1,2}.votedFor: none → 1
-      quorum.1.leader: none → 1
+      quorum.1.role: resigned → leader
+      quorum.{1,2,3}.epoch: 1 → 3
       quorum.1.log: "− {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
-      quorum.{2,3}.epoch: 1 → 3
+      quorum.2.votedFor: none → 1
       quorum.{2,3}.hasFetched: true → false
       quorum.3.votedFor: 1 → none
       metadataLog.versions: "+ {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"

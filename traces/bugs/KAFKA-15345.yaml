@@ -35,6 +35,7 @@ steps:
       quorum.1.ends: "{2: 3, 3: 3} → {}"
       quorum.1.onDisk: none → 3
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…"
+      quorum.1.catchUpAt: "{2: 0, 3: 0} → absent"
       controller.voter: 1 → none
       controller.isActive: true → false
   - action: StandForElection # 2

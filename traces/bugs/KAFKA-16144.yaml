@@ -4,7 +4,7 @@
 # Fixed: The leader of a quorum with one voter does not wait for fetches.
 #
 # Violated: KAFKA-16144: The only voter of a quorum resigns every few seconds, because no other voter fetches from it.
-# by 2 steps.
+# by 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16144.yaml
 
 property: quorum-leaders-stay
@@ -12,10 +12,12 @@ says: "KAFKA-16144: The only voter of a quorum resigns every few seconds, becaus
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { grain: raft, controllers: 1, checkQuorum: evenAlone }
+  kraft: { grain: raft, controllers: 1, checkQuorum: evenAlone, votersAfterTruncation: skipped,
+    defeatedCandidate: stands, lateAcknowledgement: fails, unknownEndpoints: fails, unattachedFetch: fails,
+    elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    consumer: idle }
+    consumer: idle, lowerMinIsr: atNextChange }
   start: cold
   inFlight: kept
   diskReports: withControl
@@ -23,24 +25,10 @@ config:
   budgets: { sessionExpiries: 0, cuts: 0, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0 }
-found: { by: exhaustive, states: 3, depth: 3, shortest: true }
+found: { by: exhaustive, states: 2, depth: 2, shortest: true }
 where: { controller: 1, epoch: 1, reaches: [ 1 ] }
 steps:
-  - action: StandForElection # 1
-    choice: { voter: 1 }
-    changes:
-      quorum.1.role: unattached → leader
-      quorum.1.epoch: 0 → 1
-      quorum.1.votedFor: none → 1
-      quorum.1.leader: none → 1
-      quorum.1.log: "− {offset: 0, metadata: {brokers: {}, topics: {orders: {topicId: 1, min…"
-      metadataLog.versions.0.offset: 0 → 1
-      metadataLog.versions.0.epoch: 0 → 1
-      metadataLog.committed: 0 → 1
-      controller.epoch: 0 → 1
-      controller.voter: none → 1
-      controller.isActive: false → true
-  - action: ResignWithoutMajority # 2
+  - action: ResignWithoutMajority # 1
     choice: { voter: 1 }
     changes:
       quorum.1.role: leader → resigned

@@ -52,9 +52,9 @@ steps:
     changes:
       budgets.controllerTailLosses: 1 → 0
       quorum.3.isUp: false → true
-      quorum.3.role: unattached → follower
       quorum.3.onDisk: 0 → none
       quorum.3.log: "[{offset: 0, metadata: {brokers: {}, topics: {orders: {topicId: 1, mi… → [{offset: 0, metadata: {brokers: {}, topics: {orders: {topicId: 1, mi…"
+      quorum.3.lacksLeaderEndpoint: absent → true
   - action: AddVoter # 6
     choice: { voter: 3 }
     changes:

@@ -37,6 +37,8 @@ steps:
     changes:
       quorum.1.role: leader → resigned
       quorum.1.ends: "{2: 3} → {}"
+      quorum.1.onDisk: 1 → none
       quorum.1.log: "+ {offset: 1, metadata: {brokers: {}, topics: {orders: {topicId: 1, min…  + {offset: 2, metadata: {brokers: {1: {epoch: 2, isFenced: true, …"
+      quorum.1.catchUpAt: "{2: 0} → absent"
       controller.voter: 1 → none
       controller.isActive: true → false

@@ -41,6 +41,7 @@ steps:
       quorum.1.ends: "{2: 3} → {}"
       quorum.1.onDisk: none → 3
       quorum.1.log: "+ {offset: 3, metadata: {brokers: {1: {epoch: 2, isFenced: false, isSto…  + {offset: 4, metadata: {brokers: {1: {epoch: 2, isFenced: false,…"
+      quorum.1.catchUpAt: "{2: 0} → absent"
       controller.voter: 1 → none
       controller.isActive: true → false
 healing:
@@ -59,8 +60,9 @@ healing:
   - action: RequestVote # 3
     choice: { from: 2, to: 1 }
     changes:
-      quorum.2.role: prospective → unattached
+      quorum.2.role: prospective → follower
       quorum.2.votes: "[2] → []"
+      quorum.2.refusals: "[] → [1]"
   - action: LeaveEpoch # 4
     choice: { voter: 1 }
     changes:

@@ -21,6 +21,7 @@ export interface BundledScenarios {
   "published/transactions": "kafka/published/transactions"
   "published/zab": "zookeeper/published"
   "skipped-at-latest": "consumer-groups"
+  "skipped-voters": "kraft"
   "slow-handler": "consumer-groups"
   "smallest": "cluster"
   "split-brain": "kraft"

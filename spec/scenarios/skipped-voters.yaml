@@ -1,0 +1,19 @@
+# A split brain of Kafka 3.9 to 4.4: docs/findings/skipped-voters.md. `--set kraft.votersAfterTruncation=read` gives the fix.
+model: kraft
+about: Three KRaft controllers, a leader that resigns with uncommitted records, and two changes of the voters
+
+otherBudgets: 0
+config:
+  kraft: { grain: voters, controllers: 3, spareControllers: 0 }
+  kafka:
+    brokers: 1
+    clients: 0
+    topics:
+      orders: { replicationFactor: 1, minInsyncReplicas: 1 }
+  start: settled
+  prompt: [control, elections, checkpoints]
+  budgets: { topicsDeleted: 1, topicsCreated: 1, controllerStops: 1, voterChanges: 2, electionTimeouts: 1 }
+properties: [committed-metadata-stays]
+
+run:
+  engine: exhaustive

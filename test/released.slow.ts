@@ -84,6 +84,30 @@ describe("what commit 80a3377b wrote still opens", () => {
   )
 })
 
+describe("what commit f1ddde7a wrote about a KRaft quorum still opens", () => {
+  const read = (name: string) => readTrace(released(`f1ddde7a/${name}.yaml`), systems)
+
+  test.each([
+    ["KAFKA-16144", ["Step 1 of the file (StandForElection) is left out"]],
+    [
+      "unflushed-commit",
+      ["Step 3 of the file (LeaveEpoch) is left out", "Step 4 of the file (StandForElection) is left out"],
+    ],
+    ["committed-metadata-is-durable", []],
+    ["announcement-in-pre-vote", ["(AnnounceLeader) is replaced by AbandonPreVote"]],
+  ])("the trace %s violates its property, and names the steps that Kafka does not take", (name, notes) => {
+    const trace = read(name)
+    expect(judgeTrace(trace)).toMatchObject({ kind: "violated", step: trace.data.steps.length })
+    expect(trace.notes).toEqual(notes.map((note) => expect.stringContaining(note)))
+  })
+
+  test("a trace that rested on a mistake says so, and does not count as fixed", () => {
+    const trace = read("votes-stay-in-their-epoch")
+    expect(judgeTrace(trace).kind).toBe("refused")
+    expect(trace.notes).toEqual([expect.stringContaining("rests on a mistake")])
+  })
+})
+
 test.each([
   ["kafka.ndjson", "allowed", undefined],
   ["kafka-changed.ndjson.gz", "violated", 12],

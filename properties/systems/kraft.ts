@@ -4,6 +4,7 @@ import { newerFeatures } from "../../src/model/broker/newer-features.ts"
 import { planClusterSweep } from "../../src/model/broker/sweep.ts"
 import { kraftCluster, kraftClusterConfig, kraftTransactions } from "../../src/model/kraft/index.ts"
 import { planQuorumSearch } from "../../src/model/kraft/model.ts"
+import { replaceFormerStep } from "../../src/model/kraft/quorum/former-steps.ts"
 import { listTimingNotes } from "../../src/model/network/timing.ts"
 import { settingsOnReplicas } from "../../src/model/transactions/known-settings.ts"
 import { transactionsAsOption } from "../../src/model/transactions/replicated/config.ts"
@@ -36,7 +37,8 @@ export const kraftSystem: System = system({
   exemptions: { ...recordExemptions, ...controllerExemptions },
   assumes: javaClients,
   impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
-  revision: () => 11,
+  revision: () => 12,
+  formerSteps: ({ kraft }) => (kraft.grain === "log" ? undefined : replaceFormerStep),
   quorum: planQuorumSearch,
   notes: listTimingNotes,
   watched: withAcks1,

@@ -165,6 +165,8 @@ export interface SystemDefinition<Config, S extends object> {
   readonly extension?: AppliedExtension
   /** Increase this when you fix the model without adding a choice, so that saved searches restart. Default: 0. */
   revision?(config: Config): number
+  /** Set where such a fix has made steps of older traces impossible. */
+  formerSteps?(config: Config): FormerSteps<S> | undefined
   /** The assumptions behind a passing check, in one sentence. */
   readonly assumes?: string
   /** Sentences that say which runs a verdict covers in this configuration. */
@@ -213,3 +215,6 @@ export const propertiesByName = (system: System, config: unknown): readonly Prop
 export function system<Config, S extends object>(definition: SystemDefinition<Config, S>): System {
   return definition as unknown as System
 }
+
+/** Returns the steps that stand for one that the model refuses, or undefined. All but the last of them may be impossible. */
+export type FormerSteps<S> = (state: S, step: Step) => readonly Step[] | undefined

@@ -10,6 +10,7 @@ import type { Override } from "../spec/overrides.ts"
 import { buildModelAndProperties, findSystem } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
 import { chooseBaseline } from "./baseline.ts"
+import { upgradeSteps } from "./former-steps.ts"
 import { checkRequiredModule } from "./module.ts"
 import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
@@ -68,7 +69,7 @@ export function buildTrace(
   const idle = notesOnNoEffect(system, config, model, isChosen)
   const rules = replacedRules(system)
   const replaced = rules.length === 0 ? [] : [`With your rules: ${rules.join(", ")}`]
-  return {
+  const trace = {
     file: document.file,
     data,
     system,
@@ -78,6 +79,13 @@ export function buildTrace(
     property,
     overrides,
   }
+  const replace = system.formerSteps?.(recorded)
+  if (replace === undefined) return trace
+  // Which steps the file stands for does not depend on overrides.
+  const asRecorded =
+    overrides.length === 0 ? trace : { ...trace, config: recorded, model: system.model(recorded), overrides: [] }
+  const upgrade = upgradeSteps(asRecorded, replace)
+  return { ...trace, data: { ...data, steps: upgrade.steps }, notes: [...trace.notes, ...upgrade.notes] }
 }
 
 function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): InputProblem {

@@ -1,0 +1,50 @@
+/** A fix of the model can make steps of an older trace impossible. They are replaced, if the trace then still has its violation. */
+
+import type { Model, Step } from "../../engine/index.ts"
+import { applyStep, initialState } from "../../engine/walk.ts"
+import type { FormerSteps } from "../spec/system.ts"
+import { judgeTrace } from "./judge.ts"
+import type { Trace } from "./read.ts"
+
+interface Upgrade {
+  readonly steps: Trace["data"]["steps"]
+  readonly notes: readonly string[]
+}
+
+/** `recorded` is the trace without overrides. */
+export function upgradeSteps(recorded: Trace, replace: FormerSteps<object>): Upgrade {
+  const { model, data } = recorded
+  const upgrade = replaceRefusedSteps(model, data.steps, replace)
+  if (upgrade.notes.length === 0) return upgrade
+  const { kind } = judgeTrace({ ...recorded, data: { ...data, steps: upgrade.steps } })
+  if (kind === "violated" || kind === "reached") return upgrade
+  const note =
+    "If an earlier version of Quorate wrote this trace, it rests on a mistake of that model: see docs/guides/upgrading.md."
+  return { steps: data.steps, notes: [note] }
+}
+
+/** Stops at a refused step that no version allowed. */
+function replaceRefusedSteps(model: Model<object>, written: Upgrade["steps"], replace: FormerSteps<object>): Upgrade {
+  const steps: Upgrade["steps"] = []
+  const notes: string[] = []
+  let state = initialState(model)
+  const take = (step: Step): boolean => {
+    const after = applyStep(model, state, step)
+    if (after !== undefined) steps.push(step as Upgrade["steps"][number])
+    state = after ?? state
+    return after !== undefined
+  }
+  for (const [index, step] of written.entries()) {
+    if (take(step)) continue
+    const taken = steps.length
+    const others = replace(state, step)
+    const isReplaced = others !== undefined && (others.map(take).at(-1) ?? true)
+    if (!isReplaced) return { steps: [...steps.slice(0, taken), ...written.slice(index)], notes }
+    const names = steps.slice(taken).map(({ action }) => action)
+    const instead = names.length === 0 ? "is left out" : `is replaced by ${names.join(", ")}`
+    notes.push(
+      `Step ${index + 1} of the file (${step.action}) ${instead}. Only earlier versions of Quorate allowed it there.`,
+    )
+  }
+  return { steps, notes }
+}

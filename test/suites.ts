@@ -47,6 +47,7 @@ export const suites: readonly Suite[] = [
   release("properties", ["properties/**"]),
   release("commands", ["{src,examples}/**"]),
   release("scenarios", ["test/**"]),
+  release("steps", ["conformance/steps/**"]),
   release("clients", ["conformance/{chaos,clients}/**"], { filesAtOnce: "one" }),
   release("failures", ["conformance/{kafka,lockstep,servers,survive}/**"], realServers),
   release("findings", ["conformance/findings/**"], realServers),

@@ -36,6 +36,11 @@ final class Cluster {
         return new Machine(new Disk(), new ManualClock(), random);
     }
 
+    /** A stopped node gets a new machine, with an empty disk. */
+    void replaceDisk(int id) {
+        machines.put(id, createMachine(id));
+    }
+
     boolean hasMachine(int id) {
         return machines.containsKey(id);
     }

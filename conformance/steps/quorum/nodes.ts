@@ -1,0 +1,78 @@
+/** Kafka's `KafkaRaftClient`, several in one JVM. `QuorumDriver.java` makes the calls. */
+
+import { join } from "node:path"
+import { buildAdapter, javaCommand } from "../../../examples/kafka-raft/build.ts"
+import { AdapterProgram } from "../../../src/adapters/program.ts"
+import type { VoterId } from "../../../src/model/kraft/quorum/voters.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
+import { RefusedStep } from "../runner.ts"
+
+export type Api = "Vote" | "BeginQuorumEpoch" | "EndQuorumEpoch" | "Fetch" | "ApiVersions"
+
+/** A call on one node. `disk` counts the disks that a node has lost. */
+export type Call = { readonly node: VoterId } & (
+  | { readonly op: "crash" | "replaceDisk" | "append" | "resign" | "expireTimer" | "expireRequests" }
+  | {
+      readonly op: "boot"
+      readonly disk: number
+      readonly isDynamic: boolean
+      readonly voters: readonly VoterId[]
+      readonly bootstrapServers: readonly VoterId[]
+    }
+  | { readonly op: "losePower"; readonly keeps: number }
+  | { readonly op: "addVoter" | "removeVoter"; readonly peer: VoterId; readonly disk: number }
+  | { readonly op: "send"; readonly peer: VoterId; readonly api: Api }
+  | { readonly op: "deliver"; readonly peer: VoterId; readonly losesResponse?: boolean; readonly batches?: number }
+)
+
+/** What a node shows. Offsets count batches, as those of the model do. */
+export interface NodeStatus {
+  readonly role: string
+  /** The message of the last exception that has ended it. */
+  readonly failure: string | null
+  /** The epoch of each batch. */
+  readonly log: readonly number[]
+  readonly epoch?: number
+  readonly vote?: VoterId | null
+  readonly leader?: VoterId | null
+  readonly highWatermark?: number | null
+  readonly isActive?: boolean
+  readonly voters?: readonly VoterId[]
+}
+
+interface CallsResult {
+  readonly refusal: string | null
+  readonly nodes: Readonly<Record<VoterId, NodeStatus>>
+  readonly committed: number
+}
+
+export class KafkaNodes {
+  /** As of the last call. */
+  status: CallsResult["nodes"] = {}
+  /** The highest high watermark that any node has had. */
+  committed = 0
+  readonly #program: AdapterProgram
+
+  constructor() {
+    const classpath = buildAdapter([join(packageRoot, "conformance/steps/quorum/java")])
+    this.#program = new AdapterProgram(javaCommand(classpath, { main: "QuorumDriver" }), () => {})
+  }
+
+  /** Drops all nodes, and gives these controllers empty disks. */
+  async reset(controllers: readonly VoterId[]): Promise<void> {
+    await this.#program.send("reset", { controllers })
+    this.status = {}
+  }
+
+  async call(calls: readonly Call[]): Promise<void> {
+    if (calls.length === 0) return
+    const { refusal, nodes, committed } = (await this.#program.send("calls", { calls })) as CallsResult
+    this.status = { ...this.status, ...nodes }
+    this.committed = committed
+    if (refusal !== null) throw new RefusedStep(refusal)
+  }
+
+  close(): Promise<void> {
+    return this.#program.close()
+  }
+}

@@ -4,7 +4,15 @@ import type { Model } from "../../../src/engine/index.ts"
 import type { KraftCluster, KraftClusterConfig } from "../../../src/model/kraft/index.ts"
 import { newestVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { hasStaticVoters } from "../../../src/model/kraft/quorum/new-disk.ts"
-import { isSameVersion, majorityOf, type VoterId, voterIn, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import {
+  isSameVersion,
+  logOf,
+  majorityOf,
+  type VoterId,
+  voterIn,
+  votersOf,
+} from "../../../src/model/kraft/quorum/voters.ts"
+import type { VersionedMetadata } from "../../../src/model/kraft/state.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { Counterpart, Transition } from "../runner.ts"
 import { actionsWithoutCalls, boot, exchange, fetch, listAppends, type QuorumSetup, stepCalls } from "./calls.ts"
@@ -45,20 +53,31 @@ export function quorumCounterpart(
 const hasForked = ({ before, after, ...step }: Transition<KraftCluster>): boolean =>
   votersAgreeOnLeaders.broken(after) !== null ||
   committedMetadataStays.broken(before, after, step) !== null ||
-  Object.keys(after.quorum).some((id) => commitsBesideNewestLeader(after, Number(id)))
+  Object.keys(after.quorum)
+    .map(Number)
+    .some((id) => repeatsEpoch(before, after, id) || commitsBesideNewestLeader(after, id))
 
-/** Whether a deposed leader has a majority for a record that the newest leader lacks. */
+/** Whether a controller is elected in an epoch that has had a leader. That one may have left the epoch by now. */
+function repeatsEpoch(before: KraftCluster, after: KraftCluster, id: VoterId): boolean {
+  const { role, epoch } = voterIn(after, id)
+  if (role !== "leader" || voterIn(before, id).role === "leader") return false
+  return Object.keys(before.quorum).some((other) =>
+    logOf(before, Number(other)).some((version) => version.epoch === epoch),
+  )
+}
+
+/** Whether Kafka has committed a record that the newest leader lacks: as a deposed leader with a majority, or as the only voter. */
 function commitsBesideNewestLeader(state: KraftCluster, id: VoterId): boolean {
   const { role, epoch, ends, log } = voterIn(state, id)
-  if (role !== "leader" || state.controller.voter === id) return false
   const voters = votersOf(state, id)
   const { versions } = state.metadataLog
-  return log.some(
-    (version) =>
-      version.epoch === epoch &&
-      version.offset >= (versions[0]?.offset ?? 0) &&
-      !versions.some((other) => isSameVersion(version, other)) &&
-      voters.filter((voter) => voter === id || (ends[voter] ?? -1) >= version.offset).length >= majorityOf(voters),
+  const isLacking = (version: VersionedMetadata): boolean =>
+    version.offset >= (versions[0]?.offset ?? 0) && !versions.some((other) => isSameVersion(version, other))
+  if (String(voters) === String(id)) return log.some(isLacking)
+  const hasMajority = ({ offset }: VersionedMetadata): boolean =>
+    voters.filter((voter) => voter === id || (ends[voter] ?? -1) >= offset).length >= majorityOf(voters)
+  return (
+    role === "leader" && log.some((version) => version.epoch === epoch && isLacking(version) && hasMajority(version))
   )
 }
 

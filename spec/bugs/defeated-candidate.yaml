@@ -41,7 +41,7 @@ length: 10
 affected: from 4.0.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, a controller that knows the leader of its epoch restarts as its follower.
+  In the model, a controller that knows the leader of its epoch restarts as its follower.
 harm: operations
 takes: A restart of the loser of the last election
 workaround: Clear its own vote in quorum-state, if that names a leader

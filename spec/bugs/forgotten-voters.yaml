@@ -9,7 +9,7 @@ outOfScope: >-
 affected: from 3.9.0
 fixed: not yet
 fix: >-
-  No release has a fix. A snapshot has to keep the last voters before its end offset, and not those at that offset.
+  A snapshot has to keep the last voters before its end offset, and not those at that offset.
 harm: outage
 takes: A snapshot, then the truncation of a voter change
 workaround: Restart that controller before its next snapshot

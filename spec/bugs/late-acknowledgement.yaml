@@ -41,7 +41,7 @@ length: 2
 affected: from 3.9.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, the leader ignores the response.
+  In the model, the leader ignores the response.
 harm: operations
 takes: The removal of a controller that is slow, but not stopped
 workaround: Stop a slow controller before you remove it

@@ -43,7 +43,7 @@ runs: 200
 affected: from 3.9.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, a truncation moves the reader of voter records back to the end of the log.
+  In the model, a truncation moves the reader of voter records back to the end of the log.
 harm: writes
 takes: Two voter changes soon after a truncation, then a partition
 workaround: After each change, restart a controller with wrong voters

@@ -40,7 +40,7 @@ length: 5
 affected: from 3.9.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, the controller follows that leader.
+  In the model, the controller follows that leader.
 harm: operations
 takes: A controller restarts while the leader is being removed
 workaround: Start that controller again

@@ -41,7 +41,7 @@ length: 7
 affected: from 3.9.0
 fixed: not yet
 fix: >-
-  No release has a fix. In the model, a resignation has the endpoint of the leader.
+  In the model, a resignation has the endpoint of the leader.
 harm: operations
 takes: A leader resigns while the voters change
 workaround: Restart that controller once the others have a leader

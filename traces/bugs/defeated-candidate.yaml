@@ -2,7 +2,7 @@
 # 1. Two controllers stand in the same epoch. The loser follows the winner, and keeps its own vote on disk.
 # 2. The loser restarts. It finds its own vote, so it starts as a candidate. Had it been removed from the voters, it could not start at all.
 # 3. Its vote request is invalid, because it has records of that epoch. It exits at a response that names no leader.
-# Fixed: No release has a fix. In the model, a controller that knows the leader of its epoch restarts as its follower.
+# Fixed: In the model, a controller that knows the leader of its epoch restarts as its follower.
 #
 # Violated: defeated-candidate: A controller that has lost an election and followed the winner restarts as a candidate, and can then exit or fail to start.
 # by 10 steps.

@@ -2,7 +2,7 @@
 # 1. A voter pauses, so the leader announces itself to it again.
 # 2. An operator removes that voter.
 # 3. The voter resumes and responds. The leader exits with an exception.
-# Fixed: No release has a fix. In the model, the leader ignores the response.
+# Fixed: In the model, the leader ignores the response.
 #
 # Violated: late-acknowledgement: The active controller exits if a slow voter responds to its announcement after that voter was removed.
 # by 2 steps.

@@ -2,7 +2,7 @@
 # 1. A quorum leader resigns with uncommitted records, and truncates them.
 # 2. The next leader changes the voters at an offset that the former one has truncated. That one stores the record, which commits it, but does not read it. A second change follows, and is committed without it.
 # 3. The former leader wins an election with a majority of the old voters, while the other one still leads. What the new voters have committed is lost.
-# Fixed: No release has a fix. In the model, a truncation moves the reader of voter records back to the end of the log.
+# Fixed: In the model, a truncation moves the reader of voter records back to the end of the log.
 #
 # Violated: skipped-voters: After a truncation, a controller skips changes of the voters, so a minority can elect it and committed metadata is lost.
 # by 13 steps.

@@ -2,7 +2,7 @@
 # 1. The leader appends the record that removes itself from the voters, and another controller replicates it.
 # 2. That controller restarts. It knows its leader, but finds no endpoint for it among the voters.
 # 3. It fetches from a bootstrap server, which is that leader. It exits at the response, because it is not a follower.
-# Fixed: No release has a fix. In the model, the controller follows that leader.
+# Fixed: In the model, the controller follows that leader.
 #
 # Violated: unattached-fetch: A restarted controller exits if its leader is not among its voters, and responds to its first fetch.
 # by 5 steps.

@@ -2,7 +2,7 @@
 # 1. The leader appends the removal of a voter. That voter has not read the record, and wins the next election.
 # 2. It resigns before the former leader has heard of it.
 # 3. Its EndQuorumEpoch request has no endpoint, and the former leader finds none among its voters. That one exits with an exception.
-# Fixed: No release has a fix. In the model, a resignation has the endpoint of the leader.
+# Fixed: In the model, a resignation has the endpoint of the leader.
 #
 # Violated: unknown-endpoints: A controller exits if it learns of the resignation of a leader that is not among its own voters.
 # by 7 steps.

@@ -123,7 +123,7 @@ function formatOverviewLines(scenarios: readonly string[], models: readonly stri
   return [
     strong("Scenarios"),
     ...alignColumns(main.map(([name, about]) => [`  ${name}`, about])),
-    ...(others.length === 0 ? [] : wrapText(`More: ${groupByFolder(others)}`, io.width, "  ", "    ")),
+    ...(others.length === 0 ? [] : wrapText(`More: ${groupByFolder(others)}`, io.width, "  ")),
     "",
     strong("Models"),
     ...wrapText(groupByFolder(models), io.width, "  "),

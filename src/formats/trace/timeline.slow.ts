@@ -96,7 +96,9 @@ describe("the story of a trace", () => {
         expect([file, lines.filter((line) => line.startsWith("✗")).length]).toEqual([file, 1])
         // The servers that do not fit, and the names of the omitted columns, come below the steps.
         const below = lines.findIndex((line) => /^ {16}(broker|controller|server|ZooKeeper) \d|No room for/.test(line))
-        if (last <= 15) expect([file, (below > 0 ? below : lines.length) <= 32]).toEqual([file, true])
+        // Two of its steps are whole elections, whose votes are the point of the trace.
+        const hasElections = file === "bugs/skipped-voters.yaml"
+        if (last <= 15 && !hasElections) expect([file, (below > 0 ? below : lines.length) <= 32]).toEqual([file, true])
       }
     }
   })

@@ -42,7 +42,7 @@ affected: from 4.0.0
 fixed: not yet
 fix: >-
   In the model, a controller that knows the leader of its epoch restarts as its follower.
-harm: operations
+harm: outage
 takes: A restart of the loser of the last election
 workaround: Clear its own vote in quorum-state, if that names a leader
 symptoms:

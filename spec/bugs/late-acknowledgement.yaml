@@ -42,7 +42,7 @@ affected: from 3.9.0
 fixed: not yet
 fix: >-
   In the model, the leader ignores the response.
-harm: operations
+harm: outage
 takes: The removal of a controller that is slow, but not stopped
 workaround: Stop a slow controller before you remove it
 symptoms:

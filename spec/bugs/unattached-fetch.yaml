@@ -41,7 +41,7 @@ affected: from 3.9.0
 fixed: not yet
 fix: >-
   In the model, the controller follows that leader.
-harm: operations
+harm: outage
 takes: A controller restarts while the leader is being removed
 workaround: Start that controller again
 symptoms:

@@ -42,7 +42,7 @@ affected: from 3.9.0
 fixed: not yet
 fix: >-
   In the model, a resignation has the endpoint of the leader.
-harm: operations
+harm: outage
 takes: A leader resigns while the voters change
 workaround: Restart that controller once the others have a leader
 symptoms:

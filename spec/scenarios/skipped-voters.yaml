@@ -1,4 +1,5 @@
 # A split brain of Kafka 3.9 to 4.4: docs/findings/skipped-voters.md. `--set kraft.votersAfterTruncation=read` gives the fix.
+# The proof of the fix takes several minutes, because it has four times as many states.
 model: kraft
 about: Three KRaft controllers, a leader that resigns with uncommitted records, and two changes of the voters
 

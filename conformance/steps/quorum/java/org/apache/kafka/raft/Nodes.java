@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Timer;
 
 /** The processes, disks and timers of one run. An exception of Kafka ends its node, and shows in the node's status. */
 final class Nodes {
@@ -138,6 +139,15 @@ final class Nodes {
             }
             step(id, node -> node.advanceClock(TIMER_STEP_MS));
         }
+    }
+
+    /** The leader's requests time out. Its timer of check-quorum begins again first, so that this one does not expire too. */
+    void expireRequests(int id) {
+        step(id, node -> {
+            var checkQuorum = PrivateFields.read(stateOf(node), "checkQuorumTimer", Timer.class);
+            checkQuorum.updateAndReset(checkQuorum.timeoutMs());
+            node.advanceClock(RaftNode.CONFIG.requestTimeoutMs());
+        });
     }
 
     private static EpochState stateOf(RaftNode node) {

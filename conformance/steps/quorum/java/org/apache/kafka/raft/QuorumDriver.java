@@ -53,7 +53,7 @@ public final class QuorumDriver {
             case "losePower" -> nodes.losePower(id, call.required("keeps").asInt());
             case "replaceDisk" -> nodes.replaceDisk(id);
             case "expireTimer" -> nodes.expireTimer(id);
-            case "expireRequests" -> nodes.step(id, node -> node.advanceClock(RaftNode.CONFIG.requestTimeoutMs()));
+            case "expireRequests" -> nodes.expireRequests(id);
             case "append" -> nodes.step(id, node -> node.append(0));
             case "resign" -> nodes.step(id, RaftNode::resign);
             case "addVoter" -> exchanges.addVoter(id, peer, directoryId(peer, call));

@@ -6,7 +6,7 @@ import { type Exchange, isCampaigning, type Voter, type VoterChoice } from "./vo
 
 /** What stands for a step that the model refuses: nothing if it has happened already. Undefined if no version allowed it. */
 export function replaceFormerStep({ quorum }: KraftCluster, step: Step): readonly Step[] | undefined {
-  const { voter, from, to } = step.choice as VoterChoice & Exchange
+  const { voter, from, to } = (step.choice ?? {}) as VoterChoice & Exchange
   const hasStood = (one?: Voter): boolean => one !== undefined && (isCampaigning(one) || one.role === "leader")
   switch (step.action) {
     // A leader that has resigned stands as soon as it leaves its epoch, and the only voter leads from its start.

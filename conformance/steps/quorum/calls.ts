@@ -3,6 +3,7 @@
 import type { Step } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { newestVersion } from "../../../src/model/kraft/metadata-log.ts"
+import { readVotersAt } from "../../../src/model/kraft/quorum/voter-records.ts"
 import {
   areConnected,
   type Exchange,
@@ -32,7 +33,6 @@ type StepCalls = (choice: Choice, context: Context) => readonly Call[] | Promise
 
 const crash: StepCalls = ({ voter }) => [{ op: "crash", node: voter }]
 const expireTimer: StepCalls = ({ voter }) => [{ op: "expireTimer", node: voter }]
-const nothing: StepCalls = () => []
 
 /** A voter that still asks for pre-votes first gives that up. It may then wait for another timeout. */
 const standForElection: StepCalls = async ({ voter }, { nodes }) => {
@@ -60,7 +60,7 @@ export const stepCalls: Readonly<Record<string, StepCalls>> = {
   ],
   FetchMetadataLog: ({ voter }, context) => fetchLog(voter, voterIn(context.before, voter).leader as VoterId, context),
   // Kafka's only voter has committed its records when it appended them.
-  CommitAlone: nothing,
+  CommitAlone: () => [],
   AddVoter: ({ voter }, { before }) => [
     { op: "addVoter", node: leaderIn(before), peer: voter, disk: voterIn(before, voter).directory ?? 0 },
     { op: "deliver", node: leaderIn(before), peer: voter },
@@ -137,8 +137,7 @@ async function fetchLog(voter: VoterId, leader: VoterId, { nodes, after }: Conte
 /** The leader's last announcement to that voter stays on its way, for `AcknowledgeLeaderLate`. */
 function removeVoter({ voter }: Choice, { before }: Context): readonly Call[] {
   const node = leaderIn(before)
-  const listed = newestVersion(before)
-  const disk = (listed.assumed ?? listed).directories?.[voter] ?? 0
+  const disk = readVotersAt(newestVersion(before)).directories?.[voter] ?? 0
   const announcement: readonly Call[] =
     voter === node ? [] : [{ op: "send", node, peer: voter, api: "BeginQuorumEpoch" }]
   return [...announcement, { op: "removeVoter", node, peer: voter, disk }]

@@ -116,7 +116,7 @@ test("a bug that needs a snapshot is not hidden by one that needs less", async (
   expect(notes).toEqual([expect.stringContaining("but without a snapshot")])
 })
 
-test("a file that no longer fails is named, and excuses nothing", async () => {
+test("a file that no longer fails is named, and matches no failure", async () => {
   const known = await save("read.json", changing([failsAtRead]))
   const report = await testImplementation(changing([failsAtLateWrite]), { ...few, known })
   expect(report).toMatchObject({ verdict: "violated", known: [{ reproduces: false, runs: 0 }] })

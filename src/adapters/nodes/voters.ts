@@ -16,7 +16,7 @@ export const listRequestedRemovals = (records: readonly EventRecord[]): readonly
 export const hasOtherVoters = ({ voters }: NodeStatus, expected: readonly number[]): boolean =>
   voters !== undefined && !(voters.every((id) => expected.includes(id)) && expected.every((id) => voters.includes(id)))
 
-/** Whether a node has other voters than the newest leader, who counts it as a voter. That is lawful until it has caught up. */
+/** Whether a node has other voters than the newest leader, who counts it as a voter. That is allowed until it has caught up. */
 export function areVotersInDoubt(simulation: Simulation): boolean {
   const voters = simulation.listLeaders()[0]?.status.voters ?? []
   return simulation.nodes.some(({ id, status }) => voters.includes(id) && hasOtherVoters(status, voters))

@@ -1,5 +1,6 @@
 package brokers;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
@@ -59,9 +60,11 @@ final class Broker {
     long epoch = -1;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final BrokerMetadataPublisher publisher;
+    private final Placement placement;
 
-    Broker(KafkaConfig config, Time time, Faults faults) {
+    Broker(KafkaConfig config, Placement placement, Time time, Faults faults) {
         this.config = config;
+        this.placement = placement;
         id = config.nodeId();
         if (quotas == null) {
             quotas = QuotaFactory.instantiate(config, METRICS, time, "", "broker");
@@ -77,7 +80,8 @@ final class Broker {
         publisher = newPublisher(faults);
     }
 
-    void publish(MetadataLog.Update update) {
+    void publish(MetadataLog.Update update) throws ReflectiveOperationException {
+        placement.chooseDirectories(logs, id, update.image().topics());
         publisher.onMetadataUpdate(update.delta(), update.image(), null);
         directories.dropOutdated();
     }
@@ -89,7 +93,21 @@ final class Broker {
         }
     }
 
+    /** The model has one file for all directories, so a replica that is gone leaves no entry once any other is written. */
+    void checkpointHighWatermarks() {
+        if (logs.allLogs().stream()
+                .anyMatch(log -> replicas.localLog(log.topicPartition()).isDefined())) {
+            for (File folder : logs.liveLogDirs()) {
+                replicas.highWatermarkCheckpoints()
+                        .apply(folder.getAbsolutePath())
+                        .write(Map.of());
+            }
+        }
+        replicas.checkpointHighWatermarks();
+    }
+
     void shutDown() throws Exception {
+        checkpointHighWatermarks();
         replicas.shutdown(true);
         try {
             logs.shutdown(epoch);

@@ -18,7 +18,9 @@ record BrokerCalls(Cluster cluster) {
         int id = call.broker();
         switch (call.op()) {
             case "start" -> cluster.brokers.put(
-                    id, new Broker(cluster.disks.prepare(id), cluster.clock, cluster.faults));
+                    id,
+                    new Broker(
+                            cluster.disks.prepare(id), cluster.disks.placementOf(id), cluster.clock, cluster.faults));
             case "crash" -> cluster.brokers.remove(id).crash();
             case "shutDown" -> cluster.brokers.remove(id).shutDown();
             case "loseTails" -> cluster.disks.loseTails(id);
@@ -37,7 +39,7 @@ record BrokerCalls(Cluster cluster) {
             case "loadSnapshot" -> broker.publish(
                     cluster.log.loadSnapshot(broker.metadata.currentImage(), committedEnd(call)));
             case "beginShutdown" -> broker.replicas.beginControlledShutdown();
-            case "checkpointHighWatermarks" -> broker.replicas.checkpointHighWatermarks();
+            case "checkpointHighWatermarks" -> broker.checkpointHighWatermarks();
             case "checkpointLogStarts" -> broker.logs.checkpointLogStartOffsets();
             case "failDisk" -> failDisk(broker, call);
             case "shrinkIsr" -> shrinkIsr(partitionOf(broker, call), call.has("lagging") ? call.ids("lagging") : null);

@@ -25,6 +25,7 @@ final class Disks {
     private final boolean hasSegmentPerRecord;
     private final Map<Integer, Integer> replacements = new HashMap<>();
     private final Map<Integer, Integer> initialReplicas = new HashMap<>();
+    private final Map<Integer, Placement> placements = new HashMap<>();
 
     Disks(Path root, int directoriesPerBroker, boolean hasSegmentPerRecord) throws IOException {
         this.root = root;
@@ -43,6 +44,10 @@ final class Disks {
     /** Spreads the replicas of the start over a broker's directories. */
     Uuid takeNextDirectory(int broker) {
         return directoryIds(broker).get((initialReplicas.merge(broker, 1, Integer::sum) - 1) % directoriesPerBroker);
+    }
+
+    Placement placementOf(int broker) {
+        return placements.computeIfAbsent(broker, id -> new Placement());
     }
 
     /** Formats the directories that are new, and returns the configuration of a broker on them. */

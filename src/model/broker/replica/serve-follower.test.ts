@@ -2,7 +2,9 @@ import { describe, expect, test } from "vitest"
 import { ordersPartition, ordersReplica, readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
-import { findRequestError } from "./serve-follower.ts"
+import { kraftClusterConfig } from "../../kraft/index.ts"
+import { createKraft } from "../../kraft/kraft.ts"
+import { findRequestError, serveEpochEnd, serveLogRange } from "./serve-follower.ts"
 
 const partition = "orders-0"
 const commit = ["CommitMetadata", {}] as const
@@ -34,6 +36,14 @@ test("a replica on a failed disk rejects a request before it compares leader epo
   const replica = ordersReplica(run(model, model.initial, ["FailDisk", { broker: 2, partition }]), 2) ?? null
   const errors = [-1, 1].map((difference) => findRequestError(replica, (replica?.leaderEpoch ?? 0) + difference))
   expect(errors).toEqual(["NOT_LEADER", "NOT_LEADER"])
+})
+
+test("requests for offsets name a topic only, so a new topic of that name serves those about a deleted one", () => {
+  const { behaviour } = createKraft(kraftClusterConfig.parse({})).kafka
+  const replica = ordersReplica(threeReplicas({}).initial, 1) ?? null
+  const request = { leaderEpoch: replica.leaderEpoch, epoch: replica.leaderEpoch, topicId: replica.topicId - 1 }
+  expect(serveLogRange(behaviour, replica, request)).toMatchObject({ logStart: 0, logEnd: 0 })
+  expect(serveEpochEnd(behaviour, replica, request)).toMatchObject({ end: { endOffset: 0 } })
 })
 
 describe("the broker epoch of a follower", () => {

@@ -91,8 +91,8 @@ const hasNewBrokerEpoch = (
 
 /**
  * The error with which a replica rejects a request in a leader epoch, or null if it does not. An epoch of null is not
- * checked (Partition.checkCurrentLeaderEpoch). A request about another topic of the same name is sent again later.
- * So is one about a log that the broker has on its disk, but has not been told of since its start, or whose disk has failed.
+ * checked (Partition.checkCurrentLeaderEpoch). Only a fetch has a topic id. One for another topic of the same name is sent again later.
+ * So is a request about a log that the broker has on its disk, but has not been told of since its start, or whose disk has failed.
  */
 export function findRequestError(
   replica: Replica | null,
@@ -109,9 +109,9 @@ export function findRequestError(
 export function serveLogRange(
   behaviour: BrokerBehaviour,
   replica: Replica | null,
-  { leaderEpoch, topicId }: Extract<FetchMessage, { kind: "ListOffsets" }>,
+  { leaderEpoch }: Pick<Extract<FetchMessage, { kind: "ListOffsets" }>, "leaderEpoch">,
 ): { error: FetchError } | LogRange {
-  const error = findRequestError(replica, leaderEpoch, topicId)
+  const error = findRequestError(replica, leaderEpoch)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   return { logStart: replica.logStart, logEnd: logEnd(replica), ...producerSnapshot(behaviour, replica) }
 }
@@ -120,13 +120,9 @@ export function serveLogRange(
 export function serveEpochEnd(
   behaviour: BrokerBehaviour,
   replica: Replica | null,
-  {
-    leaderEpoch,
-    epoch,
-    topicId,
-  }: Pick<Extract<FetchMessage, { kind: "OffsetsForLeaderEpoch" }>, "leaderEpoch" | "epoch" | "topicId">,
+  { leaderEpoch, epoch }: Pick<Extract<FetchMessage, { kind: "OffsetsForLeaderEpoch" }>, "leaderEpoch" | "epoch">,
 ): { error: FetchError } | { end: EpochEndOffset | null } {
-  const error = findRequestError(replica, leaderEpoch, topicId)
+  const error = findRequestError(replica, leaderEpoch)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   return { end: epochEnd(behaviour, replica, epoch) }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { kraftBehaviour } from "../behaviour.ts"
 import type { MetadataImage } from "../state.ts"
-import { withChange } from "./elections.ts"
+import { withChange, withChanges } from "./elections.ts"
 
 const replicas = { replicas: [1, 2], adding: [], removing: [], isr: [1], elr: [], lastLeader: null }
 const registration = { epoch: 1, isFenced: false, isStopping: false }
@@ -23,3 +23,17 @@ test.each([
     expect(after.partitions["orders-0"]?.leader).toBe(leader)
   },
 )
+
+test("all changes of a request count the replicas that the topic's first partition had before it", () => {
+  const partition = { ...metadata.partitions["orders-0"], isr: [1, 2] }
+  const before = {
+    ...metadata,
+    topics: { orders: { topicId: 1, minInsyncReplicas: 2 } },
+    partitions: { "orders-0": { ...partition, removing: [2] }, "orders-1": partition },
+  }
+  const rules = { ...kraftBehaviour.parse({}), uncleanElection: "off" }
+  expect(withChanges(rules, before, () => ({ isr: [1] })).partitions).toMatchObject({
+    "orders-0": { replicas: [1] },
+    "orders-1": { isr: [1], elr: [2] },
+  })
+})

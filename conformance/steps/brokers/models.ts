@@ -115,6 +115,22 @@ export const clusters = {
       "controlledShutdowns lostTails lostDisks reassignments lateFencings offsetLookups uncleanElections",
     ),
   },
+  pair: {
+    kraft: { directoryAssignment: "reported" },
+    kafka: {
+      brokers: 2,
+      spareBrokers: 1,
+      clients: 2,
+      offsetReset: "earliest",
+      topics: { orders: topic(2, 2, { partitions: 2 }), payments: topic(1, 1) },
+    },
+    start: "returning",
+    budgets: {
+      ...plenty("controlledShutdowns lostTails reassignments recordDeletions offsetLookups uncleanElections"),
+      brokersAdded: 1,
+      diskFailures: 1,
+    },
+  },
 } as const satisfies Record<string, Cluster>
 
 export type ClusterName = keyof typeof clusters

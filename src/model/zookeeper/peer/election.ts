@@ -131,7 +131,8 @@ function processSettledVote(
     if (endsWithAnyLeader(ensemble, incoming)) return found
     received = { ...received, [from]: countedInRound(ensemble, incoming) }
     const leaders = trustsOtherRounds(ensemble) ? election.outOfElection : received
-    if (isKnownToLead(elector, election, leaders, incoming) && agree(ensemble, received, incoming)) return found
+    const isFound = agree(ensemble, received, incoming, isSameInRound)
+    if (isFound && isKnownToLead(elector, election, leaders, incoming)) return found
   }
   const outOfElection = { ...election.outOfElection, [from]: incoming }
   const isWithLeader = (id: number) => outOfElection[id] !== undefined && isSame(ensemble, outOfElection[id], incoming)
@@ -165,12 +166,13 @@ const agree = (
   ensemble: EnsembleSetup,
   votes: Readonly<Record<number, ReceivedVote>>,
   incoming: ReceivedVote,
+  isEqual = isSame,
 ): boolean =>
   isQuorum(
     ensemble,
     "electionQuorum",
     incoming.vote.leader,
-    (id) => votes[id] !== undefined && isSame(ensemble, votes[id], incoming),
+    (id) => votes[id] !== undefined && isEqual(ensemble, votes[id], incoming),
   )
 
 /**
@@ -181,6 +183,12 @@ function isSame(ensemble: EnsembleSetup, a: ReceivedVote, b: ReceivedVote): bool
   if (a.vote.leader !== b.vote.leader || a.vote.epoch !== b.vote.epoch) return false
   const isSettled = a.state !== "looking" && b.state !== "looking"
   return (isSettled && !comparesWholeVotes(ensemble)) || (a.vote.zxid === b.vote.zxid && a.round === b.round)
+}
+
+/** A round stores votes without their version, and `Vote.equals` then ignores the epoch of servers that follow or lead. */
+function isSameInRound(ensemble: EnsembleSetup, a: ReceivedVote, b: ReceivedVote): boolean {
+  const isSettled = a.state !== "looking" && b.state !== "looking"
+  return isSettled && !comparesWholeVotes(ensemble) ? a.vote.leader === b.vote.leader : isSame(ensemble, a, b)
 }
 
 /**

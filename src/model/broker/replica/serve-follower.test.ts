@@ -4,6 +4,7 @@ import { run } from "../../../../test/drivers/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import { kraftClusterConfig } from "../../kraft/index.ts"
 import { createKraft } from "../../kraft/kraft.ts"
+import type { Replica } from "../state.ts"
 import { findRequestError, serveEpochEnd, serveLogRange } from "./serve-follower.ts"
 
 const partition = "orders-0"
@@ -40,7 +41,7 @@ test("a replica on a failed disk rejects a request before it compares leader epo
 
 test("requests for offsets name a topic only, so a new topic of that name serves those about a deleted one", () => {
   const { behaviour } = createKraft(kraftClusterConfig.parse({})).kafka
-  const replica = ordersReplica(threeReplicas({}).initial, 1) ?? null
+  const replica = ordersReplica(threeReplicas({}).initial, 1) as Replica
   const request = { leaderEpoch: replica.leaderEpoch, epoch: replica.leaderEpoch, topicId: replica.topicId - 1 }
   expect(serveLogRange(behaviour, replica, request)).toMatchObject({ logStart: 0, logEnd: 0 })
   expect(serveEpochEnd(behaviour, replica, request)).toMatchObject({ end: { endOffset: 0 } })

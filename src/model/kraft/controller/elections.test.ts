@@ -25,13 +25,13 @@ test.each([
 )
 
 test("all changes of a request count the replicas that the topic's first partition had before it", () => {
-  const partition = { ...metadata.partitions["orders-0"], isr: [1, 2] }
+  const partition = { ...replicas, isr: [1, 2], leader: 1, leaderEpoch: 5, partitionEpoch: 7, isRecovering: false }
   const before = {
     ...metadata,
     topics: { orders: { topicId: 1, minInsyncReplicas: 2 } },
     partitions: { "orders-0": { ...partition, removing: [2] }, "orders-1": partition },
   }
-  const rules = { ...kraftBehaviour.parse({}), uncleanElection: "off" }
+  const rules = { ...kraftBehaviour.parse({}), uncleanElection: "off" } as const
   expect(withChanges(rules, before, () => ({ isr: [1] })).partitions).toMatchObject({
     "orders-0": { replicas: [1] },
     "orders-1": { isr: [1], elr: [2] },

@@ -42,7 +42,7 @@ export function crashActions(ensemble: EnsembleSetup): readonly Action<ZooKeeper
         const disk = { ...fromDraft(serverOf(draft, id)) }
         Object.assign(serverOf(draft, id), emptyDisk())
         recordLostDisk(draft, id, disk)
-        const forgotten = { newerSnapshot: null, withoutSnapshot: null, acceptedOnDisk: null }
+        const forgotten = { olderLog: [], newerSnapshot: null, withoutSnapshot: null, acceptedOnDisk: null }
         if (draft.peers[id] !== undefined) Object.assign(draft.peers[id], forgotten)
         levelOf(draft, id).start(draft, ensemble, id)
       },

@@ -10,10 +10,12 @@ export const stoppedServer = () =>
 /** An ensemble that has just been given more voters: no server has started yet, and the last `count` of `size` voters have empty disks. */
 export function withNewServers(state: ZooKeeperState, size: number, count: number): ZooKeeperState {
   if (count === 0) return state
-  const servers = Object.entries(state.servers).map(([id, server]) => {
-    const isNew = Number(id) > size - count && Number(id) <= size
-    return [id, { ...server, ...(isNew ? emptyDisk() : {}), ...stoppedServer() }] as const
-  })
-  const peers = Object.fromEntries(Object.keys(state.peers).map((id) => [id, freshPeer]))
-  return { ...state, servers: Object.fromEntries(servers), peers }
+  const isNew = (id: string): boolean => Number(id) > size - count && Number(id) <= size
+  const servers = Object.entries(state.servers).map(
+    ([id, server]) => [id, { ...server, ...(isNew(id) ? emptyDisk() : {}), ...stoppedServer() }] as const,
+  )
+  const peers = Object.entries(state.peers).map(
+    ([id, { olderLog }]) => [id, isNew(id) ? freshPeer : { ...freshPeer, olderLog }] as const,
+  )
+  return { ...state, servers: Object.fromEntries(servers), peers: Object.fromEntries(peers) }
 }

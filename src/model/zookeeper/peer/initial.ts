@@ -2,9 +2,9 @@ import { emptyChannels } from "../../network/channels.ts"
 import { allLinks } from "../../network/state.ts"
 import { upTo } from "../../up-to.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import { type Zxid, zxid } from "../data/zxid.ts"
+import { counterOf, type Zxid, zxid } from "../data/zxid.ts"
 import { firstLeader } from "../groups.ts"
-import { serverProcess } from "../state.ts"
+import { serverProcess, type ZkTxn } from "../state.ts"
 import type { Notification, QuorumPacket } from "./messages.ts"
 import type { LearnerHandler, Peer } from "./state.ts"
 
@@ -25,6 +25,7 @@ export const freshPeer: Peer = {
   pending: [],
   commitQueue: [],
   committedLog: [],
+  olderLog: [],
   newerSnapshot: null,
   withoutSnapshot: null,
   serialisation: null,
@@ -37,30 +38,38 @@ export const freshPeer: Peer = {
   owners: {},
 }
 
-const settledHandler = (lastZxid: Zxid): LearnerHandler => ({
+const settledHandler: LearnerHandler = {
   phase: "upToDate",
   acceptedEpoch: 0,
-  lastZxid,
+  lastZxid: 0,
   hasPromised: true,
   hasAcknowledged: true,
   snapshot: null,
-})
+}
 
-/** The peers of an ensemble at rest in epoch 1, all at the same transaction. */
-function settledPeers(voters: number, observers: number, leader: number, at: Zxid): Record<number, Peer> {
+/** The transactions that have built the initial tree. Every server has them, so only their zxids matter. */
+const listFirstTransactions = (last: Zxid): readonly ZkTxn[] =>
+  upTo(counterOf(last)).map((counter) => ({ zxid: zxid(1, counter), changes: {}, session: null }))
+
+/** The peers of an ensemble that has started with empty disks, has committed up to `at` in epoch 1, and has written snapshots. */
+function settledPeers(behaviour: ZooKeeperBehaviour, voters: number, at: Zxid): Record<number, Peer> {
+  const { observers, grain, commitLogCount } = behaviour
+  const leader = firstLeader(behaviour, voters)
+  const olderLog = grain === "server" ? listFirstTransactions(at) : []
+  const committedLog = olderLog.slice(-commitLogCount)
   const peers: Record<number, Peer> = {}
-  const vote = { leader, zxid: at, epoch: 1 }
+  const vote = { leader, zxid: 0, epoch: 1 }
   const election = { ...freshPeer.election, round: 1, vote }
   const learners: Peer["learners"] = Object.fromEntries(
     upTo(voters + observers)
       .filter((id) => id !== leader)
-      .map((id) => [id, settledHandler(at)]),
+      .map((id) => [id, settledHandler]),
   )
   for (const id of upTo(voters + observers)) {
-    const settled = { ...freshPeer, phase: "broadcast", election } as const
+    const settled = { ...freshPeer, phase: "broadcast", election, olderLog, committedLog } as const
     peers[id] =
       id === leader
-        ? { ...settled, state: "leading", learners, proposedEpoch: 1, lastProposed: at, lastCommitted: zxid(1, 0) }
+        ? { ...settled, state: "leading", learners, proposedEpoch: 1, lastProposed: at, lastCommitted: at }
         : { ...settled, state: id > voters ? "observing" : "following", leader, connection: "open" }
   }
   return peers
@@ -71,7 +80,7 @@ export const initialPeers = (behaviour: ZooKeeperBehaviour, voters: number, at: 
   behaviour.grain === "atomic"
     ? { peers: {}, quorumChannels: {}, electionChannels: {} }
     : {
-        peers: settledPeers(voters, behaviour.observers, firstLeader(behaviour, voters), at),
+        peers: settledPeers(behaviour, voters, at),
         ...peerChannels(voters + behaviour.observers),
       }
 

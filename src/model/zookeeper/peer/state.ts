@@ -46,6 +46,8 @@ export interface Synchronisation {
   readonly newLeader: readonly NewLeaderStep[] | null
   /** Proposals that were logged before the acknowledgement of NEWLEADER, and are acknowledged after it. */
   readonly toAcknowledge: readonly Zxid[]
+  /** With `zxidGaps: refused`: the last transaction that it has received (`lastQueued`). */
+  readonly lastReceived?: Zxid
 }
 
 /** A step before the acknowledgement of NEWLEADER. The server can crash between any two. */
@@ -53,7 +55,8 @@ export type NewLeaderStep = "snapshot" | "log" | "epoch" | "acknowledge"
 
 /** A leader's record of one learner (`LearnerHandler`). */
 export interface LearnerHandler {
-  readonly phase: "connected" | "informed" | "promised" | "serialising" | "synchronising" | "synchronised" | "upToDate"
+  /** `closed`: the learner has connected again, and the new connection has not delivered anything yet. */
+  readonly phase: "closed" | "connected" | "informed" | "promised" | "serialising" | "synchronising" | "synchronised" | "upToDate"
   /** The epoch that the learner had accepted when it connected. */
   readonly acceptedEpoch: number
   /** The last zxid in the learner's ACKEPOCH. */
@@ -124,7 +127,7 @@ export interface Serialisation {
 
 /**
  * The state of a server that only `grain: zab` and `grain: server` use: its election, its connections to other servers,
- * and its threads. A crash loses it, except for `newerSnapshot`, `withoutSnapshot` and `acceptedOnDisk`.
+ * and its threads. A crash loses it, except for `olderLog`, `newerSnapshot`, `withoutSnapshot` and `acceptedOnDisk`.
  */
 export interface Peer {
   readonly state: PeerState
@@ -149,6 +152,8 @@ export interface Peer {
   readonly commitQueue: readonly ZkTxn[]
   /** The last committed transactions, kept for learners that are slightly behind (`committedLog`). */
   readonly committedLog: readonly ZkTxn[]
+  /** With `grain: server`: the log on disk up to `snapshotZxid`. It lacks what the server has only got in a snapshot. */
+  readonly olderLog: readonly ZkTxn[]
   readonly newerSnapshot: NewerSnapshot | null
   /** With `learnerSnapshot: unsynced`: the older disk, which is left if the power fails. */
   readonly withoutSnapshot: OlderDisk | null
@@ -166,6 +171,8 @@ export interface Peer {
   readonly hung?: "pinging" | "deadlocked"
   /** With `failedTruncation: goesOn`: set from a failed truncation until one succeeds (`FileSnap.close`). */
   readonly skipsSnapshots?: true
+  /** Set from a SNAP that was interrupted until the next synchronisation (`QuorumPeer.syncMode`). */
+  readonly isAfterSnap?: true
   /** The write that the commit thread of an earlier role has yet to apply. */
   readonly stalledCommit?: ZkTxn
   /** The unfinished requests of each client, oldest first. */

@@ -2,6 +2,7 @@ import { invariant } from "../../../support/errors.ts"
 import { type EnsembleSetup, getVoters, serverIds } from "../ensemble.ts"
 import { hasQuorum, type QuorumKind } from "../quorums.ts"
 import type { ZkTxn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
+import type { Peer } from "./state.ts"
 
 /** Every server of an ensemble: the voters, then the observers. */
 export const peerIds = ({ servers, behaviour }: EnsembleSetup): readonly number[] =>
@@ -50,3 +51,6 @@ export function recordFault(draft: ZooKeeperDraft, kind: "refusals" | "illegal",
   const faults = draft.history.quorum[kind]
   if (!faults.some((one) => one.server === server && one.what === what)) faults.push({ server, what })
 }
+
+/** Whether a learner is between the steps of NEWLEADER. One thread takes them all, and meanwhile it neither reads nor leaves. */
+export const isPreparing = (peer: Peer | undefined): boolean => (peer?.synchronisation?.newLeader?.length ?? 0) > 0

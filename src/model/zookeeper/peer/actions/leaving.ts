@@ -6,7 +6,7 @@ import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeper
 import { hang, returnToLooking } from "../lifecycle.ts"
 import { isOutOfZxids } from "../next-proposal.ts"
 import { usesNotifications } from "../notifications.ts"
-import { isQuorum, peerIds, peerOf } from "../peers.ts"
+import { isPreparing, isQuorum, peerIds, peerOf } from "../peers.ts"
 import type { Election } from "../state.ts"
 import { isElectionStalled } from "./election.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
@@ -21,9 +21,11 @@ export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeep
       "zookeeper.looking-log-thread",
       "zookeeper.looking-commit-thread",
       "zookeeper.incomplete-snapshot",
+      "zookeeper.incomplete-truncation",
     ],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => hasLostLeader(state, ensemble, server) || waitsInVain(state, ensemble, server),
+    guard: (state, { server }) =>
+      !isPreparing(state.peers[server]) && (hasLostLeader(state, ensemble, server) || waitsInVain(state, ensemble, server)),
     effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { server: number }>("LearnerTimesOut", {
@@ -31,7 +33,7 @@ export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeep
     spends: "timeouts",
     cites: ["zookeeper.follower-loses-leader"],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => state.peers[server]?.leader != null && !hasLostLeader(state, ensemble, server),
+    guard: (state, { server }) => state.peers[server]?.leader != null && !isPreparing(state.peers[server]) && !hasLostLeader(state, ensemble, server),
     effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { leader: number }>("LeaderStepsDown", {

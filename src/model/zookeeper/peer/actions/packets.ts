@@ -4,7 +4,7 @@ import type { EnsembleSetup } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { isLinked } from "../connections.ts"
 import type { FromLeader, FromLearner, QuorumPacket } from "../messages.ts"
-import { isLeading, peerOf } from "../peers.ts"
+import { isLeading, isPreparing, peerOf } from "../peers.ts"
 import type { LearnerHandler, Peer } from "../state.ts"
 import { eachPeer, type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
@@ -72,10 +72,10 @@ export const learnerHandles = <K extends FromLeader["kind"]>(
     },
   })
 
-/** The next packet from a learner's leader, if their connection carries it. */
+/** The next packet from a learner's leader, if their connection carries it and the learner reads. */
 export function nextFromLeader(state: ZooKeeperView, learner: number): QuorumPacket | undefined {
   const leader = state.peers[learner]?.leader ?? null
-  if (leader === null || !isLinked(state, learner, leader)) return undefined
+  if (leader === null || !isLinked(state, learner, leader) || isPreparing(state.peers[learner])) return undefined
   return peekMessage(state.quorumChannels, state.links, serverProcess(leader), serverProcess(learner))
 }
 

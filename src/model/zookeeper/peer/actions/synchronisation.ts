@@ -6,7 +6,7 @@ import { isLinked } from "../connections.ts"
 import { sendSnapshot, synchroniseLearner } from "../leader-synchronisation.ts"
 import { beginSynchronising, takeHistory } from "../learner-synchronisation.ts"
 import { newLeaderSteps, startServing, takeNewLeaderStep } from "../new-leader.ts"
-import { isLeading, peerOf } from "../peers.ts"
+import { isLeading, isPreparing, peerOf } from "../peers.ts"
 import { learnerHandles } from "./packets.ts"
 import { eachPeer, type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
@@ -18,6 +18,7 @@ export const synchronisationActions = (ensemble: EnsembleSetup): readonly Action
       "zookeeper.synchronisation",
       "zookeeper.synchronisation-plan",
       "zookeeper.log-gap",
+      "zookeeper.log-before-snapshot",
       "zookeeper.log-size-limit",
       "zookeeper.divergence",
       "zookeeper.truncation-point",
@@ -51,6 +52,7 @@ export const synchronisationActions = (ensemble: EnsembleSetup): readonly Action
       "zookeeper.synchronising",
       "zookeeper.difference-zxid",
       "zookeeper.failed-truncation",
+      "zookeeper.truncated-log",
     ],
     when: () => true,
     effect: (draft, { server }, packet) => beginSynchronising(draft, ensemble, server, packet),
@@ -88,7 +90,7 @@ export const synchronisationActions = (ensemble: EnsembleSetup): readonly Action
       "zookeeper.synchronised-transactions",
     ],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => (state.peers[server]?.synchronisation?.newLeader?.length ?? 0) > 0,
+    guard: (state, { server }) => isPreparing(state.peers[server]),
     effect: (draft, { server }) => takeNewLeaderStep(draft, ensemble, server),
   }),
   learnerHandles(ensemble, "HandleUpToDate", {

@@ -17,17 +17,23 @@ import {
 import { establish } from "./leader-synchronisation.ts"
 import { returnToLooking } from "./lifecycle.ts"
 import { handlerOf, isQuorum, peerOf } from "./peers.ts"
-import type { LearnerHandler } from "./state.ts"
+import type { LearnerHandler, Peer } from "./state.ts"
 
-/** The leader's record of a learner that has just connected. */
-const newHandler = (acceptedEpoch: number): LearnerHandler => ({
-  phase: "connected",
-  acceptedEpoch,
-  lastZxid: 0,
-  hasPromised: false,
-  hasAcknowledged: false,
-  snapshot: null,
-})
+/**
+ * The leader's record of a learner that has just connected. Until it serves, a leader counts what a learner has sent over earlier
+ * connections too (`connectingFollowers`, `electingFollowers`, `newLeaderProposal`).
+ */
+function newHandler({ learners, phase }: Peer, learner: number, acceptedEpoch: number): LearnerHandler {
+  const earlier = phase === "broadcast" ? undefined : learners[learner]
+  return {
+    phase: "connected",
+    acceptedEpoch: Math.max(acceptedEpoch, earlier?.acceptedEpoch ?? 0),
+    lastZxid: 0,
+    hasPromised: earlier?.hasPromised ?? false,
+    hasAcknowledged: earlier?.hasAcknowledged ?? false,
+    snapshot: null,
+  }
+}
 
 /** A learner connects to its leader and sends the epoch that it has accepted. */
 export function connectToLeader(draft: ZooKeeperDraft, id: number): void {
@@ -35,7 +41,9 @@ export function connectToLeader(draft: ZooKeeperDraft, id: number): void {
   if (peer.leader === null) return
   drop(draft.quorumChannels, serverProcess(id), serverProcess(peer.leader))
   drop(draft.quorumChannels, serverProcess(peer.leader), serverProcess(id))
-  delete peerOf(draft, peer.leader).learners[id]
+  const leader = peerOf(draft, peer.leader)
+  if (leader.phase === "broadcast" || leader.learners[id] === undefined) delete leader.learners[id]
+  else leader.learners[id] = castDraft({ ...newHandler(leader, id, 0), phase: "closed" })
   peer.connection = "open"
   const kind = peer.state === "observing" ? "OBSERVERINFO" : "FOLLOWERINFO"
   sendToLeader(draft, id, { kind, acceptedEpoch: serverOf(draft, id).acceptedEpoch })
@@ -54,7 +62,7 @@ export function handleFollowerInfo(
     returnToLooking(draft, ensemble, leader)
     return
   }
-  peer.learners[learner] = castDraft(newHandler(epoch))
+  peer.learners[learner] = castDraft(newHandler(peer, learner, epoch))
   if (peer.proposedEpoch === null) {
     const isConnected = (id: number) => id === leader || peer.learners[id] !== undefined
     if (!isQuorum(ensemble, "electionQuorum", leader, isConnected)) return
@@ -166,7 +174,7 @@ export function agreeOnEpoch(
   for (const id of others) {
     const { acceptedEpoch, lastProcessed } = serverOf(draft, id)
     peer.learners[id] = castDraft({
-      ...newHandler(acceptedEpoch),
+      ...newHandler(peer, id, acceptedEpoch),
       phase: "promised",
       lastZxid: lastProcessed,
       hasPromised: true,

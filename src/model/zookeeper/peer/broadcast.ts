@@ -11,6 +11,7 @@ import { isForwarding, sendToLeader, sendToLearner, takeFinishedSyncs } from "./
 import { addToCommittedLog, appendToLog } from "./database.ts"
 import { isQuorum, isVoter, peerOf, withoutRequestResult } from "./peers.ts"
 import { isClientWaiting, recordResult } from "./pending-requests.ts"
+import { fitToTree } from "./replay-log.ts"
 
 /** A leader proposes a transaction: it sends it to its followers and writes it to its own log. */
 export function propose(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number, txn: ZkTxn): void {
@@ -113,7 +114,7 @@ export function applyIfNew(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour,
   if (txn.zxid <= serverOf(draft, id).lastProcessed) return
   const requester =
     txn.answers?.server === id && isClientWaiting(draft, id, txn.answers.client) ? txn.answers.client : null
-  applyToServer(draft, behaviour, id, txn, requester)
+  applyToServer(draft, behaviour, id, fitToTree(fromDraft(serverOf(draft, id).tree), txn), requester)
 }
 
 /** A transaction as a learner receives it: only the server that forwarded the request also receives its result. */

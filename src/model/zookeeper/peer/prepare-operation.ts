@@ -10,7 +10,7 @@ import { propose } from "./broadcast.ts"
 import { newestTree, nextZxid, rememberedTree } from "./next-proposal.ts"
 import { peerOf } from "./peers.ts"
 
-/** A leader checks an operation against its newest tree, and proposes a transaction if anything changes. */
+/** A leader checks an operation against its newest tree, and proposes a transaction. If it fails, that one changes nothing. */
 export function proposeOperation(
   draft: ZooKeeperDraft,
   ensemble: EnsembleSetup,
@@ -18,7 +18,7 @@ export function proposeOperation(
   operation: ZkOperation,
 ): void {
   const { txn } = prepareOperation(draft, ensemble, leader, rememberedTree(draft, leader), null, operation)
-  if (txn !== null) propose(draft, ensemble, leader, txn)
+  propose(draft, ensemble, leader, txn ?? { zxid: nextZxid(draft, ensemble, leader), changes: {}, session: null })
 }
 
 /** The transaction and the result of an operation, with what the leader records about it. */

@@ -16,8 +16,30 @@ export interface LogReplayResult {
  */
 export const replayLog = (snapshot: DataTree, log: readonly ZkTxn[], replay: Replay): LogReplayResult =>
   replay === "idempotent"
-    ? { tree: log.reduce(applyTxn, snapshot), orphan: null }
+    ? { tree: log.reduce((tree, txn) => applyTxn(tree, fitToTree(tree, txn)), snapshot), orphan: null }
     : replayWithChecks(snapshot, log, replay)
+
+/**
+ * What a transaction changes in a tree that may differ from the one for which it was prepared (`DataTree.processTxn`). A create
+ * fails if the node exists or its parent does not, and a change fails if the node is missing. So a diverged tree stays diverged.
+ */
+export function fitToTree({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
+  function fit(path: ZnodePath, wanted: Znode | null): Znode | null {
+    const found = nodes[path]
+    if (wanted === null) return null
+    if (wanted.czxid === txn.zxid) {
+      const hasParent = parentOf(path) in nodes || txn.changes[parentOf(path)]?.czxid === txn.zxid
+      return found ?? (hasParent ? wanted : null)
+    }
+    if (found === undefined) return null
+    if (found.czxid === wanted.czxid && found.creates <= wanted.creates) return wanted
+    const { data, version, mzxid } = wanted.mzxid === txn.zxid ? wanted : found
+    return { ...found, data, version, mzxid, pzxid: wanted.pzxid, creates: Math.max(found.creates, wanted.creates) }
+  }
+  const changes = Object.entries(txn.changes)
+  if (changes.every(([path, wanted]) => fit(path, wanted) === wanted)) return txn
+  return { ...txn, changes: Object.fromEntries(changes.map(([path, wanted]) => [path, fit(path, wanted)])) }
+}
 
 /** Earlier versions checked every change again when they replayed it, so the tree could come out differently. */
 function replayWithChecks(snapshot: DataTree, log: readonly ZkTxn[], replay: Replay): LogReplayResult {

@@ -15,6 +15,8 @@ const server = (budgets: MutantConfig, behaviour: MutantConfig = {}, more: Mutan
     earlierAcknowledgements: "forgotten",
     bootEpoch: "fromLog",
     snapshotAfterTruncation: "passedOver",
+    truncatedLog: "exact",
+    logBeforeSync: "dropped",
     ...behaviour,
   },
   budgets: { serverCrashes: 0, writes: 0, ...budgets },

@@ -37,7 +37,7 @@ export const clusterSystem: System = system({
   replaceableRules: replaceableClusterRules,
   exemptions: { ...recordExemptions, serverDiskLosses: exemptAfterFork(["high-watermark-never-falls"]) },
   assumes: javaClients,
-  revision: (config) => (config?.zookeeper.grain === "server" ? 15 : 14),
+  revision: (config) => ((config?.zookeeper.grain ?? "atomic") === "atomic" ? 14 : 16),
   notes: listTimingNotes,
   watched: withAcks1,
   watchedNotices: acks1Notices,

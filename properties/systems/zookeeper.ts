@@ -24,7 +24,7 @@ export const zooKeeperSystem: System = system({
   replaceableRules: replaceableZooKeeperRules,
   exemptions: ensembleExemptions,
   revision: (config) =>
-    (config?.zookeeper.grain === "server" ? 5 : config?.zookeeper.grain === "zab" ? 1 : 0) +
+    (config?.zookeeper.grain === "server" ? 8 : config?.zookeeper.grain === "zab" ? 4 : 0) +
     (hasQuorumFaults(config) ? 2 : 0),
   storedTraces: ensembleFitting,
   sweep: () => ({ work: { transactions: 1, writes: 1 } }),

@@ -299,6 +299,10 @@
     zookeeper.earlierEpoch: { was: refused, now: refused }
     zookeeper.logOnDisk: { was: sent, now: sent }
     zookeeper.laterAcceptedEpoch: { was: ignored, now: ignored }
+    zookeeper.truncatedLog: { was: throughNext, now: throughNext }
+    zookeeper.logBeforeSync: { was: kept, now: kept }
+    zookeeper.incompleteTruncation: { was: kept, now: kept }
+    zookeeper.zxidGaps: { was: accepted, now: refused }
   frozen:
     zookeeper.grain: atomic
     zookeeper.observers: 0

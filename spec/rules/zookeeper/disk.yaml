@@ -57,9 +57,43 @@
   unnoticed:
     passedOver: This is the safer rule, and no release has it.
   status: modelled
+
+- id: zookeeper.truncated-log
+  says: >-
+    At TRUNC, a learner cuts its log after the first transaction at or above the zxid.
+  details: >-
+    If the learner has that zxid only in a snapshot, the next transaction stays in its log. The learner loads it, and
+    serves it. If the log has no transaction at or above the zxid, the process ends. Under `exact` the learner removes
+    every transaction above the zxid, and goes on.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnLog.java
+    lines: [481, 502]
+  choice: zookeeper.truncatedLog
+  unnoticed:
+    exact: This is the safer rule, and no release has it.
+  status: modelled
+
+- id: zookeeper.log-before-snapshot
+  says: >-
+    A snapshot leaves the log before it on disk, and a leader sends transactions from that log too.
+  details: >-
+    After SNAP or TRUNC, a learner writes its leader's history to a snapshot only. Its log then lacks those
+    transactions, and can still have some that were never committed. When it leads, it takes that log for its history.
+    Under `dropped` a learner deletes its old log once it has written such a snapshot.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
+    lines: [387, 427]
+  also: [ZOOKEEPER-2846]
+  choice: zookeeper.logBeforeSync
+  unnoticed:
+    dropped: This is the safer rule, and no release has it.
+  status: modelled
   coarse: >-
-    The model forgets the log before a snapshot, and assumes that it can be truncated. A real server exits instead if its
-    log has no transaction at or after the truncation point, as after SNAP on an empty disk (`FileTxnLog.truncate`).
+    Nothing purges old files, as with the default `autopurge.purgeInterval=0`.
   hides: none found
 
 - id: zookeeper.multi-progress

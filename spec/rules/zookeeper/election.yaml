@@ -162,7 +162,8 @@
     A server joins an existing leader if a quorum follows that leader and the leader itself says that it leads.
   details: >-
     The server counts the notifications of servers that follow or lead in two ways. Those of its own round count
-    together with the votes of that round. All of them, of any round, also count among themselves. If a quorum has
+    together with the votes of that round, whichever epoch they name. All of them, of any round, also count among
+    themselves. If a quorum has
     found the same leader in one of these sets, and the leader's own notification is in the same set, the server
     joins the leader in its round. Under `ever` the leader's notification could be from any round.
   source:

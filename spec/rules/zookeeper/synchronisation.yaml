@@ -147,8 +147,8 @@
   choice: zookeeper.logOnDisk
   status: modelled
   coarse: >-
-    The model has no sizes, so the choice holds for a whole run. With `sent`, the log counts as beginning at the last
-    transaction of the snapshot. ZooKeeper sends the tree if its log begins after the learner's last transaction.
+    The model has no sizes, so the choice holds for a whole run. With `tooLarge`, a leader does not read its newest file
+    either.
   hides: none found
 
 - id: zookeeper.log-gap
@@ -328,7 +328,8 @@
     A server that looks for a leader again first applies its whole log, so that it votes with everything that it
     has.
   details: >-
-    It keeps its tree in memory. Under `asItWas` it left the tree as it was, and voted with less than its log had.
+    It keeps its tree in memory. A server that had not begun to serve applies nothing.
+    Under `asItWas` it left the tree as it was, and voted with less than its log had.
   source:
     repo: apache/zookeeper
     commit: 53a78e36f99602162643303ab330377fc383b41f
@@ -367,7 +368,7 @@
     snapshot.
   details: >-
     The next leader must not build on a tree that is on no disk. Under `kept` the learner continued with that tree
-    as if it were its own.
+    as if it were its own. Until it synchronises again, a learner loads its disk whenever it loses a leader.
   source:
     repo: apache/zookeeper
     commit: 53a78e36f99602162643303ab330377fc383b41f
@@ -379,6 +380,48 @@
   history:
     - { is: kept, until: 3.7.0, see: ZOOKEEPER-3642 }
   status: modelled
+
+- id: zookeeper.incomplete-truncation
+  says: >-
+    A learner that loses its leader after TRUNC keeps the transactions that it has applied but not yet written.
+  details: >-
+    After TRUNC it applies commits in memory only, and writes a snapshot at NEWLEADER. If the connection breaks before
+    that, it names the last of them as its own, and no leader sends them again. So its log gets a gap. Under `cleared`
+    it loads its disk again, as it does after SNAP.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Learner.java
+    lines: [910, 926]
+  also: [ZOOKEEPER-5094]
+  choice: zookeeper.incompleteTruncation
+  unnoticed:
+    cleared: This is the safer rule, and no release has it.
+  status: modelled
+
+- id: zookeeper.zxid-gaps
+  says: >-
+    A server refuses a transaction that does not follow the previous one of its epoch.
+  details: >-
+    A learner checks the proposals of its synchronisation, and every server checks what it adds to its committed log. At a
+    gap it leaves its leader, and it does not start from a log with a gap after its snapshot. A gap before the first
+    transaction or at the end of an epoch passes. Under `accepted` no server checked.
+  source:
+    repo: apache/zookeeper
+    commit: 53a78e36f99602162643303ab330377fc383b41f
+    path: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
+    lines: [322, 355]
+  also: [ZOOKEEPER-4925]
+  choice: zookeeper.zxidGaps
+  history:
+    - { is: accepted, until: 3.9.4, see: ZOOKEEPER-4925 }
+  unnoticed:
+    accepted: It matters only once another bug has left a gap.
+  status: modelled
+  coarse: >-
+    A running server that has to load a log with a gap tries that forever. In the model its process ends. A server whose
+    commit thread meets a gap leaves at once, and not after its next packet.
+  hides: none found
 
 - id: zookeeper.fuzzy-transfer
   says: >-
@@ -422,10 +465,10 @@
 
 - id: zookeeper.new-leader-steps
   says: >-
-    Before a learner acknowledges NEWLEADER, it can crash or lose its leader between any two of its steps.
+    Before a learner acknowledges NEWLEADER, it can crash between any two of its steps.
   details: >-
-    The steps are to write a snapshot, the log and the epoch. The log thread continues between them. Under `atOnce`
-    they are one step.
+    The steps are to write a snapshot, the log and the epoch. One thread takes them all, so the learner reads no packet
+    and does not leave meanwhile. Other threads and servers continue. Under `atOnce` they are one step.
   source:
     repo: apache/zookeeper
     commit: 53a78e36f99602162643303ab330377fc383b41f

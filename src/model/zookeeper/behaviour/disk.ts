@@ -46,6 +46,14 @@ export const diskBehaviour = {
     { loaded: "current", passedOver: "unreleased" },
     "Which snapshot a server loads after it has truncated its log. `passedOver`: one from before the truncation point, or its leader's if it has none. `loaded`: the newest one, which may contain the truncated transactions; ZooKeeper's code does this.",
   ),
+  truncatedLog: choice(
+    { throughNext: "current", exact: "unreleased" },
+    "Where a learner cuts its log at TRUNC. `throughNext`: after the first transaction at or above the zxid, so one too many stays if the log lacks that zxid, and the process ends if there is none. `exact`: before the first transaction above the zxid. No release does `exact`. Only with `grain: server`.",
+  ),
+  logBeforeSync: choice(
+    { kept: "current", dropped: "unreleased" },
+    "What happens to a learner's old log when it writes the snapshot that ends SNAP or TRUNC. `kept`: it stays, without the transactions that only the snapshot has, and the server can send a DIFF from it as a leader (ZOOKEEPER-2846). `dropped`: it is deleted. No release does `dropped`. Only with `grain: server`.",
+  ),
   multiProgress: choice(
     { whole: "current", firstChange: "older" },
     "When a server counts a multi as applied. `whole`: after its last change. `firstChange`: after its first change, so a snapshot taken in between claims to contain all of them.",

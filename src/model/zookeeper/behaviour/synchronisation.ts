@@ -58,6 +58,14 @@ export const synchronisationBehaviour = {
     { cleared: "current", kept: "older" },
     "What a learner does if it loses its leader while the leader's snapshot is in memory and not yet on disk. `cleared`: it discards the snapshot. `kept`: it keeps it as its own state.",
   ),
+  incompleteTruncation: choice(
+    { kept: "current", cleared: "unreleased" },
+    "What a learner does if it loses its leader after TRUNC, while it has applied commits that are not on its disk. `kept`: it keeps them in memory, so its log gets a gap (ZOOKEEPER-5094). `cleared`: it loads its disk again. No release does `cleared`. Only with `grain: server`.",
+  ),
+  zxidGaps: choice(
+    { refused: "current", accepted: "older" },
+    "What a server does if a transaction does not follow the previous one of its epoch. `refused`: it leaves its leader, or does not load such a log. `accepted`: it goes on. Only with `grain: server`.",
+  ),
   divergence: choice(
     { truncated: "current", kept: "older" },
     "What a leader sends a follower whose last transaction lies within the leader's committed log but is not part of it. `truncated`: first TRUNC, which removes that transaction. `kept`: only the transactions after it.",

@@ -41,8 +41,10 @@ const formatUnknownZxid = (part: unknown): string => formatZxid(part as Zxid)
 const byProperty: Readonly<Record<string, Sentence>> = {
   "applied-transactions-are-logged": ({ server, zxid }) =>
     `${server} serves data that includes transaction ${zxid}, which is not on its disk`,
-  "followers-have-their-leaders-history": ({ server, zxid }) =>
-    `${server} keeps transaction ${zxid} in its log, although its leader's history lacks it`,
+  "followers-have-their-leaders-history": ({ server, zxid, where }) =>
+    where.what === undefined
+      ? `${server} keeps transaction ${zxid} in its log, although its leader's history lacks it`
+      : `${server} has synchronised without the committed transaction ${zxid}, although its leader has it`,
   "followers-serve-what-is-decided": ({ server, zxid }) =>
     `${server} serves before it has applied transaction ${zxid}, which an earlier epoch has committed`,
   "remembered-transactions-have-no-gaps": ({ server, zxid }) =>

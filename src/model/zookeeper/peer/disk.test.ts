@@ -73,7 +73,7 @@ describe("a server without its snapshots", () => {
 
 test("a learner whose leader's snapshot was never written starts from its older one", () => {
   const budgets = { serverCrashes: 1, serverSnapshotLosses: 1, transactions: 3, timeouts: 1 }
-  const far = { observers: 1, commitLogCount: 1, snapCount: 1, snapshotTransfer: "atOnce" } as const
+  const far = { observers: 1, commitLogCount: 1, logOnDisk: "tooLarge", snapshotTransfer: "atOnce" } as const
   const restarted = (learnerSnapshot: "synced" | "unsynced") => {
     const pair = model({ ...far, learnerSnapshot }, budgets)
     const observer = { server: 2 }

@@ -1,4 +1,5 @@
 import { castDraft } from "immer"
+import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft, listChildren } from "../data/tree.ts"
 import { serverOf } from "../servers.ts"
 import type { DataTree, Znode, ZnodePath, ZooKeeperDraft } from "../state.ts"
@@ -24,10 +25,10 @@ export function beginSnapshot(draft: ZooKeeperDraft, id: number, paths: readonly
 
 /**
  * Writes the other nodes as they are by now. Of the children listed earlier, those that still exist are written, with
- * everything below them (`DataTree.serializeNode`). The log is dropped up to the zxid that the snapshot claims. A
+ * everything below them (`DataTree.serializeNode`). A
  * server starts from the snapshot with the largest zxid, so this one does not replace a later one.
  */
-export function finishSnapshot(draft: ZooKeeperDraft, id: number): void {
+export function finishSnapshot(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
   const { serialisation } = peerOf(draft, id)
   if (serialisation === null) return
   const { zxid, nodes: written, listed, sessions } = fromDraft(serialisation)
@@ -36,7 +37,7 @@ export function finishSnapshot(draft: ZooKeeperDraft, id: number): void {
   for (const [path, znode] of Object.entries(tree.nodes))
     if (written[path] === undefined && listed.some((top) => isWithin(path, top))) nodes[path] = znode
   if (zxid >= serverOf(draft, id).snapshotZxid)
-    writeSnapshot(draft, id, { nodes, sessions: sessions ?? tree.sessions }, zxid)
+    writeSnapshot(draft, behaviour, id, { nodes, sessions: sessions ?? tree.sessions }, zxid)
   peerOf(draft, id).serialisation = null
 }
 

@@ -5,6 +5,7 @@ import type { EnsembleSetup } from "../ensemble.ts"
 import { lastLogged, serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { sendToLearner } from "./connections.ts"
+import { readLog } from "./database.ts"
 import { refreshVote } from "./notifications.ts"
 import { handlerOf, isQuorum, isVoter, peerOf, recordFault, withoutRequestResult } from "./peers.ts"
 import {
@@ -68,14 +69,14 @@ export function sendSnapshot(draft: ZooKeeperDraft, ensemble: EnsembleSetup, lea
 
 /** The history that a leader synchronises learners to: the transactions that it has applied. */
 function historyOf(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): LeaderHistory {
-  const { tree, snapshot, snapshotZxid, log, lastProcessed } = serverOf(draft, leader)
+  const { tree, snapshot, snapshotZxid, lastProcessed } = serverOf(draft, leader)
   const { committedLog, commitQueue } = peerOf(draft, leader)
   const toApply = includesUnapplied(ensemble) ? itemsFromDraft(commitQueue).map(withoutRequestResult) : []
   return {
     tree,
     snapshot,
     snapshotZxid,
-    log,
+    log: readLog(draft, leader),
     lastProcessed,
     committed: toApply.at(-1)?.zxid ?? lastProcessed,
     committedLog: [...itemsFromDraft(committedLog), ...toApply],

@@ -7,10 +7,11 @@ import { applyToServer } from "../serving/apply-transaction.ts"
 import type { DataTree, ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { applyIfNew } from "./broadcast.ts"
 import { addToCommittedLog, loadDatabase, truncateLog } from "./database.ts"
-import { returnToLooking } from "./lifecycle.ts"
+import { crash, reloadDatabase, returnToLooking } from "./lifecycle.ts"
 import { peerOf, recordFault } from "./peers.ts"
 import type { Synchronisation } from "./state.ts"
 import { claimsDifferenceAtOnce, forgetsSynchronised } from "./synchronisation.variants.ts"
+import { isRefusedAfter, isRefusedByCommittedLog, refusesGaps } from "./zxid-gaps.ts"
 
 /** A learner begins to synchronise: it keeps its log, truncates it, or loads the leader's snapshot into memory. */
 export function beginSynchronising(
@@ -20,7 +21,12 @@ export function beginSynchronising(
   packet: { readonly kind: "DIFF" | "TRUNC" | "SNAP"; readonly zxid: Zxid; readonly tree?: DataTree },
 ): void {
   const server = serverOf(draft, id)
-  if (packet.kind === "TRUNC") truncateLog(draft, behaviour, id, packet.zxid)
+  if (peerOf(draft, id).isAfterSnap) delete peerOf(draft, id).isAfterSnap
+  if (packet.kind === "TRUNC") {
+    if (!truncateLog(draft, behaviour, id, packet.zxid)) return crash(draft, id)
+    if (!reloadDatabase(draft, behaviour, id)) return
+    server.lastProcessed = packet.zxid
+  }
   if (packet.kind === "SNAP" && packet.tree !== undefined) {
     server.tree = castDraft(packet.tree)
     server.lastProcessed = packet.zxid
@@ -54,6 +60,21 @@ function setSynchronising(draft: ZooKeeperDraft, id: number, mode: Synchronisati
 const writesToLog = ({ mode, newLeader }: Synchronisation): boolean =>
   mode === "DIFF" || mode === "HISTORY" || newLeader !== null
 
+/** A learner receives a transaction while it synchronises, and returns whether it stays (`Learner.enforceContinuousProposal`). */
+function checkContinuity(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, next: Zxid): boolean {
+  const synchronisation = peerOf(draft, id).synchronisation
+  if (synchronisation === null || !refusesGaps(ensemble.behaviour)) return true
+  const isRefused = isRefusedAfter(ensemble.behaviour, synchronisation.lastReceived, next)
+  if (isRefused) returnToLooking(draft, ensemble, id)
+  else synchronisation.lastReceived = next
+  return !isRefused
+}
+
+/** A follower receives PROPOSAL while it synchronises. */
+export function proposeWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
+  if (checkContinuity(draft, ensemble, id, txn.zxid)) peerOf(draft, id).synchronisation?.notLogged.push(castDraft(txn))
+}
+
 /** A follower receives COMMIT while it synchronises. */
 export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, of: Zxid): void {
   const synchronisation = peerOf(draft, id).synchronisation
@@ -76,22 +97,25 @@ export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemb
 /** An observer receives INFORM while it synchronises. */
 export function informWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
   const synchronisation = peerOf(draft, id).synchronisation
-  if (synchronisation === null) return
+  if (synchronisation === null || !checkContinuity(draft, ensemble, id, txn.zxid)) return
   if (writesToLog(synchronisation)) {
     synchronisation.notLogged.push(castDraft(txn))
     synchronisation.committed.push(txn.zxid)
   } else applySynchronised(draft, ensemble, id, txn, "inMemory")
 }
 
-/** Applies a transaction while a learner synchronises. It keeps the transaction in its committed log. */
+/** Applies a transaction while a learner synchronises. It keeps the transaction in its committed log, or leaves at a gap. */
 export function applySynchronised(
   draft: ZooKeeperDraft,
-  { behaviour }: EnsembleSetup,
+  ensemble: EnsembleSetup,
   id: number,
   txn: ZkTxn,
   kept: "inMemory" | "logged",
 ): void {
+  const { behaviour } = ensemble
   if (claimsDifferenceAtOnce(behaviour)) applyToServer(draft, behaviour, id, txn)
   else applyIfNew(draft, behaviour, id, txn)
-  if (!forgetsSynchronised(behaviour, kept)) addToCommittedLog(draft, behaviour, id, txn)
+  if (forgetsSynchronised(behaviour, kept)) return
+  if (isRefusedByCommittedLog(behaviour, peerOf(draft, id).committedLog, txn.zxid)) returnToLooking(draft, ensemble, id)
+  else addToCommittedLog(draft, behaviour, id, txn)
 }

@@ -8,10 +8,11 @@ import { closeClientConnection } from "../serving/close-connection.ts"
 import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { applyNext } from "./broadcast.ts"
 import { loseConnection } from "./connections.ts"
-import { appendToLog, fastForward, loadDatabase } from "./database.ts"
+import { appendToLog, fastForward, loadDatabase, readDisk } from "./database.ts"
 import { freshPeer } from "./initial.ts"
 import {
   adoptsLaterEpoch,
+  clearsIncompleteTruncation,
   closeSnapshotFiles,
   dropsUnloggedMemory,
   guessEpochs,
@@ -23,22 +24,27 @@ import {
   stopsLogThreadLate,
   survivesFailedTruncation,
 } from "./lifecycle.variants.ts"
+import { logsOtherTransactions } from "./new-leader.variants.ts"
 import { beginElection } from "./notifications.ts"
 import { peerOf, recordFault } from "./peers.ts"
 import { replayLog } from "./replay-log.ts"
 import type { Peer } from "./state.ts"
 import { renewVoteConnections } from "./vote-connections.ts"
+import { hasRefusedGap } from "./zxid-gaps.ts"
 
 /**
  * A server stops following or leading and looks for a leader. Its process keeps running. It writes what is queued for its
- * log, and applies the whole log to its database. It discards a leader's snapshot that is not yet on disk.
+ * log. If it has served, it applies the whole log to its database. It discards a leader's snapshot that is not yet on disk.
  */
 export function returnToLooking(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { behaviour } = ensemble
   const peer = peerOf(draft, id)
-  const isIncomplete = hasIncompleteSnapshot(draft, id)
+  const isAfterSnap = (isIncomplete(draft, id, "SNAP") && !keepsIncompleteSnapshot(behaviour)) || peer.isAfterSnap
+  const isCleared =
+    (isAfterSnap && peer.leader !== null) || (isIncomplete(draft, id, "TRUNC") && clearsIncompleteTruncation(behaviour))
+  const hasStarted = peer.phase === "broadcast" || logsOtherTransactions(behaviour)
   while (peerOf(draft, id).partsApplied > 0) applyNext(draft, behaviour, id)
-  const { logQueue, committedLog, newerSnapshot, withoutSnapshot, acceptedOnDisk, skipsSnapshots, stalledCommit } = peer
+  const { logQueue, committedLog, skipsSnapshots, stalledCommit } = peer
   const { round, vote } = peer.election
   const unwritten = itemsFromDraft(logQueue)
   closeConnections(draft, id)
@@ -46,19 +52,39 @@ export function returnToLooking(draft: ZooKeeperDraft, ensemble: EnsembleSetup, 
     ...freshPeer,
     election: { ...freshPeer.election, round },
     committedLog: itemsFromDraft(committedLog),
-    newerSnapshot: fromDraft(newerSnapshot),
-    withoutSnapshot: fromDraft(withoutSnapshot),
-    acceptedOnDisk,
+    ...diskOf(peer),
     logQueue: leavesLogThreadRunning(behaviour) ? unwritten : [],
     ...(skipsSnapshots && { skipsSnapshots }),
+    ...(isAfterSnap && { isAfterSnap }),
     ...(stalledCommit && { stalledCommit: fromDraft(stalledCommit) }),
   })
   if (!leavesLogThreadRunning(behaviour) && !stopsLogThreadLate(behaviour)) writeAll(draft, behaviour, id, unwritten)
-  if (dropsUnloggedMemory(draft, behaviour, id) || (isIncomplete && !keepsIncompleteSnapshot(behaviour)))
-    loadDatabase(draft, behaviour, id)
-  else if (!skipsFastForward(behaviour)) fastForward(draft, behaviour, id)
+  if (isCleared || dropsUnloggedMemory(draft, behaviour, id)) {
+    if (!reloadDatabase(draft, behaviour, id)) return
+  } else if (hasStarted && !skipsFastForward(behaviour)) fastForward(draft, behaviour, id)
   if (stopsLogThreadLate(behaviour)) writeAll(draft, behaviour, id, unwritten)
   beginElection(draft, ensemble, id, fromDraft(vote))
+}
+
+/** The part of a peer that is on disk. */
+const diskOf = ({ olderLog, newerSnapshot, withoutSnapshot, acceptedOnDisk }: Peer): Partial<Peer> => ({
+  olderLog: fromDraft(olderLog),
+  newerSnapshot: fromDraft(newerSnapshot),
+  withoutSnapshot: fromDraft(withoutSnapshot),
+  acceptedOnDisk,
+})
+
+const gapInLog = "a transaction is missing in its log"
+
+/** A running server loads its disk again, and returns whether it could. ZooKeeper would try forever, and here the process ends. */
+export function reloadDatabase(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): boolean {
+  if (hasRefusedGap(behaviour, readDisk(draft, id).log)) {
+    recordFault(draft, "refusals", id, gapInLog)
+    crash(draft, id)
+    return false
+  }
+  loadDatabase(draft, behaviour, id)
+  return true
 }
 
 function writeAll(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txns: readonly ZkTxn[]): void {
@@ -89,10 +115,10 @@ export function failToTruncate(draft: ZooKeeperDraft, ensemble: EnsembleSetup, i
   } else crash(draft, id)
 }
 
-/** Whether a server has a leader's snapshot in memory and not yet on disk. */
-function hasIncompleteSnapshot(draft: ZooKeeperDraft, id: number): boolean {
+/** Whether a server synchronises in this mode, and has not written the snapshot that ends it. */
+function isIncomplete(draft: ZooKeeperDraft, id: number, mode: "SNAP" | "TRUNC"): boolean {
   const synchronisation = draft.peers[id]?.synchronisation
-  if (synchronisation?.mode !== "SNAP") return false
+  if (synchronisation?.mode !== mode) return false
   return synchronisation.newLeader === null || synchronisation.newLeader.includes("snapshot")
 }
 
@@ -113,14 +139,8 @@ function stopServing(draft: ZooKeeperDraft, id: number): void {
 
 /** The process dies. Only what is on disk survives. */
 export function crash(draft: ZooKeeperDraft, id: number): void {
-  const { newerSnapshot, withoutSnapshot, acceptedOnDisk } = peerOf(draft, id)
   closeConnections(draft, id)
-  draft.peers[id] = castDraft({
-    ...freshPeer,
-    newerSnapshot: fromDraft(newerSnapshot),
-    withoutSnapshot: fromDraft(withoutSnapshot),
-    acceptedOnDisk,
-  })
+  draft.peers[id] = castDraft({ ...freshPeer, ...diskOf(peerOf(draft, id)) })
   const server = serverOf(draft, id)
   server.up = false
   server.tree = castDraft(emptyTree())
@@ -149,6 +169,7 @@ export function start(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number
 
 /** Why a server refuses to start from its disk, or null if it starts (`QuorumPeer.loadDataBase`). */
 function checkStart(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
+  if (hasRefusedGap(behaviour, readDisk(draft, id).log)) return gapInLog
   const epochs = hasNoEpochFiles(behaviour) ? null : checkEpochFiles(draft, behaviour, id)
   if (epochs !== null) return epochs
   const server = serverOf(draft, id)

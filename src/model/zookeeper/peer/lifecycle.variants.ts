@@ -22,6 +22,10 @@ export const skipsFastForward = ({ lookingDatabase }: ZooKeeperBehaviour): boole
 export const keepsIncompleteSnapshot = ({ incompleteSnapshot }: ZooKeeperBehaviour): boolean =>
   incompleteSnapshot === "kept"
 
+/** A fix that no release has: a learner discards what it has applied after TRUNC and not yet written (ZOOKEEPER-5094). */
+export const clearsIncompleteTruncation = ({ incompleteTruncation }: ZooKeeperBehaviour): boolean =>
+  incompleteTruncation === "cleared"
+
 /** A fix that no release has: a server loads its disk again if it has applied more than it could log (ZOOKEEPER-4882). */
 export const dropsUnloggedMemory = (draft: ZooKeeperDraft, { memoryAhead }: ZooKeeperBehaviour, id: number): boolean =>
   memoryAhead === "reloaded" && serverOf(draft, id).lastProcessed > lastLogged(serverOf(draft, id))

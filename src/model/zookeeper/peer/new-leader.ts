@@ -20,7 +20,7 @@ import {
 import { refreshVote } from "./notifications.ts"
 import { peerOf } from "./peers.ts"
 import type { NewLeaderStep, Synchronisation } from "./state.ts"
-import { dropLogAfterSnapshot } from "./synchronisation.variants.ts"
+import { dropLogAfterSnapshot, dropsOlderLog } from "./synchronisation.variants.ts"
 
 /**
  * What a learner does when it receives NEWLEADER, in order (`Learner.syncWithLeader`). It writes its leader's history to
@@ -55,8 +55,9 @@ function saveTree(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: numb
   const peer = peerOf(draft, id)
   if (peer.skipsSnapshots) return
   peer.withoutSnapshot = castDraft(diskBeforeUnsyncedSnapshot(draft, behaviour, id))
-  takeSnapshot(draft, id)
+  takeSnapshot(draft, behaviour, id)
   dropLogAfterSnapshot(draft, behaviour, id)
+  if (dropsOlderLog(behaviour)) peer.olderLog = []
 }
 
 /** Logs and applies the transactions that the learner knows to be committed. */
@@ -69,6 +70,7 @@ function logCommitted(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number
     synchronisation.notLogged.shift()
     appendToLog(draft, ensemble.behaviour, id, first)
     applySynchronised(draft, ensemble, id, first, "logged")
+    if (peerOf(draft, id).synchronisation === null) return
   }
   synchronisation.committed = []
 }

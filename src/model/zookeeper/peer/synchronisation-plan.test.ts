@@ -57,8 +57,9 @@ describe("a learner", () => {
     expect(packetsFor(leader([a3], [a3], a3, a2), a1)).toEqual([`SNAP ${a3}`])
   })
 
-  test("that has the last transaction of the leader's snapshot gets those after it", () => {
-    expect(packetsFor(leader([a3], [a3], a3, a2), a2)).toEqual([`DIFF ${a3}`, ...sent(a3)])
+  test("gets transactions from the log before the leader's snapshot, also if some are missing there", () => {
+    expect(packetsFor(leader([a1, a2, a3], [a3], a3, a2), a1)).toEqual([`DIFF ${a3}`, ...sent(a2, a3)])
+    expect(packetsFor(leader([a1, b2], [b2], b2, b1), a1)).toEqual([`DIFF ${b2}`, ...sent(b2)])
   })
 
   test("that is ahead is truncated to the last committed transaction", () => {

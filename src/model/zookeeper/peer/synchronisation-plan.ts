@@ -11,7 +11,7 @@ export interface SynchronisationPlan {
   readonly upTo: Zxid
 }
 
-/** The part of a leader's memory and disk that decides how it synchronises a learner. */
+/** The part of a leader's memory and disk that decides how it synchronises a learner. `log` is the whole log on disk. */
 export type LeaderHistory = Pick<ZkServer, "tree" | "snapshot" | "snapshotZxid" | "log" | "lastProcessed"> &
   Pick<Peer, "committedLog"> & {
     /** The last transaction that counts as committed. The leader may not have applied it yet. */
@@ -35,39 +35,36 @@ export function planSynchronisation(
   if (learnerZxid > greatest && counterOf(learnerZxid) !== 0)
     return { packets: [{ kind: "TRUNC", zxid: greatest }], upTo: greatest }
   if (least <= learnerZxid && learnerZxid <= greatest)
-    return planDiff(committedLog, null, learnerZxid, behaviour) ?? planSnapshot(leader)
+    return planDiff(committedLog, learnerZxid, behaviour) ?? planSnapshot(leader)
   const logged = learnerZxid < least ? readTxnLog(leader, learnerZxid, least, behaviour) : null
   if (logged === null) return planSnapshot(leader)
   const rest = committedLog.filter(({ zxid }) => zxid > (logged.at(-1)?.zxid ?? learnerZxid))
-  return planDiff([...logged, ...rest], leader.snapshotZxid, learnerZxid, behaviour) ?? planSnapshot(leader)
+  return planDiff([...logged, ...rest], learnerZxid, behaviour) ?? planSnapshot(leader)
 }
 
 /**
  * The transactions in a leader's log from the learner's last one up to the first in the committed log. Null if the log
  * does not go back that far, or leaves a gap before the committed log (`ZKDatabase.getProposalsFromTxnLog`, and the
- * check for gaps in `LearnerHandler.syncFollower`). The last transaction of the leader's snapshot counts as logged.
+ * check for gaps in `LearnerHandler.syncFollower`). Nothing checks for a gap within the log.
  */
 function readTxnLog(
-  { log, snapshotZxid }: LeaderHistory,
+  { log }: LeaderHistory,
   learnerZxid: Zxid,
   least: Zxid,
   behaviour: ZooKeeperBehaviour,
 ): readonly ZkTxn[] | null {
-  if (learnerZxid < snapshotZxid || hasLargeLog(behaviour)) return null
-  const older = fromDraft(log).filter(({ zxid }) => zxid <= least)
-  if (older.at(-1)?.zxid === least) return older
-  const [first] = older
-  const startsEarlier = snapshotZxid > 0 || (first !== undefined && first.zxid <= learnerZxid)
-  return missesLogGap(behaviour) && startsEarlier ? older : null
+  const [first] = log
+  if (first === undefined || first.zxid > learnerZxid || hasLargeLog(behaviour)) return null
+  const older = log.filter(({ zxid }) => zxid <= least)
+  return older.at(-1)?.zxid === least || missesLogGap(behaviour) ? older : null
 }
 
 /**
- * The committed transactions that a learner lacks (`queueCommittedProposals`). `base` is the transaction before them,
- * if it is known. Null if a truncation would cross an epoch or reach back too far, or if no transaction follows.
+ * The committed transactions that a learner lacks (`queueCommittedProposals`). Null if a truncation would cross an
+ * epoch or reach back too far, or if no transaction follows.
  */
 function planDiff(
   committed: readonly ZkTxn[],
-  base: Zxid | null,
   learnerZxid: Zxid,
   behaviour: ZooKeeperBehaviour,
 ): SynchronisationPlan | null {
@@ -77,13 +74,13 @@ function planDiff(
     { kind: "COMMIT", zxid: txn.zxid },
   ])
   const upTo = later.at(-1)?.zxid ?? learnerZxid
-  const isShared = base === learnerZxid || committed.some(({ zxid }) => zxid === learnerZxid)
+  const isShared = committed.some(({ zxid }) => zxid === learnerZxid)
   if (isShared || counterOf(learnerZxid) === 0 || keepsDivergence(behaviour))
     return { packets: [{ kind: "DIFF", zxid: upTo }, ...rest], upTo }
   const next = later[0]
   if (next === undefined || epochOf(next.zxid) !== epochOf(learnerZxid)) return null
-  const before = committed.filter(({ zxid }) => zxid < learnerZxid).at(-1)?.zxid ?? base
-  return before === null ? null : { packets: [{ kind: "TRUNC", zxid: before }, ...rest], upTo }
+  const before = committed.filter(({ zxid }) => zxid < learnerZxid).at(-1)?.zxid
+  return before === undefined ? null : { packets: [{ kind: "TRUNC", zxid: before }, ...rest], upTo }
 }
 
 /** The leader's whole tree, which needs nothing from the learner's disk. */
@@ -94,7 +91,7 @@ export const planSnapshot = ({ tree, lastProcessed }: LeaderHistory): Synchronis
 
 /** Everything that the leader has applied, as in Zab. Proposals that are not committed yet follow as proposals. */
 function planWholeHistory({ snapshot: base, snapshotZxid, log, lastProcessed }: LeaderHistory): SynchronisationPlan {
-  const applied = fromDraft(log).filter(({ zxid }) => zxid <= lastProcessed)
+  const applied = log.filter(({ zxid }) => zxid <= lastProcessed)
   return { packets: [{ kind: "HISTORY", snapshot: fromDraft(base), snapshotZxid, log: applied }], upTo: lastProcessed }
 }
 

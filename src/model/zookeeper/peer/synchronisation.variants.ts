@@ -52,3 +52,6 @@ export function dropLogAfterSnapshot(draft: ZooKeeperDraft, behaviour: ZooKeeper
   const hasStaleLog = peerOf(draft, id).synchronisation?.mode === "SNAP" && server.log.length > 0
   if (hasStaleLog && passesOverNewerSnapshot(behaviour)) server.log = []
 }
+
+/** A fix that no release has: a learner deletes the log that its leader's history has made incomplete (ZOOKEEPER-2846). */
+export const dropsOlderLog = ({ logBeforeSync }: ZooKeeperBehaviour): boolean => logBeforeSync === "dropped"

@@ -9,7 +9,7 @@ function withUncommittedSnapshot(rules: Rules, hasLog: boolean) {
   const ensemble = scripted({
     servers: 5,
     zookeeper: { electors: "anyQuorum", bootEpoch: "fromLog", ...rules },
-    budgets: { serverCrashes: 8, serverDiskLosses: 1, transactions: 2 },
+    budgets: { serverCrashes: 8, serverDiskLosses: 2, transactions: 2 },
   })
   const { take } = ensemble
   const each = (action: string, ...servers: number[]) => {
@@ -25,18 +25,22 @@ function withUncommittedSnapshot(rules: Rules, hasLog: boolean) {
   take("SynchroniseLearner", { leader: 1, learner: 3 })
   if (rules.snapshotTransfer === "fuzzy") take("SendSnapshot", { leader: 1, learner: 3 })
   for (const action of ["HandleSynchronisation", "HandleNewLeader"]) each(action, 3)
-  each("CrashServer", 1)
-  each("LearnerLeaves", 2, 3)
+  each("CrashServer", 1, 3)
+  each("RestartServer", 3)
+  each("LearnerLeaves", 2)
   if (hasLog) {
     each("RestartServer", 5)
     take("ElectZooKeeperLeader", { leader: 5, voters: [2, 3, 5] })
     take("SynchroniseLearner", { leader: 5, learner: 3 })
     for (const action of ["HandleSynchronisation", "HandleProposal", "HandleCommit", "HandleNewLeader"]) each(action, 3)
-    each("CrashServer", 5)
-    each("LearnerLeaves", 2, 3)
+    each("CrashServer", 5, 3)
+    each("RestartServer", 3)
+    each("LearnerLeaves", 2)
   }
   expect(ensemble.now().servers[3]).toMatchObject({ snapshotZxid: zxid(1, 3), log: { length: hasLog ? 1 : 0 } })
-  take("ElectZooKeeperLeader", { leader: 4, voters: [2, 3, 4] })
+  each("RestartServerWithoutDisk", 1)
+  take("ElectZooKeeperLeader", { leader: 4, voters: [1, 2, 4] })
+  take("FindLeader", { leader: 4, learner: 3 })
   return ensemble
 }
 

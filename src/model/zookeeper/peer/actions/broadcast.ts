@@ -1,4 +1,3 @@
-import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../support/errors.ts"
 import { sharedPath } from "../../data/paths.ts"
@@ -7,10 +6,12 @@ import type { ZooKeeperState } from "../../state.ts"
 import { acknowledge, applyNext, logNext } from "../broadcast.ts"
 import { acknowledgeNewLeader } from "../leader-synchronisation.ts"
 import { acceptCommit, acceptInform, acceptProposal } from "../learner.ts"
-import { commitWhileSynchronising, informWhileSynchronising } from "../learner-synchronisation.ts"
+import { commitWhileSynchronising, informWhileSynchronising, proposeWhileSynchronising } from "../learner-synchronisation.ts"
+import { returnToLooking } from "../lifecycle.ts"
 import { canPropose, newestTree } from "../next-proposal.ts"
 import { isLeading, peerOf } from "../peers.ts"
 import { proposeOperation } from "../prepare-operation.ts"
+import { isRefusedByCommittedLog } from "../zxid-gaps.ts"
 import { createOperation, type NodeChange } from "./node-changes.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
@@ -55,16 +56,20 @@ export const broadcastActions = (ensemble: EnsembleSetup): readonly Action<ZooKe
     cites: ["zookeeper.apply", "zookeeper.watch-triggers"],
     choices: ensemble.behaviour.grain === "server" ? eachPeer(ensemble) : [],
     guard: (state, { server }) => (state.peers[server]?.commitQueue.length ?? 0) > 0,
-    effect: (draft, { server }) => applyNext(draft, ensemble.behaviour, server),
+    effect: (draft, { server }) => {
+      const { committedLog, commitQueue } = peerOf(draft, server)
+      const isRefused = isRefusedByCommittedLog(ensemble.behaviour, committedLog, commitQueue[0]?.zxid ?? 0)
+      applyNext(draft, ensemble.behaviour, server)
+      if (isRefused) returnToLooking(draft, ensemble, server)
+    },
   }),
   learnerHandles(ensemble, "HandleProposal", {
     kinds: ["PROPOSAL"],
-    cites: ["zookeeper.write-majority", "zookeeper.synchronising"],
+    cites: ["zookeeper.write-majority", "zookeeper.synchronising", "zookeeper.zxid-gaps"],
     when: ({ synchronisation, phase }) => synchronisation !== null || phase === "broadcast",
     effect: (draft, { server }, { txn }) => {
-      const { synchronisation } = peerOf(draft, server)
-      if (synchronisation === null) acceptProposal(draft, ensemble, server, txn)
-      else synchronisation.notLogged.push(castDraft(txn))
+      if (peerOf(draft, server).synchronisation === null) acceptProposal(draft, ensemble, server, txn)
+      else proposeWhileSynchronising(draft, ensemble, server, txn)
     },
   }),
   learnerHandles(ensemble, "HandleCommit", {

@@ -74,6 +74,6 @@ test.each([
   take("ProposeWrite", { leader: 1 })
   settle()
   for (const action of ["CrashServer", "RestartServerWithoutSnapshots"]) take(action, { server: 1 })
-  const { tree, log } = now().servers[1] ?? {}
-  expect([tree?.nodes["/shared"] !== undefined, log?.length]).toEqual([hasWrite, 1])
+  const { lastProcessed, log } = now().servers[1] ?? {}
+  expect([lastProcessed !== 0, log?.length]).toEqual([hasWrite, 1])
 })

@@ -51,7 +51,7 @@ export const diskActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperS
       const server = servers[id]
       return server !== undefined && (peers[id]?.serialisation ?? null) !== null && hasLogged(server)
     },
-    effect: (draft, { server }) => finishSnapshot(draft, server),
+    effect: (draft, { server }) => finishSnapshot(draft, ensemble.behaviour, server),
   }),
   action<ZooKeeperState, { server: number }>("RestartServerWithoutSnapshots", {
     kind: "fault",
@@ -61,7 +61,7 @@ export const diskActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperS
     guard: (state, { server }) => state.servers[server]?.up === false,
     effect: (draft, { server: id }) => {
       Object.assign(serverOf(draft, id), castDraft({ snapshot: emptyTree(), snapshotZxid: 0 }))
-      peerOf(draft, id).newerSnapshot = null
+      Object.assign(peerOf(draft, id), { olderLog: [], newerSnapshot: null })
       if (ignoresLog(ensemble.behaviour)) startWithoutReplay(draft, ensemble, id)
       else start(draft, ensemble, id)
     },
@@ -110,6 +110,7 @@ const losesLeadersSnapshot = (ensemble: EnsembleSetup): Action<ZooKeeperState> =
       if (older === null) return
       const log = [...older.log, ...fromDraft(server.log)]
       Object.assign(server, castDraft({ ...older, log }))
+      peer.olderLog = fromDraft(peer.olderLog).filter(({ zxid }) => zxid <= older.snapshotZxid)
       peer.withoutSnapshot = null
       start(draft, ensemble, id)
     },

@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/property.ts"
-import { epochOf, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
+import { hasOrWrites } from "./committed.ts"
+import { epochOf, holds, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 
 /**
  * A serving follower is compared with the committed transactions, which include the leader's history from the start of
@@ -7,10 +8,11 @@ import { epochOf, type ZkServer, type ZooKeeperState, type Zxid } from "../../sr
  */
 export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
   name: "followers-have-their-leaders-history",
-  says: "After a server has synchronised with its leader, its log has no transaction of an earlier epoch that the leader's history lacks",
+  says: "After a server has synchronised with its leader, it has skipped no committed transaction of the leader's history, and its log has none of an earlier epoch that this history lacks",
   cites: [
     "zookeeper.synchronisation-plan",
     "zookeeper.divergence",
+    "zookeeper.log-before-snapshot",
     "zookeeper.looking-database",
     "zookeeper.epoch-promise",
   ],
@@ -18,6 +20,8 @@ export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
     for (const [id, server] of Object.entries(state.servers)) {
       const isDecided = createHistoryTest(state, Number(id), server)
       if (isDecided === null) continue
+      const skipped = findSkipped(state, Number(id), server)
+      if (skipped !== undefined) return { what: "a transaction is missing", server: Number(id), zxid: skipped }
       for (const { zxid } of server.log)
         if (zxid > state.history.zkCompacted && epochOf(zxid) < server.currentEpoch && !isDecided(zxid))
           return { server: Number(id), zxid }
@@ -25,6 +29,15 @@ export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
     return null
   },
 })
+
+/** A committed transaction that its leader has, and that a learner lacks although it has applied later ones. */
+function findSkipped(state: ZooKeeperState, id: number, server: ZkServer): Zxid | undefined {
+  const leader = state.servers[state.peers[id]?.leader ?? 0]
+  if (leader === undefined || server.role !== "looking") return undefined
+  return state.history.zkCommitted.find(
+    (zxid) => zxid < server.lastProcessed && holds(leader, zxid) && !hasOrWrites(state, id, server, zxid),
+  )
+}
 
 /**
  * Returns a function that tells whether a transaction is in the history that the server has taken over, or null if it

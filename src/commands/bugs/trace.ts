@@ -1,4 +1,5 @@
 import type { Bug } from "../../formats/spec/bugs.ts"
+import { ruleChoicesIn } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
@@ -6,28 +7,31 @@ import { listLaterChoices } from "../../formats/trace/later-choices.ts"
 import { newestBaseline, type TraceData } from "../../formats/trace/trace.ts"
 import { traceOf, withChanges } from "../../formats/trace/violation.ts"
 import { traceText } from "../../formats/trace/write.ts"
+import { invariant } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import type { ExaminedBug } from "./examine.ts"
 import { type BugScenario, buildBugScenario } from "./pair.ts"
 
 /** The text of the trace file of a bug: its story, and the trace that a search found. */
-export const formatFoundTrace = (
+export function formatFoundTrace(
   bug: Bug,
   side: BugScenario,
   { report, violation }: NonNullable<ExaminedBug["found"]>,
-): string =>
-  formatWithHeader(bug, traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation))
+): string {
+  const text = formatWithHeader(bug, traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation))
+  if (bug.mended === undefined) return text
+  const released = rewriteBugTrace(bug, side, text)
+  invariant(released !== null, `the trace of ${bug.id} needs a fix that no release has. Remove that fix from its config`)
+  return released
+}
 
 /**
  * The recorded text of a bug's trace, written again without a search: the same steps, and what each of them changes now. Null if
  * they are no longer a shortest way to the bug.
  */
-export function rewriteBugTrace(
-  bug: Bug,
-  { system, config, model, property }: BugScenario,
-  recorded: string,
-): string | null {
+export function rewriteBugTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
+  const { system, config, model, property } = bug.mended === undefined ? side : withReleasedRules(bug, side)
   const old = parseTrace(bug, recorded)
   const { steps, healing = [], loop = [] } = old
   const all = withChanges(model, [...steps, ...healing, ...loop])
@@ -48,12 +52,12 @@ export function rewriteBugTrace(
 }
 
 /**
- * The text of a bug's trace, with as few changes as possible. The trace keeps the former values of choices that were added after it, if its steps lead
- * to the bug with and without them.
+ * The text of a bug's trace, with as few changes as possible. The trace of a fixed bug keeps the former values of choices that were added
+ * after it, if its steps lead to the bug with and without them.
  */
 function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
   const again = rewriteBugTrace(bug, side, recorded)
-  if (again === null || again === recorded) return again
+  if (again === null || again === recorded || bug.mended !== undefined) return again
   const { system, config } = side
   const old = fillDefaults(parseTrace(bug, recorded).config, readBaselineValues(newestBaseline, system.name, config))
   const former = listLaterChoices(system)
@@ -66,6 +70,14 @@ function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): stri
 export function formatBugTrace({ bug, pair: { before }, found }: ExaminedBug, recorded = ""): string {
   if (found === null) return ""
   return (recorded === "" ? null : refreshStoredTrace(bug, before, recorded)) ?? formatFoundTrace(bug, before, found)
+}
+
+/** The scenario of a current bug may fix other bugs, so that a search finds only this one. Its trace must do without those fixes. */
+function withReleasedRules(bug: Bug, { system, config }: BugScenario): BugScenario {
+  const released = ruleChoicesIn(system, config)
+    .filter(({ path, labels }) => labels?.[String(partAt(config, path))] === "unreleased")
+    .map(({ id, path, values: [value] }) => ({ text: `${id}=${value}`, path, value }))
+  return buildBugScenario(bug, system, applyOverrides(system, config, released))
 }
 
 const parseTrace = (bug: Bug, recorded: string): TraceData => parseText(recorded, bug.id).data as TraceData

@@ -19,9 +19,9 @@ config:
     electors: anyQuorum
     bootEpoch: fromLog
     snapshotAfterTruncation: passedOver
-  budgets: { serverCrashes: 0, writes: 0, transactions: 1, timeouts: 3 }
+  budgets: { serverCrashes: 1, writes: 0, transactions: 1, timeouts: 2 }
 property: acknowledged-writes-survive
-length: 16
+length: 17
 runs: 100000
 strategy: actionPriorities
 affected: no release
@@ -37,7 +37,7 @@ fix: >-
   The change is combined with the order of ZOOKEEPER-4643, in which the epoch is written last.
 story:
   - >-
-    As in ZOOKEEPER-4643, a follower writes the new epoch to disk, and loses its leader before it has written the history.
+    As in ZOOKEEPER-4643, a follower writes the new epoch to disk, and crashes before it has written the history.
   - >-
     It wins an election against a server that has more transactions, and an acknowledged write is lost.
 source:

@@ -17,7 +17,7 @@ config:
     lateAnswers: dropped
     bootEpoch: fromLog
     snapshotAfterTruncation: passedOver
-  budgets: { serverCrashes: 1, timeouts: 1, transactions: 1, writes: 0 }
+  budgets: { serverCrashes: 3, transactions: 1, writes: 0 }
 property: votes-only-improve
 length: 21
 runs: 100000
@@ -33,7 +33,7 @@ story:
   - >-
     There are two servers. The leader crashes with a transaction that only the other server has logged. So the other server is elected, and stores the next epoch.
   - >-
-    The former leader receives the transaction. Before it has stored the new epoch, it believes that the new leader is lost. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
+    The former leader receives the transaction. Before it has stored the new epoch, it crashes and restarts. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
   - >-
     The server with the later epoch changes its vote to the larger number. The other server would change its vote to the later epoch. So they continue in one round after another.
 source:

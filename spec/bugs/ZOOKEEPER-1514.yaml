@@ -12,7 +12,7 @@ config:
   zookeeper: { grain: server, newLeaderSteps: atOnce, snapshotTransfer: atOnce, lateAnswers: dropped }
   budgets: { serverCrashes: 1, writes: 0 }
 property: leaders-are-voted-for
-length: 9
+length: 8
 affected: before 3.4.4
 fixed: 3.4.4
 fix: >-
@@ -23,11 +23,11 @@ symptoms:
   - server leads alone
 story:
   - >-
-    A leader restarts, and its followers do not notice this. They respond to its notification that they follow it, in the first round, which is also its own round. So it leads without a connection to any follower, and gives up.
+    A leader restarts, and its followers do not notice this. They respond to its notification that they follow it, in the first round.
   - >-
-    It looks for a leader in the next round, and sends notifications again. The followers still respond with the first round.
+    One follower then looks for a leader in the next round, and the former leader enters that round too. The response of the other follower arrives only now.
   - >-
-    So a quorum says that it leads. It goes back to the first round and leads once more. This repeats, while its followers are somewhere else.
+    So a quorum has said that it leads. It goes back to the first round and leads there alone, while its followers are somewhere else.
 source:
   repo: apache/zookeeper
   commit: e57238c7328f6121c6908098cca227c15f4f8a6c

@@ -11,10 +11,10 @@ model: zookeeper
 config:
   servers: 3
   clients: 0
-  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: stepwise, snapshotTransfer: atOnce, zxidsPerEpoch: 2 }
-  budgets: { serverCrashes: 1, cuts: 0, writes: 0 }
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: stepwise, snapshotTransfer: atOnce }
+  budgets: { serverCrashes: 2, cuts: 0, writes: 0 }
 property: servers-start-from-their-disks
-length: 14
+length: 15
 affected: all but 3.4.6 to 3.4.14
 fixed: not yet, but in 3.4.6 for its line
 versions: [{ fixed: 3.4.6 }, { from: 3.5.0 }]
@@ -33,7 +33,7 @@ symptoms:
   - server does not start
 story:
   - >-
-    A leader uses up the transaction counter of its epoch and steps down. It is elected again, and establishes the next epoch with one of its followers.
+    A leader restarts, so it remembers no committed transaction. It is elected again, and establishes the next epoch with one of its followers.
   - >-
     The other follower joins and receives the tree. It writes the tree to a snapshot, whose zxid is the beginning of the new epoch.
   - >-

@@ -11,7 +11,7 @@ config:
   servers: 3
   clients: 0
   zookeeper: { grain: server, newLeaderSteps: atOnce, snapshotTransfer: atOnce, lateAnswers: dropped }
-  budgets: { serverCrashes: 1, writes: 0 }
+  budgets: { serverCrashes: 2, writes: 0 }
 property: trees-converge
 length: 1
 runs: 50000

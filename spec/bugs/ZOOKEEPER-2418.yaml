@@ -16,6 +16,7 @@ config:
     election: oracleWithEpoch
     newLeaderSteps: atOnce
     snapshotTransfer: atOnce
+    zxidGaps: accepted
     observers: 1
     commitLogCount: 1
     groups: [[1, 2]]

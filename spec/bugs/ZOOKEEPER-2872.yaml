@@ -19,10 +19,10 @@ config:
     snapshotTransfer: atOnce
     observers: 1
     commitLogCount: 1
-    snapCount: 1
-  budgets: { serverCrashes: 1, writes: 0, timeouts: 1, transactions: 3, serverSnapshotLosses: 1 }
+    logOnDisk: tooLarge
+  budgets: { serverCrashes: 1, writes: 0, timeouts: 1, transactions: 2, serverSnapshotLosses: 1 }
 property: servers-agree
-length: 27
+length: 22
 affected: before 3.5.10
 fixed: 3.5.10 and 3.6.0
 matrix:

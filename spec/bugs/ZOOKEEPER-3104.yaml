@@ -17,7 +17,7 @@ config:
     newLeaderSteps: atOnce
     snapshotTransfer: fuzzy
     commitLogCount: 1
-    snapCount: 1
+    logOnDisk: tooLarge
   budgets: { serverCrashes: 0, writes: 0, transactions: 2, timeouts: 1 }
 property: servers-agree
 length: 24

@@ -19,7 +19,7 @@ config:
     observers: 1
   budgets: { serverCrashes: 1, cuts: 0, writes: 0, nodeChanges: 1, snapshots: 1 }
 property: servers-agree
-length: 14
+length: 17
 affected: before 3.5.5
 fixed: 3.5.5 and 3.6.0
 fix: >-
@@ -30,11 +30,11 @@ symptoms:
   - multi is applied in part
 story:
   - >-
-    A multi that creates two nodes is committed. The leader takes a snapshot after it has applied only the first create. This snapshot counts as containing the whole multi, so the log before it is no longer needed.
+    A multi that creates two nodes is committed. An observer takes a snapshot after it has applied only the first create. This snapshot counts as containing the whole multi.
   - >-
-    An observer that was down joins. The leader's log does not contain what the observer lacks, so the leader sends its tree. The second node is still missing in the tree, but the tree is sent with the zxid of the multi.
+    The observer crashes, and starts from that snapshot. It replays nothing from its log, so the second node is missing in its tree.
   - >-
-    No server has a reason to send the observer the second change. So it serves without that node, at the same zxid as the leader, which has the node by then. A server that crashes and starts from the snapshot lacks the node as well.
+    No server has a reason to send the observer the second change. So it serves without that node, at the same zxid as the leader, which has the node.
 source:
   repo: apache/zookeeper
   commit: 0383625b5b4adb14b774f322704456596e7ab185

@@ -8,12 +8,12 @@ mended:
 rules: [zookeeper.looking-commit-thread]
 model: zookeeper
 config:
-  servers: 1
+  servers: 2
   clients: 0
-  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted }
   budgets: { writes: 0, serverCrashes: 0, transactions: 2, stalledCommits: 1 }
 property: servers-agree
-length: 16
+length: 21
 affected: all
 fixed: not yet
 fix: >-

@@ -16,10 +16,10 @@ config:
     newLeaderSteps: atOnce
     snapshotTransfer: atOnce
     commitLogCount: 1
-    snapCount: 1
-  budgets: { serverCrashes: 0, writes: 0, transactions: 2, timeouts: 2 }
+    logOnDisk: tooLarge
+  budgets: { serverCrashes: 0, writes: 0, transactions: 1, timeouts: 2 }
 property: applied-transactions-are-logged
-length: 20
+length: 17
 affected: before 3.7.0
 fixed: 3.5.10, 3.6.3 and 3.7.0
 matrix:

@@ -19,9 +19,9 @@ config:
     electors: anyQuorum
     bootEpoch: fromLog
     snapshotAfterTruncation: passedOver
-  budgets: { serverCrashes: 0, writes: 0, transactions: 1, timeouts: 3 }
+  budgets: { serverCrashes: 1, writes: 0, transactions: 1, timeouts: 2 }
 property: acknowledged-writes-survive
-length: 16
+length: 17
 runs: 100000
 strategy: actionPriorities
 affected: 3.4.0 to 3.9.1
@@ -37,7 +37,7 @@ story:
   - >-
     A transaction is committed on two servers. Another election follows. A follower that lacks the transaction receives it by DIFF, and then NEWLEADER.
   - >-
-    The follower writes the new epoch to disk, and loses its leader before it has written the transaction.
+    The follower writes the new epoch to disk, and crashes before it has written the transaction.
   - >-
     The follower has a later epoch than the old leader, which has the transaction. So the follower wins the next election, and an acknowledged write is lost.
 source:

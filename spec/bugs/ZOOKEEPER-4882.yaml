@@ -11,8 +11,6 @@ config:
   clients: 0
   zookeeper:
     grain: server
-    truncation: toCommitted
-    earlierAcknowledgements: forgotten
     election: oracleWithEpoch
     newLeaderSteps: atOnce
     snapshotTransfer: atOnce
@@ -31,11 +29,11 @@ symptoms:
   - No space left on device
 story:
   - >-
-    A follower receives a proposal. The others commit it, and the follower applies it before it has written it to its log.
+    The followers log a proposal, which commits it. The leader applies it before it has written it to its own log.
   - >-
-    Writing fails. The follower looks for a leader, with the transaction in memory.
+    Writing fails. The server looks for a leader, with the transaction in memory.
   - >-
-    It names that transaction as its last one, so the leader does not send it again. The follower serves, and its log lacks the transaction.
+    It names that transaction as its last one, so nobody sends it again. The server serves, and its log lacks the transaction.
 source:
   repo: apache/zookeeper
   commit: 8a868da8ea600282fc8a62699b6407b40742cc6e

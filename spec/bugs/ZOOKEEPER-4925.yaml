@@ -15,9 +15,9 @@ config:
     election: oracleWithEpoch
     newLeaderSteps: atOnce
     snapshotTransfer: atOnce
-  budgets: { serverCrashes: 0, writes: 0, transactions: 2, timeouts: 1 }
+  budgets: { serverCrashes: 0, writes: 0, transactions: 1, timeouts: 1 }
 property: remembered-transactions-have-no-gaps
-length: 20
+length: 14
 affected: 3.9.3
 fixed: 3.9.4
 fix: >-
@@ -29,9 +29,9 @@ symptoms:
   - Digests are not matching
 story:
   - >-
-    A follower applies one transaction in the normal way, and leaves its leader.
+    A follower remembers the transactions that it has applied in the normal way, and leaves its leader.
   - >-
-    It is synchronised. It receives a second transaction by DIFF, and logs and applies it before it acknowledges NEWLEADER. But it does not remember this transaction.
+    It is synchronised. It receives another transaction by DIFF, and logs and applies it before it acknowledges NEWLEADER. But it does not remember this transaction.
   - >-
     It treats the range of transactions that it remembers as complete. If it later synchronises a server from before the gap, that server would lack the transaction forever.
 source:

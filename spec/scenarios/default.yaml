@@ -105,6 +105,9 @@ knownDefects:
   - skipped-marker
   # These need `zookeeper.grain=zab` or `server`.
   - locked-out-server
+  - kept-transaction
+  - log-behind-snapshot
+  - interrupted-truncation
   - stale-acknowledgement
   - truncated-commit
   - ZOOKEEPER-1653

@@ -49,6 +49,9 @@ tracesMaySet: [servers, newServers, clients, attachedTo, sites, zookeeper.observ
 
 # Known bugs of the release. `quorate bugs ZOOKEEPER-4882` explains one.
 knownDefects:
+  - kept-transaction
+  - log-behind-snapshot
+  - interrupted-truncation
   - stale-acknowledgement
   - truncated-commit
   - refused-client

@@ -37,9 +37,9 @@ export function buildAdapter(moreSourceFolders: readonly string[] = []): readonl
   return [compileJava(sources, jarFolder), join(jarFolder, "*")]
 }
 
-/** Returns the folder with the classes. The jars are those of `kafkaRelease`, which the pom names. */
-export const compileJava = (sources: readonly string[], jarFolder: string): string =>
-  ensureCached("classes", [join(exampleFolder, "pom.xml"), ...sources], (folder) => compile(sources, jarFolder, folder))
+/** Returns the folder with the classes. The jars are those of `kafkaRelease`, which the pom names, or of a release that the sources fit. */
+export const compileJava = (sources: readonly string[], ...jarFolders: readonly string[]): string =>
+  ensureCached("classes", [join(exampleFolder, "pom.xml"), ...sources], (folder) => compile(sources, jarFolders, folder))
 
 interface JavaOptions {
   /** The name of a class in Kafka's package. */
@@ -82,9 +82,9 @@ function downloadJars(pom: string, folder: string): void {
   )
 }
 
-function compile(sources: readonly string[], jarFolder: string, folder: string): void {
+function compile(sources: readonly string[], jarFolders: readonly string[], folder: string): void {
   const flags = ["-J-XX:TieredStopAtLevel=1", "--release", "17", "-encoding", "UTF-8", "-proc:none"]
-  const paths = ["-cp", join(jarFolder, "*"), "-d", folder, ...sources]
+  const paths = ["-cp", jarFolders.map((jars) => join(jars, "*")).join(delimiter), "-d", folder, ...sources]
   const { isOk, printed } = runTool(jdkProgram("javac"), [...flags, ...paths])
   if (!isOk) throw new SetupError("badInput", `The adapter does not compile.\n${printed}`)
 }

@@ -1,4 +1,4 @@
-// The formatter in the pom of examples/kafka-raft, for all Java that runs Kafka's classes step by step.
+// The formatter in the pom of examples/kafka-raft, for all Java that runs Kafka's or ZooKeeper's classes step by step.
 
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -9,7 +9,7 @@ import { runTool } from "../../../examples/kafka-raft/tools.ts"
 export const listSteppingJava = (): readonly string[] =>
   [exampleFolder, join(packageFolder, "conformance")]
     .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)))
-    .filter((path) => /(\borg.apache.kafka.\w+|\bjava.brokers).[\w-]+\.java$/.test(path))
+    .filter((path) => /(\borg.apache.kafka.\w+|\bjava.brokers|\bzookeeper.server.quorum).[\w-]+\.java$/.test(path))
 
 /** Returns the new text of each file that is not formatted. Maven formats only below its pom, so it works on copies. */
 export function formatJava(files: readonly string[]): ReadonlyMap<string, string> {

@@ -1,14 +1,8 @@
 /** Kafka's controller and brokers in one JVM. `ClusterDriver.java` makes the calls. */
 
-import { mkdtempSync, rmSync } from "node:fs"
-import { tmpdir } from "node:os"
-import { delimiter, join } from "node:path"
-import { compileJava, exampleFolder, kafkaRelease, listJavaFiles } from "../../../examples/kafka-raft/build.ts"
-import { jdkProgram } from "../../../examples/kafka-raft/tools.ts"
-import { AdapterProgram } from "../../../src/adapters/program.ts"
+import { kafkaRelease } from "../../../examples/kafka-raft/build.ts"
 import type { BrokerId, PartitionName } from "../../../src/model/broker/index.ts"
-import { ensureJars } from "../../../src/real-servers/jars.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
+import { Jvm } from "../jvm.ts"
 import type { Facts } from "../runner.ts"
 
 export interface Registration {
@@ -74,7 +68,7 @@ export class KafkaCluster {
   readonly acknowledgements: Acknowledgement[] = []
   readonly faults: string[] = []
   #callMs = 0
-  #jvm: Promise<Jvm> | undefined
+  readonly #jvm = createJvm()
 
   /** Drops all servers and their disks, and starts a new controller. */
   async reset({ callMs, ...setup }: ClusterSetup): Promise<void> {
@@ -98,17 +92,12 @@ export class KafkaCluster {
     return response.result
   }
 
-  async close(): Promise<void> {
-    if (this.#jvm === undefined) return
-    const { program, folder } = await this.#jvm
-    await program.close()
-    rmSync(folder, { recursive: true, force: true })
+  close(): Promise<void> {
+    return this.#jvm.close()
   }
 
   async #call(op: string, fields: Facts): Promise<Response> {
-    this.#jvm ??= startJvm()
-    const { program } = await this.#jvm
-    const response = (await program.send(op, fields)) as Response
+    const response = (await this.#jvm.send(op, fields)) as Response
     this.controller = response.controller ?? this.controller
     this.acknowledgements.push(...response.acknowledgements)
     this.faults.push(...response.faults)
@@ -116,29 +105,19 @@ export class KafkaCluster {
   }
 }
 
-interface Jvm {
-  readonly program: AdapterProgram
-  readonly folder: string
-}
-
-const sharedWithQuorum = ["JsonLines", "ManualClock", "NodeFailure", "AdapterFault"].map((name) =>
-  join(exampleFolder, `src/main/java/org/apache/kafka/raft/${name}.java`),
-)
-
 /** `KAFKA_LOG=info` prints Kafka's own log. */
-async function startJvm(): Promise<Jvm> {
-  const jars = await ensureJars(`kafka-${kafkaRelease}`)
-  const sources = [...listJavaFiles(join(packageRoot, "conformance/steps/brokers/java")), ...sharedWithQuorum]
-  const classpath = [compileJava(sources, jars.folder), join(jars.folder, "*")].join(delimiter)
-  const folder = mkdtempSync(join(tmpdir(), "quorate-brokers-"))
+function createJvm(): Jvm {
   const { KAFKA_LOG } = process.env
-  const options = [
-    `@${join(exampleFolder, "jvm.options")}`,
-    // Faults are told apart by their messages, which the JVM would drop in hot code.
-    "-XX:-OmitStackTraceInFastThrow",
-    "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
-    `-Dorg.apache.logging.log4j.simplelog.level=${KAFKA_LOG ?? "off"}`,
-  ]
-  const command = [jdkProgram("java"), ...options, "-cp", classpath, "brokers.ClusterDriver", folder]
-  return { program: new AdapterProgram(command, KAFKA_LOG === undefined ? () => {} : console.error), folder }
+  return new Jvm({
+    part: "brokers",
+    mainClass: "brokers.ClusterDriver",
+    releases: [`kafka-${kafkaRelease}`],
+    options: [
+      // Faults are told apart by their messages, which the JVM would drop in hot code.
+      "-XX:-OmitStackTraceInFastThrow",
+      "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
+      `-Dorg.apache.logging.log4j.simplelog.level=${KAFKA_LOG ?? "off"}`,
+    ],
+    showsLog: KAFKA_LOG !== undefined,
+  })
 }

@@ -7,9 +7,11 @@ import {
   kraftClusterConfig,
   noKraftBudgets,
 } from "../../../src/model/kraft/index.ts"
+import { kraftSystem } from "../../../properties/systems/kraft.ts"
+import { quorumBehaviour } from "../../../src/model/kraft/quorum/behaviour.ts"
 import { splitWords } from "../../../src/model/schedule.ts"
 import { WeightedRuns, type Weights } from "../weighted-runs.ts"
-import type { OtherRule } from "./choices.ts"
+import { listOtherRules, type OtherRule } from "../other-rules.ts"
 
 type Settings = Readonly<Record<string, unknown>>
 
@@ -134,6 +136,10 @@ export const clusters = {
 } as const satisfies Record<string, Cluster>
 
 export type ClusterName = keyof typeof clusters
+
+/** Those of brokers, clients and the controller. */
+export const listBrokerRules = (): readonly OtherRule[] =>
+  listOtherRules(kraftSystem).filter(({ group, name }) => /^(kafka|kraft)$/.test(group) && !(name in quorumBehaviour))
 
 /** `rules` replaces current rules. */
 export function configOf(name: ClusterName, rules: readonly OtherRule[] = []): KraftClusterConfig {

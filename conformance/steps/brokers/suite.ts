@@ -13,7 +13,7 @@ import {
   type Tally,
 } from "../runner.ts"
 import { listAllSteps } from "../traces.ts"
-import type { OtherRule } from "./choices.ts"
+import type { OtherRule } from "../other-rules.ts"
 import type { KafkaCluster } from "./cluster.ts"
 import { brokerCounterpart, type Clock, clocks } from "./counterpart.ts"
 import { type ClusterName, clusters, configOf, randomRunsOf } from "./models.ts"

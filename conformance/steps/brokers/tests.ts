@@ -1,8 +1,9 @@
 import { afterAll, expect, test } from "vitest"
 import { expectNoDifference } from "../quorum/tests.ts"
 import { atRest, type Tally } from "../runner.ts"
-import { catchRule, randomTrials, traceTrials } from "./catch-rule.ts"
-import { listOtherRules } from "./choices.ts"
+import { catchRule } from "../other-rules.ts"
+import { randomTrials, traceTrials } from "./trials.ts"
+import { listBrokerRules } from "./models.ts"
 import { KafkaCluster } from "./cluster.ts"
 import { type BrokerComparison, compareBrokers } from "./suite.ts"
 
@@ -36,7 +37,7 @@ export const unnoticed: Readonly<Record<string, string>> = {
   "outOfRange=startsOver": "No run has let a leader's log grow past a follower's while that one asks for offsets",
 }
 
-export const listServerRules = () => listOtherRules().filter(({ name }) => !ofClients.includes(name))
+export const listServerRules = () => listBrokerRules().filter(({ name }) => !ofClients.includes(name))
 
 /** Checks that the comparison notices each value of a choice that has one of these labels. */
 export function testOtherRules(cluster: KafkaCluster, labels: readonly string[]): void {

@@ -1,45 +1,20 @@
-/** Shows that the comparison can fail: with any rule that Kafka does not follow, the model must differ from Kafka. */
+/** The runs in which a rule of brokers or controller may differ from Kafka. */
 
 import * as fc from "fast-check"
 import { listCurrentBugs } from "../../../scripts/obstacles.ts"
-import { sameData } from "../../../src/engine/data.ts"
-import type { Step } from "../../../src/engine/index.ts"
 import { followSteps } from "../../../src/engine/walk.ts"
 import { listStoredTraces, readStoredTrace } from "../../../src/formats/trace/stored.ts"
 import type { KraftCluster, KraftClusterConfig } from "../../../src/model/kraft/index.ts"
 import { partAt } from "../../../src/support/validate.ts"
-import { type Counterpart, compareSteps, type Difference, followAndHeal, listTransitions } from "../runner.ts"
+import { listTransitions } from "../runner.ts"
 import { listAllSteps, readWithCurrentRules, storedTraceFile } from "../traces.ts"
-import type { OtherRule } from "./choices.ts"
+import type { OtherRule, Trial } from "../other-rules.ts"
 import type { KafkaCluster } from "./cluster.ts"
 import { brokerCounterpart, findObstacle } from "./counterpart.ts"
 import { type ClusterName, clusters, configOf, randomRunsOf } from "./models.ts"
 
-/** The same steps for a model with the rule, and for one without it. */
-interface Trial {
-  /** The name of a trace, or that of a cluster with the number of its run. */
-  readonly source: string
-  readonly steps: readonly Step[]
-  readonly changed: Counterpart<KraftCluster>
-  readonly current: Counterpart<KraftCluster>
-}
-
-/**
- * Returns the first run that differs with the rule, and not without it. A run on which the rule has no effect in the model is not
- * sent to Kafka, which would take ten times as long.
- */
-export async function catchRule(trials: Iterable<Trial>): Promise<(Difference & Pick<Trial, "source">) | undefined> {
-  for (const { source, steps, changed, current } of trials) {
-    if (sameData(followAndHeal(changed, steps).states, followAndHeal(current, steps).states)) continue
-    const difference = await compareSteps(changed, steps)
-    if (difference !== undefined && (await compareSteps(current, difference.steps)) === undefined)
-      return { ...difference, source }
-  }
-  return undefined
-}
-
 /** The clusters take turns. */
-export function* randomTrials(cluster: KafkaCluster, rule: OtherRule, runsPerCluster: number): Iterable<Trial> {
+export function* randomTrials(cluster: KafkaCluster, rule: OtherRule, runsPerCluster: number): Iterable<Trial<KraftCluster>> {
   const pairs = (Object.keys(clusters) as ClusterName[]).map((name) => ({
     name,
     changed: brokerCounterpart(cluster, configOf(name, [rule]), "slow"),
@@ -52,7 +27,7 @@ export function* randomTrials(cluster: KafkaCluster, rule: OtherRule, runsPerClu
 }
 
 /** The stored traces that have the rule, and those of the bugs that it fixes. */
-export function* traceTrials(cluster: KafkaCluster, { group, name, value }: OtherRule): Iterable<Trial> {
+export function* traceTrials(cluster: KafkaCluster, { group, name, value }: OtherRule): Iterable<Trial<KraftCluster>> {
   const fixed = listCurrentBugs().filter(({ mended }) => mended?.[`${group}.${name}`] === value)
   for (const source of listStoredTraces("kraft")) {
     const config = readStoredTrace(source).config as KraftClusterConfig

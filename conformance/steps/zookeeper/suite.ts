@@ -1,0 +1,59 @@
+/** The comparisons with ZooKeeper that the tests and `npm run compare` make. */
+
+import * as fc from "fast-check"
+import { followSteps } from "../../../src/engine/walk.ts"
+import type { Trace } from "../../../src/formats/trace/read.ts"
+import type { ZooKeeperConfig, ZooKeeperState } from "../../../src/model/zookeeper/index.ts"
+import type { OtherRule, Trial } from "../other-rules.ts"
+import { type ComparisonOptions, compareEveryStep, compareRandomRuns, type Difference, type Tally } from "../runner.ts"
+import { listAllSteps, listTracesOfRule, readWithCurrentRules, storedTraceFile } from "../traces.ts"
+import { stepCalls } from "./calls.ts"
+import { ensembleCounterpart, findObstacle } from "./counterpart.ts"
+import type { RealEnsemble } from "./ensemble.ts"
+import { configOf, type EnsembleName, ensembleNames, randomRunsOf } from "./models.ts"
+
+export interface EnsembleComparison extends ComparisonOptions {
+  readonly names?: readonly EnsembleName[]
+  /** Replaces current rules of the model. */
+  readonly rules?: readonly OtherRule[]
+}
+
+/** Divides the runs among the ensembles. Each has a seed of its own, because several have the same actions. */
+export async function compareEnsembles(
+  real: RealEnsemble,
+  { runs, seed, names = ensembleNames, rules, ...options }: EnsembleComparison,
+): Promise<Difference | undefined> {
+  for (const name of names) {
+    const counterpart = ensembleCounterpart(real, configOf(name, rules))
+    const share = { ...options, seed: seed * 100 + ensembleNames.indexOf(name), runs: Math.ceil(runs / names.length) }
+    const difference = await compareRandomRuns(counterpart, randomRunsOf(counterpart.model), share)
+    if (difference !== undefined) return { ...difference, lines: [...difference.lines, `in the ensemble ${name}`] }
+  }
+  return undefined
+}
+
+export async function compareEnsembleTrace(real: RealEnsemble, trace: Trace, tally?: Tally): Promise<Difference | undefined> {
+  return await compareEveryStep(ensembleCounterpart(real, trace.config as ZooKeeperConfig), listAllSteps(trace), tally)
+}
+
+/** The stored traces in which a rule may differ from ZooKeeper, and then random runs, in which the ensembles take turns. */
+export function* listTrials(real: RealEnsemble, rule: OtherRule, runsPerEnsemble: number): Iterable<Trial<ZooKeeperState>> {
+  for (const source of listTracesOfRule("zookeeper", rule)) {
+    const [current, changed] = [[], [`zookeeper.${rule.name}=${rule.value}`]].map(
+      (overrides) => readWithCurrentRules(storedTraceFile(source), overrides),
+    ) as [Trace, Trace]
+    const { steps } = followSteps(changed.model, listAllSteps(changed))
+    if (findObstacle(current.config as ZooKeeperConfig) !== undefined || steps.some(({ action }) => !(action in stepCalls))) continue
+    const counterpartOf = ({ config }: Trace) => ensembleCounterpart(real, config as ZooKeeperConfig)
+    yield { source, steps, changed: counterpartOf(changed), current: counterpartOf(current) }
+  }
+  const pairs = ensembleNames.map((name) => ({
+    name,
+    changed: ensembleCounterpart(real, configOf(name, [rule])),
+    current: ensembleCounterpart(real, configOf(name)),
+  }))
+  for (let run = 0; run < runsPerEnsemble; run += 1)
+    for (const [index, { name, ...pair }] of pairs.entries())
+      for (const { steps } of fc.sample(randomRunsOf(pair.changed.model), { seed: run * 100 + index, numRuns: 1 }))
+        yield { source: `${name} ${run}`, steps, ...pair }
+}

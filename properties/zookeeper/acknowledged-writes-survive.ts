@@ -1,5 +1,6 @@
 import type { Where } from "../../src/engine/index.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
+import { isReplaced } from "../../src/model/zookeeper/fault-history.ts"
 import { epochOf, includesQuorum, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 import { hasOrWrites, leavesCommitsUnchanged, listNewlyCommitted } from "./committed.ts"
 
@@ -52,10 +53,12 @@ export function findLeaderWithoutWrite(
 
 /**
  * A leader is checked while it serves, and once before that, when a quorum has accepted its epoch. From then on no
- * other history can be committed without it. But a later leader may still commit what this one lacks.
+ * other history can be committed without it. But a later leader may still commit what this one lacks. With five servers
+ * it can do so even before the last promise arrives, because an earlier promise still counts after its sender has left.
  */
-function leads(before: ZooKeeperState, { servers, peers }: ZooKeeperState, id: number): boolean {
+function leads(before: ZooKeeperState, after: ZooKeeperState, id: number): boolean {
+  const { servers, peers } = after
   if (servers[id]?.role === "leading") return true
   const isReady = peers[id]?.state === "leading" && peers[id].phase === "synchronisation"
-  return isReady && before.peers[id]?.phase !== "synchronisation"
+  return isReady && before.peers[id]?.phase !== "synchronisation" && !isReplaced(after, servers[id]?.currentEpoch ?? 0)
 }

@@ -2,12 +2,16 @@
 //
 // Such a fault costs nothing if a quorum of the disks still has each transaction and the latest epoch. Otherwise it exposes them. The harm
 // comes only when a leader acts on their absence. Quorums are counted as ZooKeeper does, whichever rules a scenario sets or replaces.
+//
+// With messages, the disks do not tell everything. A leader counts each promise and acknowledgement when it arrives, and its sender may go
+// on to another leader. So two quorums can share only the server with the lost disk, although a quorum of the disks remembers its epoch.
+// That is checked wherever a leader completes a quorum: when it begins its epoch, when it starts to serve, and when it commits.
 
 import { current } from "../../engine/draft/index.ts"
 import { upTo } from "../up-to.ts"
 import { epochOf, type Zxid } from "./data/zxid.ts"
 import { canElectOne, hasDisjointQuorums, includesQuorum } from "./quorums.ts"
-import { holds } from "./servers.ts"
+import { holds, lastLogged } from "./servers.ts"
 import { ensembleSize, type QuorumFaults, type ZkServer, type ZooKeeperDraft, type ZooKeeperState } from "./state.ts"
 
 const noFaults = (): QuorumFaults => ({ lostDisks: [], exposed: [], lost: [], forgottenEpoch: 0, hasForked: false })
@@ -19,16 +23,19 @@ const isOnQuorum = ({ servers }: ZooKeeperState, has: (server: ZkServer) => bool
 
 const isSafe = (state: ZooKeeperState, zxid: Zxid): boolean => isOnQuorum(state, (server) => holds(server, zxid))
 
-/**
- * Whether the servers without a transaction can elect a leader. In an even ensemble two majorities share two servers, so one lost disk
- * cannot cause that. There it would be the fault of a rule that commits on less than a majority.
- */
-function canBeOutvoted({ servers, history }: ZooKeeperState, zxid: Zxid): boolean {
-  const size = ensembleSize(servers)
+/** In an even ensemble two majorities share two servers, so one lost disk does no harm. There, harm is the fault of a rule. */
+function toleratesLostDisks({ servers, history }: ZooKeeperState): boolean {
   const { seat, members } = servers[1] as ZkServer
   const isPlain = seat === undefined && members === undefined
-  if (isPlain && size % 2 === 0 && (history.zkFaults?.lostDisks.length ?? 0) < 2) return false
-  const without = upTo(size).filter((id) => !holds(servers[id] as ZkServer, zxid))
+  return isPlain && ensembleSize(servers) % 2 === 0 && (history.zkFaults?.lostDisks.length ?? 0) < 2
+}
+
+/** Whether the servers without a transaction can elect a leader. */
+function canBeOutvoted(state: ZooKeeperState, zxid: Zxid): boolean {
+  if (toleratesLostDisks(state)) return false
+  const { servers } = state
+  const { members } = servers[1] as ZkServer
+  const without = upTo(ensembleSize(servers)).filter((id) => !holds(servers[id] as ZkServer, zxid))
   return members === undefined
     ? includesQuorum(servers, "majority", (id) => without.includes(id))
     : canElectOne(servers, "majority", without)
@@ -37,39 +44,6 @@ function canBeOutvoted({ servers, history }: ZooKeeperState, zxid: Zxid): boolea
 function update({ history }: ZooKeeperDraft, change: (known: QuorumFaults) => Partial<QuorumFaults>): void {
   const known = current(history.zkFaults) ?? noFaults()
   Object.assign(history, { zkFaults: { ...known, ...change(known) } })
-}
-
-/**
- * Records that a leader still waits for a quorum for the lost disk's epoch, although another has proposed it too. The servers that remember
- * the epoch are then on two sides, so even a quorum of them does not protect it.
- */
-function recordContest(draft: ZooKeeperDraft, disk: ZkServer): void {
-  const { servers, peers, history } = draft
-  const epoch = disk.acceptedEpoch
-  const waiting = Object.entries(peers).filter(
-    ([id, { state, proposedEpoch }]) =>
-      state === "leading" && proposedEpoch === epoch && servers[Number(id)]?.currentEpoch !== epoch,
-  )
-  const isTaken = [disk, ...Object.values(servers)].some(({ currentEpoch }) => currentEpoch === epoch)
-  if (waiting.length > (isTaken ? 0 : 1) && epoch > (history.zkFaults?.contested?.epoch ?? 0))
-    update(draft, () => ({ contested: { epoch, isTaken } }))
-}
-
-/** Whether some servers are a quorum, and one of them has lost its disk. Only such a server can go back on a promise. */
-const isQuorumWithLostDisk = ({ servers, history }: ZooKeeperState, isMember: (id: number) => boolean): boolean =>
-  includesQuorum(servers, "majority", isMember) && history.zkFaults?.lostDisks.some(isMember) === true
-
-function recordBrokenPromise(draft: ZooKeeperDraft, epoch: number): void {
-  update(draft, ({ forgottenEpoch }) => ({ forgottenEpoch: Math.max(forgottenEpoch, epoch), hasForked: true }))
-}
-
-/** Call it when a leader gets its epoch by messages. A second leader can get the same one only if a server has promised it to both. */
-export function recordPromises(draft: ZooKeeperDraft, leader: number, epoch: number): void {
-  const contested = draft.history.zkFaults?.contested
-  if (contested?.epoch !== epoch) return
-  const hasPromised = (id: number) => id === leader || draft.peers[leader]?.learners[id]?.hasPromised === true
-  if (!contested.isTaken) update(draft, () => ({ contested: { epoch, isTaken: true } }))
-  else if (isQuorumWithLostDisk(draft, hasPromised)) recordBrokenPromise(draft, epoch)
 }
 
 /** Exposes the transactions and the epoch of a disk, as far as no quorum has them now. */
@@ -89,8 +63,9 @@ function expose(draft: ZooKeeperDraft, disk: ZkServer): void {
 /** Call it once the server's disk is empty. `disk` is the server as it was. */
 export function recordLostDisk(draft: ZooKeeperDraft, id: number, disk: ZkServer): void {
   expose(draft, disk)
-  recordContest(draft, disk)
   update(draft, ({ lostDisks }) => ({ lostDisks: union(lostDisks, [id]) }))
+  if (draft.peers[id] !== undefined)
+    update(draft, ({ lostPromise = 0 }) => ({ lostPromise: Math.max(lostPromise, disk.acceptedEpoch) }))
   recordLost(draft, (zxid) => Object.values(draft.servers).every((server) => !holds(server, zxid)))
 }
 
@@ -121,10 +96,111 @@ export function recordCommit(draft: ZooKeeperDraft, zxid: Zxid): void {
   const { zkFaults, zkCommitted } = draft.history
   zkCommitted.push(zxid)
   if (zkFaults === undefined) return
-  const isOnMinority = zkFaults.exposed.includes(zxid) && !isSafe(draft, zxid)
-  if (isOnMinority || epochOf(zxid) < zkFaults.forgottenEpoch) zkFaults.hasForked = true
-  const contestedEpoch = zkFaults.contested?.epoch ?? 0
-  if (epochOf(zxid) < contestedEpoch && isQuorumWithLostDisk(draft, (id) => holds(draft.servers[id] as ZkServer, zxid)))
-    recordBrokenPromise(draft, contestedEpoch)
+  if (epochOf(zxid) < zkFaults.forgottenEpoch) zkFaults.hasForked = true
+  recordExposedCommit(draft, zxid)
+}
+
+function recordExposedCommit(draft: ZooKeeperDraft, zxid: Zxid): void {
+  if (!draft.history.zkFaults?.exposed.includes(zxid)) return
+  if (!isSafe(draft, zxid)) update(draft, () => ({ hasForked: true }))
   recordLost(draft, (one) => one === zxid && canBeOutvoted(draft, zxid))
+}
+
+/** Whether some servers are a quorum, and one of them has lost a disk that had accepted this epoch or a later one. */
+function restsOnLostDisk(state: ZooKeeperState, epoch: number, isMember: (id: number) => boolean): boolean {
+  const { lostDisks = [], lostPromise = -1 } = state.history.zkFaults ?? {}
+  if (epoch > lostPromise || toleratesLostDisks(state)) return false
+  return lostDisks.some(isMember) && includesQuorum(state.servers, "majority", isMember)
+}
+
+function recordBrokenPromise(draft: ZooKeeperDraft): void {
+  update(draft, ({ forgottenEpoch, lostPromise = 0 }) => ({
+    forgottenEpoch: Math.max(forgottenEpoch, lostPromise),
+    hasForked: true,
+  }))
+}
+
+/** Whether a server has logged a transaction from before an epoch that another server lacks. */
+const hasMoreBefore = (epoch: number, server: ZkServer, other: ZkServer): boolean =>
+  server.log.some(({ zxid }) => epochOf(zxid) < epoch && !holds(other, zxid))
+
+/** Whether a leader has already begun an epoch: it has served, or some server has its history or is receiving it. */
+const isTaken = ({ servers, peers, history }: ZooKeeperState, epoch: number): boolean =>
+  epoch in history.quorum.leaders ||
+  Object.entries(servers).some(
+    ([id, { acceptedEpoch, currentEpoch }]) =>
+      currentEpoch === epoch || (acceptedEpoch === epoch && peers[Number(id)]?.synchronisation != null),
+  )
+
+/**
+ * Whether a new leader lacks a committed transaction, or brings back one that an earlier leader has discarded. What `recordNewLeader`
+ * records as lost does not count, because that costs less than a whole epoch.
+ */
+function undoesHistory(state: ZooKeeperState, leader: ZkServer, epoch: number): boolean {
+  const { quorum, zkCompacted, zkCommitted, zkFaults } = state.history
+  if (isReplaced(state, epoch)) return false
+  const isAccountedFor = (zxid: Zxid) =>
+    zkFaults?.lost.includes(zxid) || (zkFaults?.exposed.includes(zxid) && canBeOutvoted(state, zxid))
+  if ([zkCompacted, ...zkCommitted].some((zxid) => !holds(leader, zxid) && !isAccountedFor(zxid))) return true
+  return Object.values(state.servers).some(
+    (other) =>
+      other.currentEpoch > leader.currentEpoch &&
+      other.currentEpoch in quorum.leaders &&
+      hasMoreBefore(other.currentEpoch, leader, other),
+  )
+}
+
+/** Whether the leader of a later epoch has served. A leader that begins its epoch after that gets no quorum for its history. */
+export const isReplaced = ({ history }: ZooKeeperState, epoch: number): boolean =>
+  Object.keys(history.quorum.leaders).some((other) => Number(other) > epoch)
+
+/** Whether a server that still has its disk has a longer history than a new leader, which therefore must not count its promise. */
+function outranks({ servers, history }: ZooKeeperState, id: number, leader: ZkServer, epoch: number): boolean {
+  const server = servers[id] as ZkServer
+  if (history.zkFaults?.lostDisks.includes(id) || server.acceptedEpoch > epoch) return false
+  return (server.currentEpoch - leader.currentEpoch || lastLogged(server) - lastLogged(leader)) > 0
+}
+
+/** Call it when a quorum has promised a leader its epoch, before that leader stores the epoch as current. */
+export function recordPromises(draft: ZooKeeperDraft, leader: number, epoch: number): void {
+  if (draft.history.zkFaults === undefined) return
+  const server = draft.servers[leader] as ZkServer
+  const hasPromised = (id: number) => id === leader || draft.peers[leader]?.learners[id]?.hasPromised === true
+  const mayPromise = (id: number) => hasPromised(id) && !outranks(draft, id, server, epoch)
+  if (
+    (restsOnLostDisk(draft, epoch, hasPromised) && isTaken(draft, epoch)) ||
+    (restsOnLostDisk(draft, server.currentEpoch, mayPromise) && undoesHistory(draft, server, epoch))
+  )
+    recordBrokenPromise(draft)
+}
+
+/**
+ * Call it when a leader has committed a proposal or its history with the acknowledgements of some servers.
+ * A later leader may have begun meanwhile, with another history.
+ */
+export function recordAcknowledgements(
+  draft: ZooKeeperDraft,
+  leader: number,
+  hasAcknowledged: (id: number) => boolean,
+): void {
+  if (draft.history.zkFaults === undefined) return
+  const server = draft.servers[leader] as ZkServer
+  const epoch = server.currentEpoch
+  if (!restsOnLostDisk(draft, epoch, hasAcknowledged)) return
+  const { zkCompacted, zkCommitted } = draft.history
+  const decided = [zkCompacted, ...zkCommitted].filter((zxid) => holds(server, zxid))
+  const differs = (other: ZkServer) =>
+    decided.some((zxid) => !holds(other, zxid)) || hasMoreBefore(epoch, other, server)
+  if (Object.values(draft.servers).some((other) => other.currentEpoch > epoch && differs(other)))
+    recordBrokenPromise(draft)
+}
+
+/** Call it when a leader starts to serve, which commits its history. */
+export function recordServingLeader(draft: ZooKeeperDraft, leader: number, history: readonly Zxid[]): void {
+  const { zkCommitted } = draft.history
+  const decided = history.filter((zxid) => !zkCommitted.includes(zxid))
+  draft.history.zkCommitted = union(zkCommitted, decided)
+  for (const zxid of decided) recordExposedCommit(draft, zxid)
+  const hasAcknowledged = (id: number) => id === leader || draft.peers[leader]?.learners[id]?.hasAcknowledged === true
+  recordAcknowledgements(draft, leader, hasAcknowledged)
 }

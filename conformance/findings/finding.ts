@@ -6,7 +6,7 @@ export interface FindingRunOptions<On extends ServerRelease = KafkaRelease> {
   readonly release: On
   /** Everything is the same, except for the one thing that does the harm. */
   readonly isControl: boolean
-  /** Folder with classes of Kafka to use in place of those in the jars. */
+  /** Folder with classes of the server to use in place of those in the jars. */
   readonly classes?: string | undefined
   /** Gets a line for each step. */
   readonly say: (line: string) => void
@@ -26,7 +26,7 @@ export interface RecordedFindingResult extends FindingResult {
   readonly history: HistoryRecorder
 }
 
-/** A bug of Kafka or of a client library, and how to reproduce it on real servers. */
+/** A bug of Kafka, of ZooKeeper or of a client library, and how to reproduce it on real servers. */
 export interface ReproducibleFinding<
   Seen extends FindingResult = FindingResult | RecordedFindingResult,
   On extends ServerRelease = KafkaRelease,

@@ -39,6 +39,9 @@ import { unassignedDirectory } from "./unassigned-directory.ts"
 import { unawareVoter } from "./unaware-voter.ts"
 import { unlistedPartition } from "./unlisted-partition.ts"
 import { unnoticedTruncation } from "./unnoticed-truncation.ts"
+import { keptTransaction } from "./zookeeper/kept-transaction.ts"
+import { logBehindSnapshot } from "./zookeeper/log-behind-snapshot.ts"
+import { staleAcknowledgement } from "./zookeeper/stale-acknowledgement.ts"
 
 type AnyFinding = ReproducibleFinding<FindingResult | RecordedFindingResult, ServerRelease>
 
@@ -71,6 +74,9 @@ const findings: Readonly<Record<string, AnyFinding>> = {
   "returning-key": returningKey,
   "compacted-epoch": compactedEpoch,
   "deleted-epoch": deletedEpoch,
+  "kept-transaction": keptTransaction,
+  "log-behind-snapshot": logBehindSnapshot,
+  "stale-acknowledgement": staleAcknowledgement,
   "kafkajs-lost-record": kafkajsLostRecord,
   "kazoo-two-leaders": kazooTwoLeaders,
   "background-rejoin": backgroundRejoin,
@@ -82,7 +88,7 @@ function formatUsage(name: string, { says, control, releases }: AnyFinding): str
 
 ${says}
   --control  ${control}
-  --classes  use the classes in this folder in place of those in Kafka's jars, to try a fix
+  --classes  use the classes in this folder in place of those in the release's jars, to try a fix
   --out      where to write what the clients saw, if there are any; histories/${name}.ndjson if absent
 
 The exit code is 1 if the run violated a property, and 0 if it did not.`

@@ -1,0 +1,59 @@
+import type { RelayConnection, RelayInterceptor } from "../../../src/wire/relay.ts"
+
+const packetTypes = { ACK: 3, TRUNC: 14 } as const
+
+/** A quorum packet without data: its type, its zxid, and -1 for each of its two absent fields. */
+function encodePacket(type: keyof typeof packetTypes, zxid: bigint): Buffer {
+  const packet = Buffer.alloc(20, 0xff)
+  packet.writeInt32BE(packetTypes[type])
+  packet.writeBigInt64BE(zxid, 4)
+  return packet
+}
+
+/** The network between a follower and its leader. It delays bytes and breaks connections, but never changes or reorders bytes. */
+export class FollowerLink {
+  #connection: RelayConnection | undefined
+  #fromFollower = Buffer.alloc(0)
+  #lastPacket: Buffer | undefined
+
+  intercept(connection: RelayConnection): RelayInterceptor {
+    this.#connection = connection
+    this.#fromFollower = Buffer.alloc(0)
+    let isStalled = false
+    return (bytes, sender) => {
+      if (sender === "client") {
+        this.#fromFollower = Buffer.concat([this.#fromFollower, bytes])
+        return bytes
+      }
+      if (isStalled) return Buffer.alloc(0)
+      // The leader has waited for the follower's ACKEPOCH, so TRUNC begins a chunk.
+      const last = this.#lastPacket
+      if (last === undefined || !bytes.subarray(0, last.length).equals(last)) return bytes
+      isStalled = true
+      return last
+    }
+  }
+
+  /** Whether the follower has sent this ACK on its current connection. */
+  hasAcknowledged(zxid: bigint): boolean {
+    return this.#fromFollower.includes(encodePacket("ACK", zxid))
+  }
+
+  /** What the leader sends after this TRUNC stays in flight until the connection ends. */
+  stallAfterTruncation(zxid: bigint): void {
+    this.#lastPacket = encodePacket("TRUNC", zxid)
+  }
+
+  hold(): void {
+    this.#connection?.pause()
+  }
+
+  release(): void {
+    this.#connection?.resume()
+  }
+
+  /** Breaks the current connection, which loses the bytes in flight. */
+  disconnect(): void {
+    this.#connection?.close()
+  }
+}

@@ -152,10 +152,10 @@ export interface QuorumFaults {
   readonly exposed: readonly Zxid[]
   /** The committed ones among them that no disk has, that a later leader lacked, or that were committed on less than a quorum. */
   readonly lost: readonly Zxid[]
-  /** The latest epoch that such a fault has left on less than a quorum, or a contested one whose forgotten promise was broken. Otherwise 0. */
+  /** The latest epoch that such a fault has left on less than a quorum, or `lostPromise` once its loss has done harm. Otherwise 0. */
   readonly forgottenEpoch: number
-  /** The latest epoch that a disk has lost while two leaders competed for it, and whether one of them has got it. This alone exempts nothing. */
-  readonly contested?: { readonly epoch: number; readonly isTaken: boolean }
+  /** The latest epoch that a lost disk had accepted. This alone exempts nothing. Absent with `grain: atomic`. */
+  readonly lostPromise?: number
   /** Whether this has done harm: a committed transaction is lost or on a minority, an epoch was used again, or two quorums are disjoint. */
   readonly hasForked: boolean
 }

@@ -3,7 +3,7 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { counterOf } from "../data/zxid.ts"
 import type { EnsembleSetup } from "../ensemble.ts"
-import { recordCommit } from "../fault-history.ts"
+import { recordAcknowledgements, recordCommit } from "../fault-history.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
 import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
@@ -66,6 +66,7 @@ export function acknowledge(
     const next = peerOf(draft, leader).outstanding[0]
     if (next === undefined || !isQuorum(ensemble, "writeQuorum", leader, (id) => next.acks.includes(id))) return
     commitNext(draft, ensemble, leader)
+    recordAcknowledgements(draft, leader, (id) => next.acks.includes(id))
   }
 }
 

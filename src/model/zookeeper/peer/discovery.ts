@@ -157,8 +157,8 @@ export function handleAckEpoch(
 function beginSynchronisation(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const peer = peerOf(draft, leader)
   peer.phase = "synchronisation"
-  serverOf(draft, leader).currentEpoch = peer.proposedEpoch ?? 0
   recordPromises(draft, leader, peer.proposedEpoch ?? 0)
+  serverOf(draft, leader).currentEpoch = peer.proposedEpoch ?? 0
   recordNewLeader(draft, serverOf(draft, leader), peer.proposedEpoch ?? 0)
   establish(draft, ensemble, leader)
 }

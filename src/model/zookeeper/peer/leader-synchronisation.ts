@@ -1,7 +1,7 @@
-import { castDraft } from "immer"
 import { fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { counterOf, type Zxid, zxid } from "../data/zxid.ts"
 import type { EnsembleSetup } from "../ensemble.ts"
+import { recordServingLeader } from "../fault-history.ts"
 import { lastLogged, serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { sendToLearner } from "./connections.ts"
@@ -143,6 +143,5 @@ function startServing(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: nu
   if (!others.includes(leader)) history.quorum.leaders[epoch] = [...others, leader].sort((a, b) => a - b)
   const last = lastLogged({ log: fromDraft(server.log), snapshotZxid: server.snapshotZxid })
   history.quorum.before[zxid(epoch, 0)] = last
-  const decided = historyUpTo(history, last)
-  history.zkCommitted = castDraft([...new Set([...history.zkCommitted, ...decided])].sort((a, b) => a - b))
+  recordServingLeader(draft, leader, historyUpTo(history, last))
 }

@@ -133,6 +133,12 @@ export const clusters = {
       diskFailures: 1,
     },
   },
+  consumers: {
+    kraft: { eligibleLeaderReplicas: "off" },
+    kafka: { brokers: 4, clients: 2, producer: "retries", offsetReset: "earliest", topics: { orders: topic(3, 1), payments: topic(2, 2) } },
+    start: "returning",
+    budgets: plenty("retentions lostTails controlledShutdowns offsetLookups replicasRemoved lateFencings"),
+  },
 } as const satisfies Record<string, Cluster>
 
 export type ClusterName = keyof typeof clusters

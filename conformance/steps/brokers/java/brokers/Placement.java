@@ -2,10 +2,10 @@ package brokers;
 
 import java.io.File;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.Replicas;
@@ -20,21 +20,24 @@ final class Placement {
 
     /** Call it before the broker applies this metadata. */
     void chooseDirectories(LogManager logs, int broker, TopicsImage topics) throws ReflectiveOperationException {
-        logs.allLogs().forEach(log -> homes.put(log.topicPartition(), log.parentDir()));
-        Map<TopicPartition, String> preferred = preferredDirectories(logs);
-        preferred.clear();
+        var partitions = new ArrayList<TopicPartition>();
         for (TopicImage topic : topics.topicsById().values()) {
             topic.partitions().forEach((index, registration) -> {
                 if (Replicas.contains(registration.replicas, broker)) {
                     var partition = new TopicPartition(topic.name(), index);
-                    preferred.put(partition, choose(logs, partition, registration.directory(broker), preferred));
+                    partitions.add(partition);
+                    logs.directoryPath(registration.directory(broker)).ifPresent(path -> homes.put(partition, path));
                 }
             });
         }
+        logs.allLogs().forEach(log -> homes.put(log.topicPartition(), log.parentDir()));
+        Map<TopicPartition, String> preferred = preferredDirectories(logs);
+        preferred.clear();
+        partitions.forEach(partition -> preferred.put(partition, choose(logs, partition, preferred)));
     }
 
-    private String choose(LogManager logs, TopicPartition partition, Uuid known, Map<TopicPartition, String> chosen) {
-        String home = logs.directoryPath(known).orElse(homes.get(partition));
+    private String choose(LogManager logs, TopicPartition partition, Map<TopicPartition, String> chosen) {
+        String home = homes.get(partition);
         if (home != null && logs.isLogDirOnline(home)) {
             return home;
         }

@@ -6,7 +6,7 @@ import { expectAgreement, listServerRules, testOtherRules, unnoticed, useKafkaCl
 const cluster = useKafkaCluster()
 
 test("250,000 steps have no difference, and take every action at least 20 times", { timeout: 3_600_000 }, async () => {
-  const tally = await expectAgreement(cluster, { runs: 1000, seed: 2 })
+  const tally = await expectAgreement(cluster, { runs: 1104, seed: 3 })
   expect(countSteps(tally)).toBeGreaterThan(250_000)
   expect(Object.keys(stepCalls).filter((action) => (tally.get(action) ?? 0) < 20)).toEqual([])
 })

@@ -96,7 +96,7 @@ function defectsTable(): string {
         .join(", ")
     return [model, ...evidenceKinds.map(names)]
   })
-  return table(["Model", "Real servers", "Kafka's classes", "The model alone"], rows)
+  return table(["Model", "Real servers", "Server classes", "The model alone"], rows)
 }
 
 /** Those with a real run come first, in the order of their scripts. The page says once that all fixes are only in the model. */

@@ -2,9 +2,14 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
+import { comparedModels, storedTraceFile } from "../conformance/steps/traces.ts"
+import { systems } from "../properties/systems.ts"
 import { listCurrentBugs, listCurrentEntries } from "../scripts/obstacles.ts"
+import { ruleChoicesIn } from "../src/formats/spec/choices.ts"
 import { toCatalogueBug } from "../src/formats/spec/release-bugs.ts"
+import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { partAt } from "../src/support/validate.ts"
 
 const defects = listCurrentBugs()
 
@@ -22,7 +27,7 @@ test("every current bug has a kind of evidence, unless it is out of scope and kn
 })
 
 test("only the bugs whose traces evidence.real.ts runs say what the classes did, and all of those do", () => {
-  const wrong = defects.filter(({ model, classes }) => (model === "kraft") !== (classes !== undefined))
+  const wrong = defects.filter(({ model, classes }) => comparedModels.includes(model) !== (classes !== undefined))
   expect(wrong.map(({ id }) => id)).toEqual([])
 })
 
@@ -45,4 +50,14 @@ test("a bug that is out of scope names a command of the page that it cites", () 
       const page = "document" in entry.source ? readFileSync(join(packageRoot, entry.source.document), "utf8") : ""
       expect(page.replaceAll("run -s ", "run ").replaceAll("quorate -- ", "quorate "), entry.id).toContain(run.by)
     }
+})
+
+test("the trace of a current bug has no fix that no release has", () => {
+  const unreleased = defects.flatMap(({ id }) => {
+    const { system, config } = readTrace(storedTraceFile(`bugs/${id}`), systems)
+    return ruleChoicesIn(system, config)
+      .filter(({ path, labels }) => labels?.[String(partAt(config, path))] === "unreleased")
+      .map((rule) => `${id}: ${rule.id}`)
+  })
+  expect(unreleased, "npm run generate -- traces bugs").toEqual([])
 })

@@ -6,8 +6,9 @@ import { buildVariants, type ModelVariant } from "../../src/cli/list/variants.ts
 import { packageRoot } from "../../src/support/package-root.ts"
 import * as brokers from "./brokers/calls.ts"
 import * as quorum from "./quorum/calls.ts"
+import * as zooKeeper from "./zookeeper/calls.ts"
 
-const variants = systems.filter(({ name }) => name === "kraft").flatMap(buildVariants)
+const variantsOf = (model: string) => systems.filter(({ name }) => name === model).flatMap(buildVariants)
 
 const listActions = (some: readonly ModelVariant[]) => [
   ...new Set(some.flatMap(({ model }) => model.actions.map(({ name }) => name))),
@@ -17,7 +18,12 @@ const hasTransactions = ({ settings }: ModelVariant) => settings.some((setting) 
 
 test("every action of kraft has its calls into Kafka or a reason, unless only transactions and groups have it", () => {
   const listed = [brokers, quorum].flatMap((table) => Object.keys({ ...table.stepCalls, ...table.actionsWithoutCalls }))
-  expect(listed.sort()).toEqual(listActions(variants.filter((variant) => !hasTransactions(variant))).sort())
+  expect(listed.sort()).toEqual(listActions(variantsOf("kraft").filter((variant) => !hasTransactions(variant))).sort())
+})
+
+test("every action of zookeeper has its calls into ZooKeeper or a reason", () => {
+  const listed = [...Object.keys(zooKeeper.stepCalls), ...Object.keys(zooKeeper.actionsWithoutCalls)]
+  expect(listed.sort()).toEqual(listActions(variantsOf("zookeeper")).sort())
 })
 
 test("the manual lists each action under the real code that takes it", () => {
@@ -31,6 +37,8 @@ test("the manual lists each action under the real code that takes it", () => {
   const onBrokers = Object.keys(brokers.stepCalls).filter((action) => !brokers.outsideKafka.includes(action))
   expect(listedAs("Controller and brokers:")).toEqual(onBrokers.sort())
   expect(listedAs("Raft client:")).toEqual(Object.keys(quorum.stepCalls).sort())
+  expect(listedAs("Servers:")).toEqual(Object.keys(zooKeeper.stepCalls).sort())
+  expect(listedAs("No server:")).toEqual(Object.keys(zooKeeper.actionsWithoutCalls).sort())
   expect(listedAs("None needed:")).toEqual(brokers.outsideKafka.toSorted())
   expect(listedAs("None:")).toEqual(
     Object.keys({ ...brokers.actionsWithoutCalls, ...quorum.actionsWithoutCalls }).sort(),

@@ -1,4 +1,4 @@
-/** Keeps `classes` in spec/bugs true: runs the trace of every current bug of the model `kraft` on Kafka's classes. */
+/** Keeps `classes` in spec/bugs true: runs the trace of every current bug of the models `kraft` and `zookeeper` on the real code. */
 
 import { expect, test } from "vitest"
 import { listCurrentBugs } from "../../scripts/obstacles.ts"
@@ -11,10 +11,14 @@ import { useKafkaCluster } from "./brokers/tests.ts"
 import { compareTrace } from "./quorum/suite.ts"
 import { expectNoDifference, useKafkaNodes } from "./quorum/tests.ts"
 import { atRest, type Tally } from "./runner.ts"
-import { isQuorumTrace, readWithCurrentRules, storedTraceFile } from "./traces.ts"
+import { comparedModels, isQuorumTrace, readWithCurrentRules, storedTraceFile } from "./traces.ts"
+import { machineObstacle, zooKeeperRelease } from "./zookeeper/ensemble.ts"
+import { compareEnsembleTrace } from "./zookeeper/suite.ts"
+import { useRealEnsemble } from "./zookeeper/tests.ts"
 
 const nodes = useKafkaNodes()
 const cluster = useKafkaCluster()
+const ensemble = useRealEnsemble()
 
 /** Compares a trace, and expects no difference. */
 async function expectReproduced(trace: Trace, clock: Clock): Promise<void> {
@@ -25,19 +29,22 @@ async function expectReproduced(trace: Trace, clock: Clock): Promise<void> {
   if (trace.property.kind === "afterHealing") expect(tally.has(atRest), "Kafka stays stuck").toBe(true)
 }
 
-/** What the entry of a trace must have under `classes`. Fails if Kafka refutes the trace. */
+/** What the entry of a trace must have under `classes`. Fails if the real code refutes the trace. */
 async function findEvidence(id: string, trace: Trace): Promise<object> {
+  const isEnsemble = trace.system.name === "zookeeper"
   try {
-    await expectReproduced(trace, "slow")
+    if (isEnsemble) expectNoDifference(await compareEnsembleTrace(ensemble, trace))
+    else await expectReproduced(trace, "slow")
   } catch (error) {
     const obstacle = error instanceof QuorateError ? /cannot run this: (.+)/.exec(error.message)?.[1] : undefined
     if (obstacle === undefined) throw error
     return { is: "cannot run", because: expect.stringContaining(obstacle) }
   }
-  const needsTime = !isQuorumTrace(trace) && (await compareBrokerTrace(cluster, trace, "still")) !== undefined
+  const needsTime =
+    !isEnsemble && !isQuorumTrace(trace) && (await compareBrokerTrace(cluster, trace, "still")) !== undefined
   return {
     is: "reproduced",
-    release: "kafka-4.4.0",
+    release: isEnsemble ? zooKeeperRelease : "kafka-4.4.0",
     by: `npm run compare -- traces/bugs/${id}.yaml`,
     ...(needsTime && { onlyIf: expect.stringContaining("replica.lag.time.max.ms passes") }),
   }
@@ -45,9 +52,13 @@ async function findEvidence(id: string, trace: Trace): Promise<object> {
 
 const bugs = listCurrentBugs()
 
-test.each(bugs.filter(({ model }) => model === "kraft"))("$id says what Kafka's classes do", async (bug) => {
-  const trace = readWithCurrentRules(storedTraceFile(`bugs/${bug.id}`))
-  expect(trace.property.name).toBe(bug.property)
-  expect(judgeTrace(trace), "with the current rules").toMatchObject({ kind: "violated", leftOut: [] })
-  expect(bug.classes).toEqual(await findEvidence(bug.id, trace))
-})
+test.for(bugs.filter(({ model }) => comparedModels.includes(model)))(
+  "$id says what the classes do",
+  async (bug, { skip }) => {
+    skip(bug.model === "zookeeper" && machineObstacle !== undefined, machineObstacle)
+    const trace = readWithCurrentRules(storedTraceFile(`bugs/${bug.id}`))
+    expect(trace.property.name).toBe(bug.property)
+    expect(judgeTrace(trace), "with the current rules").toMatchObject({ kind: "violated", leftOut: [] })
+    expect(bug.classes).toEqual(await findEvidence(bug.id, trace))
+  },
+)

@@ -45,12 +45,26 @@ export class Jvm {
   }
 }
 
-async function start({ part, mainClass, releases, options, showsLog }: JvmSetup): Promise<{ program: AdapterProgram; folder: string }> {
+async function start({
+  part,
+  mainClass,
+  releases,
+  options,
+  showsLog,
+}: JvmSetup): Promise<{ program: AdapterProgram; folder: string }> {
   const jarFolders: string[] = []
   for (const release of releases) jarFolders.push((await ensureJars(release)).folder)
   const sources = [...listJavaFiles(join(packageRoot, "conformance/steps", part, "java")), ...sharedWithQuorum]
   const classpath = [compileJava(sources, ...jarFolders), ...jarFolders.map((jars) => join(jars, "*"))].join(delimiter)
   const folder = mkdtempSync(join(tmpdir(), `quorate-${part}-`))
-  const command = [jdkProgram("java"), `@${join(exampleFolder, "jvm.options")}`, ...options, "-cp", classpath, mainClass, folder]
+  const command = [
+    jdkProgram("java"),
+    `@${join(exampleFolder, "jvm.options")}`,
+    ...options,
+    "-cp",
+    classpath,
+    mainClass,
+    folder,
+  ]
   return { program: new AdapterProgram(command, showsLog ? console.error : () => {}), folder }
 }

@@ -35,7 +35,9 @@ export interface Trial<S extends object> {
  * Returns the first run that differs with the rule, and not without it. A run on which the rule has no effect in the model is not
  * sent to the real code, which would take ten times as long.
  */
-export async function catchRule<S extends object>(trials: Iterable<Trial<S>>): Promise<(Difference & Pick<Trial<S>, "source">) | undefined> {
+export async function catchRule<S extends object>(
+  trials: Iterable<Trial<S>>,
+): Promise<(Difference & Pick<Trial<S>, "source">) | undefined> {
   for (const { source, steps, changed, current } of trials) {
     if (sameData(followAndHeal(changed, steps).states, followAndHeal(current, steps).states)) continue
     const difference = await compareSteps(changed, steps)

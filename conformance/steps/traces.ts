@@ -1,28 +1,33 @@
-/** Traces as they run on Kafka's classes. */
+/** Traces as they run on the real code. */
 
 import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
+import { listCurrentBugs } from "../../scripts/obstacles.ts"
 import type { Step } from "../../src/engine/index.ts"
 import { ruleChoicesIn } from "../../src/formats/spec/choices.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
 import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
+import { listStoredTraces, readStoredTrace } from "../../src/formats/trace/stored.ts"
 import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { partAt } from "../../src/support/validate.ts"
+import type { OtherRule } from "./other-rules.ts"
+
+export const comparedModels: readonly string[] = ["kraft", "zookeeper"]
 
 export const storedTraceFile = (name: string): string => join(packageRoot, "traces", `${name}.yaml`)
 
 /**
- * Reads a trace of `kraft` with the rules of Kafka 4.4.0, and then with `overrides`. A trace may have an older rule, or fix other
+ * Reads a trace with the rules of Kafka 4.4.0 or ZooKeeper 3.9.4, and then with `overrides`. A trace may have an older rule, or fix other
  * bugs to isolate its own. Whether a quorum is static stays up to the operator.
  */
 export function readWithCurrentRules(file: string, overrides: readonly string[] = []): Trace {
   const { system, config } = readTrace(file, systems)
-  if (system.name !== "kraft")
+  if (!comparedModels.includes(system.name))
     throw new QuorateError(
       "USAGE",
-      `${file} is a trace of the model ${system.name}. Only kraft runs on Kafka's classes`,
+      `${file} is a trace of the model ${system.name}. Only ${comparedModels.join(" and ")} run on the real code`,
     )
   const currentRules = ruleChoicesIn(system, config)
     .filter(({ id }) => id !== "kraft.voterIdentity")
@@ -32,6 +37,16 @@ export function readWithCurrentRules(file: string, overrides: readonly string[] 
     file,
     systems,
     [...currentRules, ...overrides].map((text) => parseOverride(text)),
+  )
+}
+
+/** The names of a model's stored traces that have a rule, and of those of the bugs that it fixes. */
+export function listTracesOfRule(model: string, { group, name, value }: OtherRule): readonly string[] {
+  const fixed = listCurrentBugs().filter(({ mended }) => mended?.[`${group}.${name}`] === value)
+  return listStoredTraces(model).filter(
+    (source) =>
+      partAt(readStoredTrace(source).config, [group, name]) === value ||
+      fixed.some(({ id }) => source === `bugs/${id}`),
   )
 }
 

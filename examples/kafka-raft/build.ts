@@ -39,7 +39,9 @@ export function buildAdapter(moreSourceFolders: readonly string[] = []): readonl
 
 /** Returns the folder with the classes. The jars are those of `kafkaRelease`, which the pom names, or of a release that the sources fit. */
 export const compileJava = (sources: readonly string[], ...jarFolders: readonly string[]): string =>
-  ensureCached("classes", [join(exampleFolder, "pom.xml"), ...sources], (folder) => compile(sources, jarFolders, folder))
+  ensureCached("classes", [join(exampleFolder, "pom.xml"), ...sources], (folder) =>
+    compile(sources, jarFolders, folder),
+  )
 
 interface JavaOptions {
   /** The name of a class in Kafka's package. */

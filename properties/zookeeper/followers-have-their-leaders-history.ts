@@ -1,6 +1,6 @@
 import { always } from "../../src/engine/property.ts"
-import { hasOrWrites } from "./committed.ts"
 import { epochOf, holds, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
+import { hasOrWrites } from "./committed.ts"
 
 /**
  * A serving follower is compared with the committed transactions, which include the leader's history from the start of

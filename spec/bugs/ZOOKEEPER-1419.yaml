@@ -19,7 +19,7 @@ config:
     snapshotAfterTruncation: passedOver
   budgets: { serverCrashes: 3, transactions: 1, writes: 0 }
 property: votes-only-improve
-length: 21
+length: 23
 runs: 100000
 affected: 3.4.0 to 3.4.3
 fixed: 3.4.4
@@ -33,7 +33,7 @@ story:
   - >-
     There are two servers. The leader crashes with a transaction that only the other server has logged. So the other server is elected, and stores the next epoch.
   - >-
-    The former leader receives the transaction. Before it has stored the new epoch, it crashes and restarts. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
+    The former leader receives the transaction. Before it has stored the new epoch, both servers crash and restart. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
   - >-
     The server with the later epoch changes its vote to the larger number. The other server would change its vote to the later epoch. So they continue in one round after another.
 source:

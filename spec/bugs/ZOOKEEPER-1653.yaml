@@ -47,3 +47,4 @@ sure: high
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/ZOOKEEPER-1653.yaml }

@@ -28,11 +28,11 @@ symptoms:
   - stays LOOKING
 story:
   - >-
-    A leader crashes. One follower notices this, and looks for a leader in the next round. The other follower has not noticed it, and still responds that it follows.
+    A leader crashes and restarts. One follower elects it in the next round, and waits for it.
   - >-
-    The leader returns. It leads because the second follower still names it, and gives up. Meanwhile, the first follower has followed it in that round, and waits for it. When the second follower has noticed the crash too, it votes for the same leader. So this leader is elected in a later round, and has a quorum with the waiting follower.
+    The other follower has meanwhile elected a server that does not lead, and looks again in a later round. Its vote makes the former leader win that round. So the leader has a quorum with the waiting follower.
   - >-
-    The second follower still looks for a leader. The leader and its follower name the same leader and the same epoch, but different rounds. The second follower counts them as two leaders, neither of them with a quorum, and looks for a leader forever.
+    The other follower still looks for a leader. The leader and its follower name the same leader and the same epoch, but different rounds. It counts them as two leaders, neither of them with a quorum, and looks for a leader forever.
 source:
   repo: apache/zookeeper
   commit: 42dea0dcfe6dd67d2bae6d3dc4646891a0dca3df

@@ -43,3 +43,4 @@ because: >-
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/ZOOKEEPER-3598.yaml }

@@ -43,6 +43,7 @@ source:
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnLog.java
   lines: [481, 502]
 sure: high
-real:
-  is: cannot be staged
-  because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+because: >-
+  Seen on three servers of ZooKeeper 3.9.4, with crashes alone (docs/findings/kept-transaction.md). This trace is the shortest way, and needs a slow commit thread.
+real: { is: reproduced, release: zookeeper-3.9.4, by: npm run finding -- kept-transaction }
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/kept-transaction.yaml }

@@ -30,7 +30,7 @@ fix: >-
   A change was proposed and not merged. In the model, a learner deletes its old log once it has written its leader's history to a snapshot.
 harm: divergence
 takes: A server leads after it got a snapshot
-workaround: Resync that server from a healthy quorum
+workaround: Set snapshotSizeFactor=-1
 symptoms:
   - inconsistent data between servers
   - DIFF sync got new epoch proposal
@@ -47,6 +47,7 @@ source:
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
   lines: [387, 427]
 sure: high
-real:
-  is: cannot be staged
-  because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+because: >-
+  Seen on five servers of ZooKeeper 3.9.4, after SNAP (docs/findings/log-behind-snapshot.md). This trace is the shortest way, and needs a slow commit thread.
+real: { is: reproduced, release: zookeeper-3.9.4, by: npm run finding -- log-behind-snapshot }
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/log-behind-snapshot.yaml }

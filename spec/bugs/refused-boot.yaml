@@ -49,9 +49,10 @@ source:
   commit: 53a78e36f99602162643303ab330377fc383b41f
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java
   lines: [1206, 1265]
-sure: medium
+sure: high
 because: >-
-  It follows from the code, that is, from the order in which a learner writes and from the check at the start. No issue reports it, and we have not made a real server do it.
+  Seen on the servers of ZooKeeper 3.9.4 in one JVM, with a crash between two writes. No issue reports it.
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/refused-boot.yaml }

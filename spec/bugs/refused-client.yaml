@@ -48,3 +48,4 @@ because: >-
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+classes: { is: cannot run, because: "So far, the comparison has no clients." }

@@ -39,9 +39,8 @@ source:
   commit: 53a78e36f99602162643303ab330377fc383b41f
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java
   lines: [1054, 1115]
-sure: low
+sure: high
 because: >-
-  Found by this model, which follows the code. It has not been reproduced on a running ensemble. It needs a follower that reconnects to the same leader while a proposal is outstanding.
-real:
-  is: cannot be staged
-  because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+  Seen on five servers of ZooKeeper 3.9.4 (docs/findings/stale-acknowledgement.md). With three, as in this trace, the leader's log thread must be slow.
+real: { is: reproduced, release: zookeeper-3.9.4, by: npm run finding -- stale-acknowledgement }
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/stale-acknowledgement.yaml }

@@ -43,9 +43,10 @@ source:
   commit: 53a78e36f99602162643303ab330377fc383b41f
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/LearnerHandler.java
   lines: [802, 866]
-sure: low
+sure: high
 because: >-
-  Found by this model, which follows the code. It has not been reproduced on a running ensemble. The queue of the commit processor must be delayed while a follower reconnects.
+  Seen on the servers of ZooKeeper 3.9.4 in one JVM (docs/findings/truncated-commit.md). The leader's commit thread must be held while a follower reconnects.
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/truncated-commit.yaml }

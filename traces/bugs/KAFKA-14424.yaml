@@ -13,9 +13,11 @@ says: "KAFKA-14424: A cancelled or replaced reassignment deletes the only in-syn
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } } }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]
@@ -175,6 +177,7 @@ steps:
       metadata.2.controller: 2 → none
       metadata.2.brokers: "[2, 3] → []"
       metadata.2.partitions.orders-0: "{topicId: 1, leader: 2, leaderEpoch: 2} → absent"
+      replicas.2/orders-0.epochs: "[{epoch: 2, startOffset: 0}] → []"
       replicas.2/orders-0.inUse: true → false
       replicas.2/orders-0.leader: 2 → none
       replicas.2/orders-0.leaderEpoch: 2 → -1
@@ -261,5 +264,6 @@ steps:
       controllers.3.states.orders-0.leaderEpoch: 4 → 5
       controllers.3.states.orders-0.version: 5 → 6
       controllers.3.reassignments: "{orders-0: {kind: waiting}} → {}"
+      controllers.3.unelected: "absent → {orders-0: online}"
       history.zkCompacted: 1000031 → 1000034
       history.reassigned.orders-0.asked: "[[3, 1]] → [[1, 2]]"

@@ -13,10 +13,14 @@ says: "KAFKA-15591: The second batch of an idempotent producer overtakes its fir
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    producer: idempotent, produceRequests: 2, pipelining: true, consumer: idle, lowerMinIsr: atNextChange }
+    producer: idempotent, produceRequests: 2, pipelining: true, consumer: idle, lowerMinIsr: atNextChange,
+    snapshotBatches: last }
   start: settled
   inFlight: dropped
   diskReports: withControl

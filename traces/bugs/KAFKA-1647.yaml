@@ -64,6 +64,7 @@ steps:
       metadata.3.brokers: "[1, 2, 3] → []"
       metadata.3.partitions.audit-0: "{topicId: 1, leader: 3, leaderEpoch: 0} → absent"
       metadata.3.partitions.orders-0: "{topicId: 2, leader: 1, leaderEpoch: 0} → absent"
+      replicas.3/audit-0.epochs: "[{epoch: 0, startOffset: 0}] → []"
       replicas.{3/audit-0,3/orders-0}.inUse: true → false
       replicas.3/audit-0.leader: 3 → none
       replicas.{3/audit-0,3/orders-0}.leaderEpoch: 0 → -1
@@ -234,4 +235,4 @@ steps:
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000025 → 1000031
       servers.1.tree.sessions.1000017: "{client: broker1} → absent"
       servers.1.lastProcessed: 1000028 → 1000031
-      …: and 35 more
+      …: and 36 more

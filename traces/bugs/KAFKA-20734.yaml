@@ -13,10 +13,13 @@ says: "KAFKA-20734: A transaction coordinator treats a partition without a leade
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   transactions: { producers: [ { protocol: KIP-890 } ], recordsPerTransaction: 1,
     stateTopic: { replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1 }, offsetsTopic: { minInsyncReplicas: 2 },
     offlinePartition: skipped }

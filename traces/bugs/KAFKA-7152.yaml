@@ -69,6 +69,7 @@ steps:
       metadata.1.controller: 1 → none
       metadata.1.brokers: "[1, 2] → []"
       metadata.1.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
+      replicas.1/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → []"
       replicas.1/orders-0.inUse: true → false
       replicas.1/orders-0.leader: 1 → none
       replicas.1/orders-0.leaderEpoch: 0 → -1

@@ -13,10 +13,11 @@ says: "KAFKA-9478: A request that a tool adds to /admin/reassign_partitions is n
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    reassignsThroughZooKeeper: true }
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed, reassignsThroughZooKeeper: true }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, checkpoints ]

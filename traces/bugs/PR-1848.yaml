@@ -1,10 +1,10 @@
 # PR-1848: With only the change proposed for ZOOKEEPER-3023, a follower still writes the new epoch before the history, so acknowledged writes can be lost.
-# 1. As in ZOOKEEPER-4643, a follower writes the new epoch to disk, and loses its leader before it has written the history.
+# 1. As in ZOOKEEPER-4643, a follower writes the new epoch to disk, and crashes before it has written the history.
 # 2. It wins an election against a server that has more transactions, and an acknowledged write is lost.
 # Fixed: The change is combined with the order of ZOOKEEPER-4643, in which the epoch is written last.
 #
 # Violated: PR-1848: With only the change proposed for ZOOKEEPER-3023, a follower still writes the new epoch before the history, so acknowledged writes can be lost.
-# by 16 steps.
+# by 17 steps.
 # See it happen: quorate replay traces/bugs/PR-1848.yaml
 
 property: acknowledged-writes-survive
@@ -14,126 +14,116 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, electors: anyQuorum, election: oracleWithEpoch, newLeaderEpoch: beforeLog,
-    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
-    snapshotAfterTruncation: passedOver }
-  budgets: { serverCrashes: 0, timeouts: 3, transactions: 1, writes: 0 }
-found: { by: exhaustive, states: 17133, depth: 17, shortest: true }
-where: { what: a leader is without it, leader: 2, zxid: 1000003 }
+    snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+  budgets: { timeouts: 2, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 107287, depth: 18, shortest: true }
+where: { what: a leader is without it, leader: 1, zxid: 1000003 }
 steps:
-  - action: ProposeWrite # 1
+  - action: LearnerTimesOut # 1
+    choice: { server: 1 }
+    changes:
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: open → none
+      budgets.timeouts: 2 → 1
+  - action: ProposeWrite # 2
     choice: { leader: 3 }
     changes:
       peers.3.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.3.lastProposed: 1000002 → 1000003
       peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+      quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
-  - action: LogTransaction # 2
+  - action: LogTransaction # 3
     choice: { server: 3 }
     changes:
       servers.3.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: HandleProposal # 3
-    choice: { server: 1 }
+  - action: HandleProposal # 4
+    choice: { server: 2 }
     changes:
-      peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: LogTransaction # 4
-    choice: { server: 1 }
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  - action: LogTransaction # 5
+    choice: { server: 2 }
     changes:
-      servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
-  - action: HandleAck # 5
-    choice: { leader: 3, learner: 1 }
+      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk3: "[] → [{kind: ACK, zxid: 1000003}]"
+  - action: HandleAck # 6
+    choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
-      quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
-      quorumChannels.zk3>zk2: "+ {kind: COMMIT, zxid: 1000003}"
+      quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
+      quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
       history.zkCommitted: "[] → [1000003]"
-  - action: LearnerTimesOut # 6
-    choice: { server: 1 }
-    changes:
-      servers.1.role: following → looking
-      servers.1.leader: 3 → none
-      servers.1.tree.nodes./shared.version: 0 → 1
-      servers.1.tree.nodes./shared.mzxid: 1000001 → 1000003
-      servers.1.lastProcessed: 1000002 → 1000003
-      peers.1.state: following → looking
-      peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.1.leader: 3 → none
-      peers.1.connection: open → none
-      peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
-      budgets.timeouts: 3 → 2
   - action: LearnerTimesOut # 7
     choice: { server: 2 }
     changes:
       servers.2.role: following → looking
       servers.2.leader: 3 → none
+      servers.2.tree.nodes./shared.version: 0 → 1
+      servers.2.tree.nodes./shared.mzxid: 1000001 → 1000003
+      servers.2.lastProcessed: 1000002 → 1000003
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
-      quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
-      budgets.timeouts: 2 → 1
+      peers.2.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk3>zk2: "[{kind: COMMIT, zxid: 1000003}] → []"
+      budgets.timeouts: 1 → 0
   - action: ElectZooKeeperLeader # 8
-    choice: { leader: 1, voters: [ 1, 2 ] }
+    choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       servers.{1,2}.acceptedEpoch: 1 → 2
-      servers.1.currentEpoch: 1 → 2
-      peers.1.state: looking → leading
-      peers.{1,2}.phase: election → synchronisation
-      peers.1.learners.2: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
-      peers.1.proposedEpoch: none → 2
-      peers.2.state: looking → following
-      peers.2.leader: none → 1
-      peers.2.connection: none → open
-  - action: SynchroniseLearner # 9
-    choice: { leader: 1, learner: 2 }
-    changes:
-      peers.1.learners.2.phase: promised → synchronising
-      quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
-  - action: HandleSynchronisation # 10
-    choice: { server: 2 }
-    changes:
-      peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
-  - action: HandleProposal # 11
-    choice: { server: 2 }
-    changes:
-      peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-  - action: HandleCommit # 12
-    choice: { server: 2 }
-    changes:
-      peers.2.synchronisation.committed: "[] → [1000003]"
-      quorumChannels.zk1>zk2: "− {kind: COMMIT, zxid: 1000003}"
-  - action: HandleNewLeader # 13
-    choice: { server: 2 }
-    changes:
       servers.2.currentEpoch: 1 → 2
-      peers.2.synchronisation.newLeader: none → [log, acknowledge]
-      quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  - action: LearnerTimesOut # 14
-    choice: { server: 2 }
+      peers.1.state: looking → following
+      peers.{1,2}.phase: election → synchronisation
+      peers.1.leader: none → 2
+      peers.1.connection: none → open
+      peers.2.state: looking → leading
+      peers.2.learners.1: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000002, hasPromised: t…"
+      peers.2.proposedEpoch: none → 2
+  - action: SynchroniseLearner # 9
+    choice: { leader: 2, learner: 1 }
     changes:
-      peers.2.state: following → looking
-      peers.2.phase: synchronisation → election
-      peers.2.leader: 1 → none
-      peers.2.connection: open → none
-      peers.2.synchronisation: "{mode: DIFF, notLogged: [{zxid: 1000003, changes: {/shared: {data: no… → none"
-      budgets.timeouts: 1 → 0
-  - action: LeaderStepsDown # 15
+      peers.2.learners.1.phase: promised → synchronising
+      quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 1000003}  +…"
+  - action: HandleSynchronisation # 10
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000003}"
+  - action: HandleProposal # 11
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.synchronisation.lastReceived: absent → 1000003
+      quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  - action: HandleCommit # 12
+    choice: { server: 1 }
+    changes:
+      peers.1.synchronisation.committed: "[] → [1000003]"
+      quorumChannels.zk2>zk1: "− {kind: COMMIT, zxid: 1000003}"
+  - action: HandleNewLeader # 13
+    choice: { server: 1 }
+    changes:
+      servers.1.currentEpoch: 1 → 2
+      peers.1.synchronisation.newLeader: none → [log, acknowledge]
+      quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
+  - action: LeaderStepsDown # 14
     choice: { leader: 3 }
     changes:
       servers.3.role: leading → looking
@@ -142,24 +132,50 @@ steps:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000003 → 0
       peers.3.lastCommitted: 1000003 → 0
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: ElectZooKeeperLeader # 16
-    choice: { leader: 2, voters: [ 2, 3 ] }
+  - action: CrashServer # 15
+    choice: { server: 1 }
     changes:
-      servers.2.acceptedEpoch: 2 → 3
-      servers.2.currentEpoch: 2 → 3
+      servers.1.up: true → false
+      servers.1.tree.nodes./.pzxid: 1000002 → 0
+      servers.1.tree.nodes./.creates: 2 → 0
+      servers.1.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.1.lastProcessed: 1000002 → 0
+      peers.1.state: following → looking
+      peers.1.phase: synchronisation → election
+      peers.1.election.round: 1 → 0
+      peers.1.leader: 2 → none
+      peers.1.connection: open → none
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [{zxid: 1000003, changes: {/shared: {data: no… → none"
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      budgets.serverCrashes: 1 → 0
+  - action: RestartServer # 16
+    choice: { server: 1 }
+    changes:
+      servers.1.up: false → true
+      servers.1.tree.nodes./.pzxid: 0 → 1000002
+      servers.1.tree.nodes./.creates: 0 → 2
+      servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.1.lastProcessed: 0 → 1000002
+  - action: ElectZooKeeperLeader # 17
+    choice: { leader: 1, voters: [ 1, 3 ] }
+    changes:
+      servers.1.acceptedEpoch: 2 → 3
+      servers.1.currentEpoch: 2 → 3
       servers.3.acceptedEpoch: 1 → 3
-      peers.2.state: looking → leading
-      peers.{2,3}.phase: election → synchronisation
-      peers.2.learners.3: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000003, hasPromised: t…"
-      peers.2.proposedEpoch: none → 3
+      peers.1.state: looking → leading
+      peers.{1,3}.phase: election → synchronisation
+      peers.1.learners.3: "absent → {phase: promised, acceptedEpoch: 1, lastZxid: 1000003, hasPromised: t…"
+      peers.1.proposedEpoch: none → 3
       peers.3.state: looking → following
-      peers.3.leader: none → 2
+      peers.3.leader: none → 1
       peers.3.connection: none → open

@@ -14,7 +14,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderLog: queued, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten }
   budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 1156, depth: 11, shortest: true }
 where: { server: 3, what: an acknowledgement before that of NEWLEADER }
@@ -42,9 +42,10 @@ steps:
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 3
@@ -65,6 +66,7 @@ steps:
       peers.1.connection: none → open
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
+      peers.3.learners.1.lastZxid: 0 → 1000002
       peers.3.learners.1.hasAcknowledged: true → false
   - action: SynchroniseLearner # 5
     choice: { leader: 3, learner: 1 }
@@ -80,6 +82,7 @@ steps:
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.synchronisation.lastReceived: absent → 1000003
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
   - action: HandleNewLeader # 8
     choice: { server: 1 }

@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    divergence: kept, truncation: toCommitted, earlierAcknowledgements: forgotten }
+    zxidGaps: refused, divergence: kept, truncation: toCommitted, earlierAcknowledgements: forgotten }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 2, writes: 0 }
 found: { by: exhaustive, states: 148326, depth: 23, shortest: true }
 where: { server: 3, zxid: 1000003 }
@@ -36,7 +36,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
@@ -48,7 +48,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
@@ -155,13 +155,13 @@ steps:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.3.lastProposed: 1000003 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
   - action: FindLeader # 17
@@ -187,6 +187,7 @@ steps:
     choice: { server: 3 }
     changes:
       peers.3.synchronisation.notLogged: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.synchronisation.lastReceived: absent → 2000001
       quorumChannels.zk2>zk3: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
   - action: HandleCommit # 21
     choice: { server: 3 }

@@ -15,8 +15,8 @@ baseline: defaults-2026
 config:
   servers: 1
   attachedTo: 1
-  zookeeper: { grain: server, election: oracle, truncation: toCommitted, earlierAcknowledgements: forgotten,
-    closingSessions: accepted }
+  zookeeper: { grain: server, election: oracle, zxidGaps: refused, truncation: toCommitted,
+    earlierAcknowledgements: forgotten, closingSessions: accepted }
   budgets: { serverCrashes: 0, writes: 0, closes: 1 }
 found: { by: exhaustive, states: 8, depth: 7, shortest: true }
 where: { server: 1, path: /nodes/client1, session: 1 }
@@ -42,7 +42,7 @@ steps:
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {}, session: {id: 1, opened: none}}"
       peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {}, session: {id: 1, opened: none}, an…"
-      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.lastCommitted: 1000002 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {}, session: {id: 1, opened: none}}"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {}, session: {id: 1, opened: none}, answers:…"
       history.zkCommitted: "[] → [1000003]"

@@ -14,7 +14,8 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, zxidsPerEpoch: 3, election: oracleWithEpoch, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, zxidRollover: goesOn }
+    snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    zxidRollover: goesOn }
   budgets: { serverCrashes: 0, transactions: 2, writes: 0 }
 found: { by: exhaustive, states: 6, depth: 3, shortest: true }
 where: { leader: 3, zxid: 2000000 }
@@ -72,7 +73,7 @@ healing:
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "+ {kind: COMMIT, zxid: 1000003}"

@@ -15,8 +15,8 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, electors: anyQuorum, election: oracleWithEpoch, newLeaderEpoch: atUpToDate,
-    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten,
-    bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted,
+    earlierAcknowledgements: forgotten, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { serverCrashes: 0, timeouts: 3, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 25713, depth: 18, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
@@ -37,7 +37,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
@@ -49,7 +49,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
@@ -116,13 +116,13 @@ steps:
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.3.lastProposed: 1000003 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
       peers.3.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
   - action: ElectZooKeeperLeader # 11
@@ -152,6 +152,7 @@ steps:
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.synchronisation.lastReceived: absent → 1000003
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
   - action: HandleCommit # 15
     choice: { server: 1 }

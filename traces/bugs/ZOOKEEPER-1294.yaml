@@ -16,7 +16,7 @@ config:
   servers: 2
   clients: 0
   zookeeper: { grain: server, observers: 1, lateAnswers: dropped, leaderSupport: learners, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce }
+    snapshotTransfer: atOnce, zxidGaps: refused }
   budgets: { serverCrashes: 0, timeouts: 1, writes: 0 }
 found: { by: exhaustive, states: 3, depth: 2, shortest: true }
 where: { what: no leader }
@@ -30,8 +30,9 @@ steps:
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 2
       peers.1.election.vote.leader: 2 → 1
+      peers.1.election.vote.zxid: 0 → 1000002
       peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-      peers.1.election.formerVote: "none → {leader: 2, zxid: 1000002, epoch: 1}"
+      peers.1.election.formerVote: "none → {leader: 2, zxid: 0, epoch: 1}"
       peers.1.leader: 2 → none
       peers.1.connection: open → none
       electionChannels.zk1>zk2: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
@@ -41,9 +42,9 @@ healing:
     choice: { from: 1, to: 2 }
     changes:
       electionChannels.zk1>zk2: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
-      electionChannels.zk2>zk1: "+ {state: leading, round: 1, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
+      electionChannels.zk2>zk1: "+ {state: leading, round: 1, vote: {leader: 2, zxid: 0, epoch: 1}}"
   - action: HandleNotification # 2
     choice: { from: 2, to: 1 }
     changes:
-      peers.1.election.outOfElection.2: "absent → {state: leading, round: 1, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
-      electionChannels.zk2>zk1: "− {state: leading, round: 1, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
+      peers.1.election.outOfElection.2: "absent → {state: leading, round: 1, vote: {leader: 2, zxid: 0, epoch: 1}}"
+      electionChannels.zk2>zk1: "− {state: leading, round: 1, vote: {leader: 2, zxid: 0, epoch: 1}}"

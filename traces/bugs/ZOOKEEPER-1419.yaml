@@ -1,11 +1,11 @@
 # ZOOKEEPER-1419: Two servers never agree on a leader, because each of their two votes counts as better than the other.
 # 1. There are two servers. The leader crashes with a transaction that only the other server has logged. So the other server is elected, and stores the next epoch.
-# 2. The former leader receives the transaction. Before it has stored the new epoch, it believes that the new leader is lost. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
+# 2. The former leader receives the transaction. Before it has stored the new epoch, both servers crash and restart. Now both servers look for a leader again, and have the same transaction. One has the later epoch, and the other has the larger number.
 # 3. The server with the later epoch changes its vote to the larger number. The other server would change its vote to the later epoch. So they continue in one round after another.
 # Fixed: Transactions are compared only between votes of the same epoch. Server numbers are compared only between votes with the same epoch and the same transaction. Before, the larger number won at the same transaction, whatever the epochs.
 #
 # Violated: ZOOKEEPER-1419: Two servers never agree on a leader, because each of their two votes counts as better than the other.
-# by 21 steps.
+# by 23 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1419.yaml
 
 property: votes-only-improve
@@ -16,11 +16,11 @@ config:
   servers: 2
   clients: 0
   zookeeper: { grain: server, voteOrder: numberOverEpoch, lateAnswers: dropped, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
     snapshotAfterTruncation: passedOver }
-  budgets: { timeouts: 1, transactions: 1, writes: 0 }
-found: { by: exhaustive, states: 2234, depth: 22, shortest: true }
-where: { server: 1, round: 3, from: { leader: 1, zxid: 1000003, epoch: 2 }, to: { leader: 2, zxid: 1000003, epoch: 1 } }
+  budgets: { serverCrashes: 3, transactions: 1, writes: 0 }
+found: { by: exhaustive, states: 16063, depth: 24, shortest: true }
+where: { server: 1, round: 1, from: { leader: 1, zxid: 1000003, epoch: 2 }, to: { leader: 2, zxid: 1000003, epoch: 1 } }
 steps:
   - action: ProposeWrite # 1
     choice: { leader: 2 }
@@ -51,14 +51,15 @@ steps:
       peers.2.state: leading → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 2, zxid: 1000002, epoch: 1} → none"
-      peers.2.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.2.election.vote: "{leader: 2, zxid: 0, epoch: 1} → none"
+      peers.2.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.2.proposedEpoch: 1 → none
       peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
       peers.2.lastProposed: 1000003 → 0
-      peers.2.lastCommitted: 1000000 → 0
+      peers.2.lastCommitted: 1000002 → 0
       peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      budgets.serverCrashes: 1 → 0
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      budgets.serverCrashes: 3 → 2
   - action: LearnerLeaves # 4
     choice: { server: 1 }
     changes:
@@ -72,7 +73,7 @@ steps:
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 2
       peers.1.election.vote.leader: 2 → 1
-      peers.1.election.vote.zxid: 1000002 → 1000003
+      peers.1.election.vote.zxid: 0 → 1000003
       peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000003, epoch: 1}}"
       peers.1.leader: 2 → none
       peers.1.connection: lost → none
@@ -174,6 +175,7 @@ steps:
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.synchronisation.lastReceived: absent → 1000003
       quorumChannels.zk1>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
   - action: HandleCommit # 17
     choice: { server: 2 }
@@ -192,39 +194,79 @@ steps:
       peers.2.synchronisation.newLeader: none → [epoch, acknowledge]
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 2}] → []"
-  - action: LearnerTimesOut # 19
-    choice: { server: 2 }
+  - action: CrashServer # 19
+    choice: { server: 1 }
     changes:
-      peers.2.state: following → looking
-      peers.2.phase: synchronisation → election
-      peers.2.election.round: 2 → 3
-      peers.2.election.vote.leader: 1 → 2
-      peers.2.election.received.2: "absent → {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
-      peers.2.leader: 1 → none
-      peers.2.connection: open → none
-      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
-      electionChannels.zk2>zk1: "+ {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
-      budgets.timeouts: 1 → 0
-  - action: LeaderStepsDown # 20
-    choice: { leader: 1 }
-    changes:
+      servers.1.up: true → false
+      servers.1.tree.nodes./.pzxid: 1000002 → 0
+      servers.1.tree.nodes./.creates: 2 → 0
+      servers.1.tree.nodes./shared: "{data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000… → absent"
+      servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.1.lastProcessed: 1000003 → 0
       peers.1.state: leading → looking
       peers.1.phase: synchronisation → election
-      peers.1.election.round: 2 → 3
-      peers.1.election.vote.epoch: 1 → 2
-      peers.1.election.received.1: "absent → {state: looking, round: 3, vote: {leader: 1, zxid: 1000003, epoch: 2}}"
+      peers.1.election.round: 2 → 0
+      peers.1.election.vote: "{leader: 1, zxid: 1000003, epoch: 1} → none"
       peers.1.learners.2: "{phase: synchronising, acceptedEpoch: 1, lastZxid: 1000002, hasPromis… → absent"
       peers.1.proposedEpoch: 2 → none
-      electionChannels.zk1>zk2: "+ {state: looking, round: 3, vote: {leader: 1, zxid: 1000003, epoch: 2}}"
-  - action: HandleNotification # 21
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}  − {zxid: 1000003, changes: {/shared: {data: n…"
+      peers.2.connection: open → lost
+      budgets.serverCrashes: 2 → 1
+  - action: RestartServer # 20
+    choice: { server: 1 }
+    changes:
+      servers.1.up: false → true
+      servers.1.tree.nodes./.pzxid: 0 → 1000002
+      servers.1.tree.nodes./.creates: 0 → 2
+      servers.1.tree.nodes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
+      servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.1.lastProcessed: 0 → 1000003
+      peers.1.election.round: 0 → 1
+      peers.1.election.vote: "none → {leader: 1, zxid: 1000003, epoch: 2}"
+      peers.1.election.received.1: "absent → {state: looking, round: 1, vote: {leader: 1, zxid: 1000003, epoch: 2}}"
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      electionChannels.zk1>zk2: "+ {state: looking, round: 1, vote: {leader: 1, zxid: 1000003, epoch: 2}}"
+  - action: CrashServer # 21
+    choice: { server: 2 }
+    changes:
+      servers.2.up: true → false
+      servers.2.tree.nodes./.pzxid: 1000002 → 0
+      servers.2.tree.nodes./.creates: 2 → 0
+      servers.2.tree.nodes./shared: "{data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000… → absent"
+      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 1000003 → 0
+      peers.2.state: following → looking
+      peers.2.phase: synchronisation → election
+      peers.2.election.round: 2 → 0
+      peers.2.election.vote: "{leader: 1, zxid: 1000003, epoch: 1} → none"
+      peers.2.leader: 1 → none
+      peers.2.connection: lost → none
+      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
+      peers.2.committedLog: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      budgets.serverCrashes: 1 → 0
+  - action: RestartServer # 22
+    choice: { server: 2 }
+    changes:
+      servers.2.up: false → true
+      servers.2.tree.nodes./.pzxid: 0 → 1000002
+      servers.2.tree.nodes./.creates: 0 → 2
+      servers.2.tree.nodes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
+      servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.2.lastProcessed: 0 → 1000003
+      peers.2.election.round: 0 → 1
+      peers.2.election.vote: "none → {leader: 2, zxid: 1000003, epoch: 1}"
+      peers.2.election.received.2: "absent → {state: looking, round: 1, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
+      peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      electionChannels.zk2>zk1: "+ {state: looking, round: 1, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
+  - action: HandleNotification # 23
     choice: { from: 2, to: 1 }
     changes:
       peers.1.election.vote.leader: 1 → 2
       peers.1.election.vote.epoch: 2 → 1
       peers.1.election.received.1.vote.leader: 1 → 2
       peers.1.election.received.1.vote.epoch: 2 → 1
-      peers.1.election.received.2: "absent → {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
+      peers.1.election.received.2: "absent → {state: looking, round: 1, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
       peers.1.election.isDecided: false → true
       electionChannels.zk1>zk2.0.vote.leader: 1 → 2
       electionChannels.zk1>zk2.0.vote.epoch: 2 → 1
-      electionChannels.zk2>zk1: "− {state: looking, round: 3, vote: {leader: 2, zxid: 1000003, epoch: 1}}"
+      electionChannels.zk2>zk1: "− {state: looking, round: 1, vote: {leader: 2, zxid: 1000003, epoch: 1}}"

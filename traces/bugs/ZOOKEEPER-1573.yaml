@@ -16,7 +16,7 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, replay: parentRequired }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, replay: parentRequired }
   budgets: { nodeChanges: 4, snapshots: 1, writes: 0 }
 found: { by: exhaustive, states: 58328, depth: 17, shortest: true }
 where: { server: 1, what: /nodes/n0000000000/below is created below a node that is not there }
@@ -58,7 +58,7 @@ steps:
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.lastCommitted: 1000002 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       history.zkCommitted: "[] → [1000003]"
@@ -135,6 +135,7 @@ steps:
       servers.1.snapshot.nodes./nodes.creates: 0 → 1
       servers.1.snapshotZxid: 1000002 → 1000003
       servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.olderLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
   - action: CrashServer # 15
     choice: { server: 1 }
@@ -149,11 +150,11 @@ steps:
       peers.1.state: leading → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 1, zxid: 0, epoch: 1} → none"
       peers.1.proposedEpoch: 1 → none
       peers.1.lastProposed: 1000006 → 0
       peers.1.lastCommitted: 1000006 → 0
-      peers.1.committedLog: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…  − {zxid: 1000004, changes: {/nodes/n0000000000: {data: none, vers…"
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}  − {zxid: 1000003, changes: {/nodes: {data: no…"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 16
     choice: { server: 1 }

@@ -16,7 +16,7 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, multiRollback: forgetsParents }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, multiRollback: forgetsParents }
   budgets: { serverCrashes: 0, nodeChanges: 3, writes: 0 }
 found: { by: exhaustive, states: 48, depth: 4, shortest: true }
 where: { path: /nodes/n0000000000 }
@@ -32,10 +32,18 @@ steps:
   - action: ProposeNodeChange # 2
     choice: { leader: 1, change: multi }
     changes:
+      peers.1.outstanding: "+ {txn: {zxid: 1000004, changes: {}, session: none}, acks: []}"
+      peers.1.lastProposed: 1000003 → 1000004
+      peers.1.logQueue: "+ {zxid: 1000004, changes: {}, session: none}"
       peers.1.forgotten: "[] → [/nodes]"
       budgets.nodeChanges: 2 → 1
+      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
   - action: ProposeNodeChange # 3
     choice: { leader: 1, change: create }
     changes:
+      peers.1.outstanding: "+ {txn: {zxid: 1000005, changes: {}, session: none}, acks: []}"
+      peers.1.lastProposed: 1000004 → 1000005
+      peers.1.logQueue: "+ {zxid: 1000005, changes: {}, session: none}"
       budgets.nodeChanges: 1 → 0
+      history.quorum.before.1000005: absent → 1000004
       history.quorum.collisions: "[] → [/nodes/n0000000000]"

@@ -14,8 +14,7 @@ model: zookeeper
 baseline: defaults-2026
 config:
   attachedTo: 3
-  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
-    earlierAcknowledgements: forgotten }
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, zxidGaps: refused }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0, reads: 1 }
 found: { by: exhaustive, states: 4314, depth: 12, shortest: true }
 where: { server: 3, client: client1, zxid: 1000003 }
@@ -46,7 +45,7 @@ steps:
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -60,7 +59,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"

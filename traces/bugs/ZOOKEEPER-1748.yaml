@@ -13,7 +13,8 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { grain: server, lateAnswers: dropped, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  zookeeper: { grain: server, lateAnswers: dropped, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    zxidGaps: refused }
   budgets: { staleConnections: 1, writes: 0 }
 found: { by: exhaustive, states: 22, depth: 3, shortest: true }
 where: { what: a majority without a leader }
@@ -32,12 +33,13 @@ steps:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
+      peers.3.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 1 → 0
   - action: LoseVoteConnection # 2
     choice: { server: 1, other: 2 }
@@ -54,6 +56,7 @@ healing:
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 2
       peers.1.election.vote.leader: 3 → 1
+      peers.1.election.vote.zxid: 0 → 1000002
       peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
@@ -67,6 +70,7 @@ healing:
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 2
       peers.2.election.vote.leader: 3 → 2
+      peers.2.election.vote.zxid: 0 → 1000002
       peers.2.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none

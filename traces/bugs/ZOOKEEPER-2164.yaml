@@ -14,7 +14,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, lateAnswers: dropped, electionConnections: toWildcard, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce }
+    snapshotTransfer: atOnce, zxidGaps: refused }
   budgets: { writes: 0 }
 found: { by: exhaustive, states: 4, depth: 2, shortest: true }
 where: { what: not serving, server: 1 }
@@ -33,9 +33,10 @@ steps:
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 1 → 0
 healing:
   - action: RestartServer # 1

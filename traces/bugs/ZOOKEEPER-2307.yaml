@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracle, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    epochFiles: memoryFirst, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+    zxidGaps: refused, epochFiles: memoryFirst, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
   budgets: { epochWriteFailures: 1, writes: 0 }
 found: { by: exhaustive, states: 20912, depth: 22, shortest: true }
 where: { server: 2, what: it is of a later epoch than it has accepted }
@@ -27,12 +27,12 @@ steps:
       peers.{1,2}.connection: open → lost
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
   - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
@@ -40,7 +40,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
   - action: LearnerLeaves # 3
@@ -50,7 +50,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
   - action: ElectZooKeeperLeader # 4
@@ -121,12 +121,13 @@ steps:
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
-      peers.3.learners.2: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
+      peers.3.learners.2.phase: informed → closed
       quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
   - action: HandleFollowerInfo # 14
     choice: { leader: 3, learner: 2 }
     changes:
-      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
+      peers.3.learners.2.phase: closed → informed
+      peers.3.learners.2.acceptedEpoch: 1 → 2
       quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
       quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
   - action: HandleLeaderInfo # 15
@@ -173,6 +174,7 @@ steps:
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 2000000}] → []"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 21

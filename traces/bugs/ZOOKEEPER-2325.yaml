@@ -16,7 +16,7 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, missingSnapshot: startsEmpty }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, missingSnapshot: startsEmpty }
   budgets: { transactions: 1, serverSnapshotLosses: 1, writes: 0 }
 found: { by: exhaustive, states: 311, depth: 14, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
@@ -34,7 +34,7 @@ steps:
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.lastCommitted: 1000002 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
@@ -72,10 +72,11 @@ steps:
       peers.2.state: observing → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 1, zxid: 0, epoch: 1} → none"
       peers.2.leader: 1 → none
       peers.2.connection: open → none
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 1 → 0
   - action: RestartServerWithoutSnapshots # 7
     choice: { server: 2 }
@@ -86,16 +87,16 @@ steps:
       servers.2.snapshot.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
       servers.2.snapshot.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.2.snapshotZxid: 1000002 → 0
-      servers.2.tree.nodes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
       servers.2.lastProcessed: 0 → 1000003
       peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.olderLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverSnapshotLosses: 1 → 0
   - action: FindLeader # 8
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
       peers.1.learners.2.acceptedEpoch: 0 → 1
-      peers.1.learners.2.lastZxid: 1000002 → 1000003
+      peers.1.learners.2.lastZxid: 0 → 1000003
       peers.1.learners.2.hasAcknowledged: true → false
       peers.2.state: looking → observing
       peers.2.phase: election → synchronisation

@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, differenceZxid: atOnce }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, differenceZxid: atOnce }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 7310, depth: 18, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 2, 3 ] }
@@ -51,7 +51,7 @@ steps:
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
@@ -72,7 +72,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
@@ -86,6 +86,7 @@ steps:
       peers.2.connection: none → open
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
+      peers.3.learners.2.lastZxid: 0 → 1000002
       peers.3.learners.2.hasAcknowledged: true → false
   - action: SynchroniseLearner # 9
     choice: { leader: 3, learner: 2 }

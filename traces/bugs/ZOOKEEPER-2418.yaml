@@ -68,7 +68,7 @@ steps:
     choice: { leader: 2, learner: 1 }
     changes:
       peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.2.lastCommitted: 1000000 → 1000003
+      peers.2.lastCommitted: 1000002 → 1000003
       peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk2: "− {kind: ACK, zxid: 1000003}"
       quorumChannels.zk2>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
@@ -81,7 +81,8 @@ steps:
       servers.2.tree.nodes./shared.mzxid: 1000001 → 1000003
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.committedLog.0.zxid: 1000002 → 1000003
+      peers.2.committedLog.0.changes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
   - action: HandleAck # 9
     choice: { leader: 2, learner: 1 }
     changes:
@@ -109,7 +110,7 @@ steps:
       servers.3.leader: 2 → none
       peers.3.state: observing → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 2, zxid: 1000002, epoch: 1} → none"
+      peers.3.election.vote: "{leader: 2, zxid: 0, epoch: 1} → none"
       peers.3.leader: 2 → none
       peers.3.connection: open → none
       quorumChannels.zk2>zk3: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…  − {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: n…"
@@ -119,6 +120,7 @@ steps:
     changes:
       peers.2.learners.3.phase: upToDate → promised
       peers.2.learners.3.acceptedEpoch: 0 → 1
+      peers.2.learners.3.lastZxid: 0 → 1000002
       peers.2.learners.3.hasAcknowledged: true → false
       peers.3.state: looking → observing
       peers.3.phase: election → synchronisation
@@ -180,4 +182,5 @@ steps:
       servers.3.tree.nodes./shared.mzxid: 1000001 → 1000004
       servers.3.lastProcessed: 1000002 → 1000004
       peers.3.commitQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.3.committedLog: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.3.committedLog.0.zxid: 1000002 → 1000004
+      peers.3.committedLog.0.changes./shared: "absent → {data: none, version: 2, czxid: 1000001, mzxid: 1000004, pzxid: 10000…"

@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    lookingDatabase: asItWas, truncation: toCommitted, earlierAcknowledgements: forgotten }
+    lookingDatabase: asItWas, zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten }
   budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 688, depth: 9, shortest: true }
 where: { server: 1, zxid: 1000003 }
@@ -43,7 +43,7 @@ steps:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
@@ -56,7 +56,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"

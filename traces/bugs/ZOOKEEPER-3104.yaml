@@ -15,7 +15,8 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, newLeaderOrder: beforeSnapshot,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, commitLogCount: 1, snapCount: 1 }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, logOnDisk: tooLarge,
+    commitLogCount: 1 }
   budgets: { serverCrashes: 0, timeouts: 1, transactions: 2, writes: 0 }
 found: { by: exhaustive, states: 82589, depth: 25, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
@@ -72,7 +73,7 @@ steps:
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "− {kind: ACK, zxid: 1000003}"
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
@@ -85,16 +86,12 @@ steps:
       servers.3.tree.nodes./shared.mzxid: 1000001 → 1000003
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.committedLog.0.zxid: 1000002 → 1000003
+      peers.3.committedLog.0.changes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
   - action: LogTransaction # 10
     choice: { server: 3 }
     changes:
-      servers.3.snapshot.nodes./shared.version: 0 → 1
-      servers.3.snapshot.nodes./shared.mzxid: 1000001 → 1000003
-      servers.3.snapshotZxid: 1000002 → 1000003
-      servers.3.log.0.zxid: 1000003 → 1000004
-      servers.3.log.0.changes./shared.version: 1 → 2
-      servers.3.log.0.changes./shared.mzxid: 1000003 → 1000004
+      servers.3.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
       peers.3.outstanding.0.acks: "[] → [3]"
       peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
   - action: HandleCommit # 11
@@ -110,7 +107,8 @@ steps:
       servers.1.tree.nodes./shared.mzxid: 1000001 → 1000003
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.committedLog.0.zxid: 1000002 → 1000003
+      peers.1.committedLog.0.changes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
   - action: LearnerTimesOut # 13
     choice: { server: 2 }
     changes:
@@ -118,7 +116,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
@@ -132,6 +130,7 @@ steps:
       peers.2.connection: none → open
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
+      peers.3.learners.2.lastZxid: 0 → 1000002
       peers.3.learners.2.hasAcknowledged: true → false
   - action: SynchroniseLearner # 15
     choice: { leader: 3, learner: 2 }
@@ -171,11 +170,13 @@ steps:
       servers.2.tree.nodes./shared.mzxid: 1000001 → 1000004
       servers.2.lastProcessed: 1000002 → 1000003
       peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      peers.2.committedLog: "− {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
   - action: HandleProposal # 20
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.2.synchronisation.lastReceived: absent → 1000004
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
   - action: HandleNewLeader # 21
     choice: { server: 2 }

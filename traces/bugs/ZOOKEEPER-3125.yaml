@@ -16,7 +16,7 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, replay: withoutPzxid }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, replay: withoutPzxid }
   budgets: { nodeChanges: 2, snapshots: 1, writes: 0 }
 found: { by: exhaustive, states: 78388, depth: 23, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000004, servers: [ 1, 2 ] }
@@ -42,7 +42,7 @@ steps:
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.lastCommitted: 1000002 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
@@ -125,6 +125,7 @@ steps:
       servers.2.snapshot.nodes./nodes.creates: 0 → 1
       servers.2.snapshotZxid: 1000002 → 1000003
       servers.2.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.olderLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.2.serialisation: "{zxid: 1000003, nodes: {/: {data: none, version: 0, czxid: 0, mzxid: … → none"
   - action: CrashServer # 15
     choice: { server: 2 }
@@ -140,10 +141,10 @@ steps:
       peers.2.state: observing → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 1, zxid: 0, epoch: 1} → none"
       peers.2.leader: 1 → none
       peers.2.connection: open → none
-      peers.2.committedLog: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…  − {zxid: 1000004, changes: {/nodes: {data: none, version: 0, czxi…"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}  − {zxid: 1000003, changes: {/nodes: {data: no…"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 16
     choice: { server: 2 }
@@ -160,7 +161,7 @@ steps:
     changes:
       peers.1.learners.2.phase: upToDate → promised
       peers.1.learners.2.acceptedEpoch: 0 → 1
-      peers.1.learners.2.lastZxid: 1000002 → 1000004
+      peers.1.learners.2.lastZxid: 0 → 1000004
       peers.1.learners.2.hasAcknowledged: true → false
       peers.2.state: looking → observing
       peers.2.phase: election → synchronisation

@@ -1,11 +1,11 @@
 # ZOOKEEPER-3127: A snapshot taken in the middle of a multi counts as containing the whole multi, so a server that uses it lacks the other changes.
-# 1. A multi that creates two nodes is committed. The leader takes a snapshot after it has applied only the first create. This snapshot counts as containing the whole multi, so the log before it is no longer needed.
-# 2. An observer that was down joins. The leader's log does not contain what the observer lacks, so the leader sends its tree. The second node is still missing in the tree, but the tree is sent with the zxid of the multi.
-# 3. No server has a reason to send the observer the second change. So it serves without that node, at the same zxid as the leader, which has the node by then. A server that crashes and starts from the snapshot lacks the node as well.
+# 1. A multi that creates two nodes is committed. An observer takes a snapshot after it has applied only the first create. This snapshot counts as containing the whole multi.
+# 2. The observer crashes, and starts from that snapshot. It replays nothing from its log, so the second node is missing in its tree.
+# 3. No server has a reason to send the observer the second change. So it serves without that node, at the same zxid as the leader, which has the node.
 # Fixed: The last processed zxid moves only after all changes of a multi are applied.
 #
 # Violated: ZOOKEEPER-3127: A snapshot taken in the middle of a multi counts as containing the whole multi, so a server that uses it lacks the other changes.
-# by 14 steps.
+# by 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3127.yaml
 
 property: servers-agree
@@ -16,9 +16,9 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, multiProgress: firstChange }
+    zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten, multiProgress: firstChange }
   budgets: { nodeChanges: 1, snapshots: 1, writes: 0 }
-found: { by: exhaustive, states: 2950, depth: 15, shortest: true }
+found: { by: exhaustive, states: 4448, depth: 18, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
   - action: ProposeNodeChange # 1
@@ -34,7 +34,7 @@ steps:
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastCommitted: 1000000 → 1000003
+      peers.1.lastCommitted: 1000002 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
       quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
@@ -47,7 +47,49 @@ steps:
       servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.partsApplied: 0 → 1
-  - action: CrashServer # 4
+  - action: ApplyCommitted # 4
+    choice: { server: 1 }
+    changes:
+      servers.1.tree.nodes./nodes.creates: 1 → 2
+      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.partsApplied: 1 → 0
+  - action: HandleInform # 5
+    choice: { server: 2 }
+    changes:
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
+  - action: LogTransaction # 6
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+  - action: ApplyCommitted # 7
+    choice: { server: 2 }
+    changes:
+      servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.2.tree.nodes./nodes.creates: 0 → 1
+      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.lastProcessed: 1000002 → 1000003
+      peers.2.partsApplied: 0 → 1
+  - action: BeginSnapshot # 8
+    choice: { server: 2, pause: atTheBeginning }
+    changes:
+      peers.2.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
+      budgets.snapshots: 1 → 0
+  - action: FinishSnapshot # 9
+    choice: { server: 2 }
+    changes:
+      servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.2.snapshot.nodes./nodes.creates: 0 → 1
+      servers.2.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.snapshotZxid: 1000002 → 1000003
+      servers.2.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.olderLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
+  - action: CrashServer # 10
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -57,16 +99,19 @@ steps:
       servers.2.tree.nodes./.creates: 2 → 0
       servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
       servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.2.lastProcessed: 1000002 → 0
+      servers.2.tree.nodes./nodes/n0000000000: "{data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 1000003 → 0
       peers.2.state: observing → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 1, zxid: 0, epoch: 1} → none"
       peers.2.leader: 1 → none
       peers.2.connection: open → none
-      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
+      peers.2.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      peers.2.partsApplied: 1 → 0
       budgets.serverCrashes: 1 → 0
-  - action: RestartServer # 5
+  - action: RestartServer # 11
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -74,76 +119,48 @@ steps:
       servers.2.tree.nodes./.creates: 0 → 2
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.2.lastProcessed: 0 → 1000002
-  - action: FindLeader # 6
+      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.lastProcessed: 0 → 1000003
+  - action: FindLeader # 12
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
       peers.1.learners.2.acceptedEpoch: 0 → 1
+      peers.1.learners.2.lastZxid: 0 → 1000003
       peers.1.learners.2.hasAcknowledged: true → false
       peers.2.state: looking → observing
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  - action: BeginSnapshot # 7
-    choice: { server: 1, pause: atTheBeginning }
-    changes:
-      peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
-      budgets.snapshots: 1 → 0
-  - action: FinishSnapshot # 8
-    choice: { server: 1 }
-    changes:
-      servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.1.snapshot.nodes./nodes.creates: 0 → 1
-      servers.1.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.1.snapshotZxid: 1000002 → 1000003
-      servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
-  - action: SynchroniseLearner # 9
+  - action: SynchroniseLearner # 13
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
-      quorumChannels.zk1>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 1}"
-  - action: HandleSynchronisation # 10
+      quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
+  - action: HandleSynchronisation # 14
     choice: { server: 2 }
     changes:
-      servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.2.tree.nodes./nodes.creates: 0 → 1
-      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.2.lastProcessed: 1000002 → 1000003
-      peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk1>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  - action: HandleNewLeader # 11
+      peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
+  - action: HandleNewLeader # 15
     choice: { server: 2 }
     changes:
-      servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.2.snapshot.nodes./nodes.creates: 0 → 1
-      servers.2.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.2.snapshotZxid: 1000002 → 1000003
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: ApplyCommitted # 12
-    choice: { server: 1 }
-    changes:
-      servers.1.tree.nodes./nodes.creates: 1 → 2
-      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.partsApplied: 1 → 0
-  - action: HandleAck # 13
+  - action: HandleAck # 16
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  - action: HandleUpToDate # 14
+  - action: HandleUpToDate # 17
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following
       servers.2.leader: none → 1
       peers.2.phase: synchronisation → broadcast
-      peers.2.synchronisation: "{mode: SNAP, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk2: "[{kind: UPTODATE}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"

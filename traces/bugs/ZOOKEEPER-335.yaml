@@ -14,7 +14,8 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { grain: server, election: oracle, epochs: fromLog, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
+  zookeeper: { grain: server, election: oracle, epochs: fromLog, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    zxidGaps: refused }
   budgets: { serverCrashes: 2, writes: 0 }
 found: { by: exhaustive, states: 9008, depth: 25, shortest: true }
 where: { what: two leaders in an epoch, leader: 3, epoch: 2, rival: 2 }
@@ -33,12 +34,13 @@ steps:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
+      peers.3.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 2 → 1
   - action: LearnerLeaves # 2
     choice: { server: 1 }
@@ -47,7 +49,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
   - action: LearnerLeaves # 3
@@ -57,7 +59,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
   - action: ElectZooKeeperLeader # 4
@@ -142,6 +144,7 @@ steps:
       peers.1.leader: 2 → none
       peers.1.connection: open → none
       peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 14

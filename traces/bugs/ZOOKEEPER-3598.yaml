@@ -5,7 +5,7 @@
 # Fixed: With `awaited` the server waits for the thread. ZooKeeper made that change, and reverted it before any release.
 #
 # Violated: ZOOKEEPER-3598: A server does not wait for its commit thread when it leaves its leader, so an old write can overwrite newer data.
-# by 16 steps.
+# by 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3598.yaml
 
 property: servers-agree
@@ -13,143 +13,173 @@ says: "ZOOKEEPER-3598: A server does not wait for its commit thread when it leav
 model: zookeeper
 baseline: defaults-2026
 config:
-  servers: 1
+  servers: 2
   clients: 0
-  zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce }
+  zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
+    zxidGaps: refused }
   budgets: { serverCrashes: 0, stalledCommits: 1, transactions: 2, writes: 0 }
-found: { by: exhaustive, states: 519, depth: 17, shortest: true }
+found: { by: exhaustive, states: 656, depth: 22, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000004, servers: [ 1, 2 ] }
 steps:
   - action: ProposeWrite # 1
-    choice: { leader: 1 }
+    choice: { leader: 2 }
     changes:
-      peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.1.lastProposed: 1000002 → 1000003
-      peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.outstanding: "+ {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.2.lastProposed: 1000002 → 1000003
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.transactions: 2 → 1
       history.quorum.before: "{} → {1000003: 1000002}"
   - action: LogTransaction # 2
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.outstanding.0.acks: "[] → [2]"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  - action: HandleProposal # 3
+    choice: { server: 1 }
+    changes:
+      peers.1.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.pending: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
+  - action: LogTransaction # 4
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.1.lastCommitted: 1000000 → 1000003
       peers.1.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
-      history.zkCommitted: "[] → [1000003]"
-  - action: ApplyCommitted # 3
-    choice: { server: 1 }
+      quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000003}]"
+  - action: HandleAck # 5
+    choice: { leader: 2, learner: 1 }
     changes:
-      servers.1.tree.nodes./shared.version: 0 → 1
-      servers.1.tree.nodes./shared.mzxid: 1000001 → 1000003
-      servers.1.lastProcessed: 1000002 → 1000003
-      peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: HandleInform # 4
+      peers.2.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
+      peers.2.lastCommitted: 1000002 → 1000003
+      peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk1>zk2: "[{kind: ACK, zxid: 1000003}] → []"
+      quorumChannels.zk2>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
+      history.zkCommitted: "[] → [1000003]"
+  - action: ApplyCommitted # 6
     choice: { server: 2 }
     changes:
-      peers.2.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.2.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/shared: {data: none, v…"
-  - action: ProposeWrite # 5
-    choice: { leader: 1 }
+      servers.2.tree.nodes./shared.version: 0 → 1
+      servers.2.tree.nodes./shared.mzxid: 1000001 → 1000003
+      servers.2.lastProcessed: 1000002 → 1000003
+      peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+  - action: HandleCommit # 7
+    choice: { server: 1 }
     changes:
-      peers.1.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.1.lastProposed: 1000003 → 1000004
-      peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
+  - action: ProposeWrite # 8
+    choice: { leader: 2 }
+    changes:
+      peers.2.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.2.lastProposed: 1000003 → 1000004
+      peers.2.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk2>zk1: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
       budgets.transactions: 1 → 0
       history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  - action: LogTransaction # 6
+  - action: LogTransaction # 9
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.2.outstanding.0.acks: "[] → [2]"
+      peers.2.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+  - action: HandleProposal # 10
+    choice: { server: 1 }
+    changes:
+      peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.1.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk2>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
+  - action: LogTransaction # 11
     choice: { server: 1 }
     changes:
       servers.1.log: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.1.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.1.lastCommitted: 1000003 → 1000004
       peers.1.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.1.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: none, v…"
+      quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000004}]"
+  - action: HandleAck # 12
+    choice: { leader: 2, learner: 1 }
+    changes:
+      peers.2.outstanding: "− {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.2.lastCommitted: 1000003 → 1000004
+      peers.2.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      quorumChannels.zk1>zk2: "[{kind: ACK, zxid: 1000004}] → []"
+      quorumChannels.zk2>zk1: "[] → [{kind: COMMIT, zxid: 1000004}]"
       history.zkCommitted: "[1000003] → [1000003, 1000004]"
-  - action: ApplyCommitted # 7
+  - action: ApplyCommitted # 13
+    choice: { server: 2 }
+    changes:
+      servers.2.tree.nodes./shared.version: 1 → 2
+      servers.2.tree.nodes./shared.mzxid: 1000003 → 1000004
+      servers.2.lastProcessed: 1000003 → 1000004
+      peers.2.commitQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.2.committedLog: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+  - action: LeaveWithStalledCommit # 14
     choice: { server: 1 }
     changes:
-      servers.1.tree.nodes./shared.version: 1 → 2
-      servers.1.tree.nodes./shared.mzxid: 1000003 → 1000004
-      servers.1.lastProcessed: 1000003 → 1000004
-      peers.1.commitQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.1.committedLog: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  - action: HandleInform # 8
-    choice: { server: 2 }
-    changes:
-      peers.2.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.2.commitQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000004, changes: {/shared: {data: none, v…"
-  - action: LeaveWithStalledCommit # 9
-    choice: { server: 2 }
-    changes:
-      servers.2.role: following → looking
-      servers.2.leader: 1 → none
-      servers.2.log: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…  + {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      servers.2.tree.nodes./shared.version: 0 → 2
-      servers.2.tree.nodes./shared.mzxid: 1000001 → 1000004
-      servers.2.lastProcessed: 1000002 → 1000004
-      peers.2.state: observing → looking
-      peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
-      peers.2.leader: 1 → none
-      peers.2.connection: open → none
-      peers.2.logQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…  − {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.2.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…  − {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.2.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…  + {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.2.stalledCommit: "absent → {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      servers.1.role: following → looking
+      servers.1.leader: 2 → none
+      servers.1.tree.nodes./shared.version: 0 → 2
+      servers.1.tree.nodes./shared.mzxid: 1000001 → 1000004
+      servers.1.lastProcessed: 1000002 → 1000004
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 2, zxid: 0, epoch: 1} → none"
+      peers.1.leader: 2 → none
+      peers.1.connection: open → none
+      peers.1.pending: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.1.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…  + {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
+      peers.1.stalledCommit: "absent → {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      quorumChannels.zk2>zk1: "[{kind: COMMIT, zxid: 1000004}] → []"
       budgets.stalledCommits: 1 → 0
-  - action: FindLeader # 10
-    choice: { leader: 1, learner: 2 }
+  - action: FindLeader # 15
+    choice: { leader: 2, learner: 1 }
     changes:
-      peers.1.learners.2.phase: upToDate → promised
-      peers.1.learners.2.acceptedEpoch: 0 → 1
-      peers.1.learners.2.lastZxid: 1000002 → 1000004
-      peers.1.learners.2.hasAcknowledged: true → false
-      peers.2.state: looking → observing
-      peers.2.phase: election → synchronisation
-      peers.2.leader: none → 1
-      peers.2.connection: none → open
-  - action: SynchroniseLearner # 11
-    choice: { leader: 1, learner: 2 }
+      peers.1.state: looking → following
+      peers.1.phase: election → synchronisation
+      peers.1.leader: none → 2
+      peers.1.connection: none → open
+      peers.2.learners.1.phase: upToDate → promised
+      peers.2.learners.1.acceptedEpoch: 0 → 1
+      peers.2.learners.1.lastZxid: 0 → 1000004
+      peers.2.learners.1.hasAcknowledged: true → false
+  - action: SynchroniseLearner # 16
+    choice: { leader: 2, learner: 1 }
     changes:
-      peers.1.learners.2.phase: promised → synchronising
-      quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000004}  + {kind: NEWLEADER, epoch: 1}"
-  - action: HandleSynchronisation # 12
-    choice: { server: 2 }
+      peers.2.learners.1.phase: promised → synchronising
+      quorumChannels.zk2>zk1: "+ {kind: DIFF, zxid: 1000004}  + {kind: NEWLEADER, epoch: 1}"
+  - action: HandleSynchronisation # 17
+    choice: { server: 1 }
     changes:
-      peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000004}"
-  - action: HandleNewLeader # 13
-    choice: { server: 2 }
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk2>zk1: "− {kind: DIFF, zxid: 1000004}"
+  - action: HandleNewLeader # 18
+    choice: { server: 1 }
     changes:
-      peers.2.synchronisation.newLeader: none → []
-      quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
-      quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: HandleAck # 14
-    choice: { leader: 1, learner: 2 }
+      peers.1.synchronisation.newLeader: none → []
+      quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000000}]"
+      quorumChannels.zk2>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
+  - action: HandleAck # 19
+    choice: { leader: 2, learner: 1 }
     changes:
-      peers.1.learners.2.phase: synchronising → upToDate
-      peers.1.learners.2.hasAcknowledged: false → true
-      quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
-      quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  - action: HandleUpToDate # 15
-    choice: { server: 2 }
+      peers.2.learners.1.phase: synchronising → upToDate
+      peers.2.learners.1.hasAcknowledged: false → true
+      quorumChannels.zk1>zk2: "[{kind: ACK, zxid: 1000000}] → []"
+      quorumChannels.zk2>zk1: "[] → [{kind: UPTODATE}]"
+  - action: HandleUpToDate # 20
+    choice: { server: 1 }
     changes:
-      servers.2.role: looking → following
-      servers.2.leader: none → 1
-      peers.2.phase: synchronisation → broadcast
-      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
-      quorumChannels.zk1>zk2: "[{kind: UPTODATE}] → []"
-      quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: ApplyStalledCommit # 16
-    choice: { server: 2 }
+      servers.1.role: looking → following
+      servers.1.leader: none → 2
+      peers.1.phase: synchronisation → broadcast
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      quorumChannels.zk1>zk2: "[] → [{kind: ACK, zxid: 1000000}]"
+      quorumChannels.zk2>zk1: "[{kind: UPTODATE}] → []"
+  - action: ApplyStalledCommit # 21
+    choice: { server: 1 }
     changes:
-      servers.2.tree.nodes./shared.version: 2 → 1
-      servers.2.tree.nodes./shared.mzxid: 1000004 → 1000003
-      peers.2.stalledCommit: "{zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10… → absent"
+      servers.1.tree.nodes./shared.version: 2 → 1
+      servers.1.tree.nodes./shared.mzxid: 1000004 → 1000003
+      peers.1.stalledCommit: "{zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10… → absent"

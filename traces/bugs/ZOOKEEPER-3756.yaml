@@ -14,7 +14,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, lateAnswers: dropped, electionConnections: oneAfterAnother, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce }
+    snapshotTransfer: atOnce, zxidGaps: refused }
   sites: { leader: { processes: [ zk3 ], cuts: 1, failures: 0 } }
   budgets: { serverCrashes: 0, writes: 0 }
 found: { by: exhaustive, states: 2, depth: 2, shortest: true }
@@ -35,6 +35,7 @@ healing:
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 2
       peers.1.election.vote.leader: 3 → 1
+      peers.1.election.vote.zxid: 0 → 1000002
       peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
@@ -48,6 +49,7 @@ healing:
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 2
       peers.2.election.vote.leader: 3 → 2
+      peers.2.election.vote.zxid: 0 → 1000002
       peers.2.election.received.2: "absent → {state: looking, round: 2, vote: {leader: 2, zxid: 1000002, epoch: 1}}"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
@@ -59,10 +61,11 @@ healing:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 2
+      peers.3.election.vote.zxid: 0 → 1000002
       peers.3.election.received.3: "absent → {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
       electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"

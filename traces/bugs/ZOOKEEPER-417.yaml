@@ -14,8 +14,8 @@ model: zookeeper
 baseline: defaults-2026
 config:
   attachedTo: 1
-  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
-    earlierAcknowledgements: forgotten, sessionOwner: unchecked }
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, zxidGaps: refused,
+    truncation: toCommitted, earlierAcknowledgements: forgotten, sessionOwner: unchecked }
   budgets: { serverCrashes: 0, cuts: 1, writes: 2 }
 found: { by: exhaustive, states: 1412, depth: 11, shortest: true }
 where: { server: 3, client: client1, zxid: 1000004 }

@@ -15,7 +15,8 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderLog: queued, newLeaderEpoch: beforeLog,
-    newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten }
+    newLeaderSteps: atOnce, snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted,
+    earlierAcknowledgements: forgotten }
   budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 2197, depth: 14, shortest: true }
 where: { server: 2, what: a COMMIT without a proposal }
@@ -61,9 +62,10 @@ steps:
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 6
@@ -84,6 +86,7 @@ steps:
       peers.2.connection: none → open
       peers.3.learners.2.phase: upToDate → promised
       peers.3.learners.2.acceptedEpoch: 0 → 1
+      peers.3.learners.2.lastZxid: 0 → 1000002
       peers.3.learners.2.hasAcknowledged: true → false
   - action: SynchroniseLearner # 8
     choice: { leader: 3, learner: 2 }
@@ -99,6 +102,7 @@ steps:
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.synchronisation.lastReceived: absent → 1000003
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
   - action: HandleNewLeader # 11
     choice: { server: 2 }
@@ -113,7 +117,7 @@ steps:
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.{zk3>zk1,zk3>zk2}: "[] → [{kind: COMMIT, zxid: 1000003}]"

@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, epochs: fromLog, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce, lastZxid: log }
+    snapshotTransfer: atOnce, zxidGaps: refused, lastZxid: log }
   budgets: { serverCrashes: 2, writes: 0 }
 found: { by: exhaustive, states: 454, depth: 10, shortest: true }
 where: { what: two leaders in an epoch, leader: 2, epoch: 1, rival: 3 }
@@ -34,9 +34,10 @@ steps:
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 2 → 1
   - action: CrashServer # 2
     choice: { server: 2 }
@@ -52,9 +53,10 @@ steps:
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 3
     choice: { server: 1 }

@@ -15,10 +15,11 @@ baseline: defaults-2026
 config:
   kraft: { grain: raft, votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
     unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
-    replicaDirectories: tracked }
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: cold
   inFlight: kept
   diskReports: withControl

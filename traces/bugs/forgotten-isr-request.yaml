@@ -16,11 +16,11 @@ baseline: defaults-2026
 config:
   kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
     unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
-    isrAnswers: afterMetadata, raisedMinIsr: afterPartitions, removalInSnapshot: overlooked,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
     replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last }
   inFlight: kept
   diskReports: withControl
   prompt: [ clients, fetchResponses, checkpoints ]

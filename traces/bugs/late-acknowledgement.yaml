@@ -15,10 +15,11 @@ baseline: defaults-2026
 config:
   kraft: { grain: voters, spareControllers: 0, votersAfterTruncation: skipped, defeatedCandidate: stands,
     lateAcknowledgement: fails, unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale,
-    lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
+    lastLeaderOnMinIsrChange: cleared, raisedMinIsr: afterPartitions, removalInSnapshot: overlooked,
+    unfencingReport: together, replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -13,10 +13,13 @@ says: "lingering-leader: A quorum leader that was removed from the voters keeps 
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { grain: voters, spareControllers: 0 }
+  kraft: { grain: voters, spareControllers: 0, votersAfterTruncation: skipped, defeatedCandidate: stands,
+    lateAcknowledgement: fails, unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale,
+    lastLeaderOnMinIsrChange: cleared, raisedMinIsr: afterPartitions, removalInSnapshot: overlooked,
+    unfencingReport: together, replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    consumer: idle }
+    consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -14,7 +14,7 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { grain: zab }
+  zookeeper: { grain: zab, zxidGaps: refused }
   budgets: { serverCrashes: 3, writes: 0 }
 found: { by: exhaustive, states: 490621, depth: 67, shortest: true }
 where: { what: not serving, server: 2 }
@@ -33,7 +33,7 @@ steps:
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.serverCrashes: 3 → 2
@@ -60,7 +60,7 @@ steps:
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       budgets.serverCrashes: 2 → 1
@@ -126,7 +126,7 @@ healing:
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
   - action: RestartServer # 4
     choice: { server: 1 }
@@ -147,7 +147,7 @@ healing:
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
   - action: HandleFollowerInfo # 7
     choice: { leader: 3, learner: 1 }

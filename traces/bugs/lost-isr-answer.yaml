@@ -14,10 +14,11 @@ says: "lost-isr-answer: A controller that misses the response to its ISR write t
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts,
+    reassignmentInDeletion: resumed, leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, checkpoints ]

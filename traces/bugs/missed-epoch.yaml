@@ -14,10 +14,13 @@ says: "missed-epoch: A leader that missed another leader's epoch relies on outda
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { knownChange: keepsPending, isrAnswers: afterMetadata }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last }
   inFlight: kept
   diskReports: withControl
   prompt: [ clients, fetches, checkpoints ]
@@ -79,7 +82,6 @@ steps:
       replicas.2/orders-0.leadership.isr: "[2, 3, 1] → [2, 3]"
       replicas.2/orders-0.leadership.startOffset: 0 → 1
       replicas.2/orders-0.leadership.waiting: "− {client: client1, offset: 0, value: 1}"
-      replicas.2/orders-0.leadership.followerEpochs: "{1: 6, 3: 2} → absent"
       replicas.3/orders-0.fetcher.state: fetching → fenced
       replicas.3/orders-0.fetcher.awaiting: true → false
       checkpoints.2.orders-0: 0 → 1

@@ -13,10 +13,11 @@ says: "outdated-isr-member: At the end of a reassignment the leader commits a re
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: {
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts,
+    reassignmentInDeletion: resumed, leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: dropped
   prompt: [ clients, control, fetches, checkpoints ]

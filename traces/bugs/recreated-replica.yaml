@@ -13,10 +13,10 @@ says: "recreated-replica: A deletion during a reassignment leaves a log behind, 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    lowerMinIsr: atNextChange, strayReplicas: deleted, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
     leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept

@@ -14,8 +14,8 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracleWithEpoch, snapshotTransfer: atOnce,
-    truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromSnapshot }
+  zookeeper: { grain: server, zxidsPerEpoch: 2, election: oracleWithEpoch, snapshotTransfer: atOnce, zxidGaps: refused,
+    bootEpoch: fromSnapshot }
   budgets: { transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 30830, depth: 24, shortest: true }
 where: { server: 2, what: its last transaction is of a later epoch than it is }
@@ -27,12 +27,12 @@ steps:
       peers.{1,2}.connection: open → lost
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
   - action: LearnerLeaves # 2
     choice: { server: 1 }
     changes:
@@ -40,7 +40,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
   - action: LearnerLeaves # 3
@@ -50,7 +50,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
   - action: ElectZooKeeperLeader # 4
@@ -154,16 +154,17 @@ steps:
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.learners.2.phase: promised → synchronising
-      quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 2000001}  + {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 2000001}  +…"
+      quorumChannels.zk3>zk2: "+ {kind: DIFF, zxid: 1000002}  + {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…  + {kind: COMMIT, zxid: 2000001}  +…"
   - action: HandleSynchronisation # 18
     choice: { server: 2 }
     changes:
       peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 2000001}"
+      quorumChannels.zk3>zk2: "− {kind: DIFF, zxid: 1000002}"
   - action: HandleProposal # 19
     choice: { server: 2 }
     changes:
       peers.2.synchronisation.notLogged: "+ {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.synchronisation.lastReceived: absent → 2000001
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 2000001, changes: {/shared: {data: none,…"
   - action: HandleCommit # 20
     choice: { server: 2 }
@@ -197,7 +198,7 @@ steps:
       peers.2.leader: 3 → none
       peers.2.connection: open → none
       peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [epoch, acknowl… → none"
-      peers.2.committedLog: "− {zxid: 2000001, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}  − {zxid: 2000001, changes: {/shared: {data: n…"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 23
     choice: { server: 2 }

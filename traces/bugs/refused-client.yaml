@@ -14,8 +14,7 @@ model: zookeeper
 baseline: defaults-2026
 config:
   attachedTo: 3
-  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, truncation: toCommitted,
-    earlierAcknowledgements: forgotten }
+  zookeeper: { grain: zab, election: oracleWithEpoch, newLeaderSteps: atOnce, zxidGaps: refused }
   budgets: { writes: 0, watches: 1 }
 found: { by: exhaustive, states: 2052, depth: 16, shortest: true }
 where: { client: client1, seen: 2000000, server: 2, lastProcessed: 1000002 }
@@ -36,12 +35,12 @@ steps:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
       budgets.serverCrashes: 1 → 0
   - action: LearnerLeaves # 2
     choice: { server: 1 }
@@ -50,7 +49,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: lost → none
   - action: RestartServer # 3

@@ -13,10 +13,13 @@ says: "removed-last-leader: A crashed broker cannot register if a cancelled reas
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    uncleanElection: "on" }
+    lowerMinIsr: atNextChange, uncleanElection: "on", snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

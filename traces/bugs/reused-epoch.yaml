@@ -13,10 +13,10 @@ says: "reused-epoch: A leader that loses records during a controller failover le
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, deletionInReassignment: starts,
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts,
     reassignmentInDeletion: resumed, leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept

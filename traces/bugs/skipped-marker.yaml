@@ -14,10 +14,10 @@ says: "skipped-marker: A transaction coordinator that has just started has no me
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 1, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
-    lowerMinIsr: atNextChange, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
     leaderlessReassignment: waits, endAtElection: missed }
   transactions: { producers: [ { protocol: KIP-890 } ], recordsPerTransaction: 1, version: KIP-98,
     stateTopic: { minInsyncReplicas: 2 }, offsetsTopic: { minInsyncReplicas: 2 }, unknownPartition: skipped }

@@ -13,10 +13,10 @@ says: "skipped-truncation: Deleting records hides where a leader epoch starts, s
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, leaderAfterLoss: bounced, deletionInReassignment: starts,
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts,
     reassignmentInDeletion: resumed, leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept
@@ -142,7 +142,6 @@ steps:
       zkClients.broker2.alive: false → true
       budgets.lostTails: 1 → 0
       brokers.2.status: crashed → up
-      brokers.2.mayLackRecords: absent → true
       replicas.2/orders-0.log: "[{epoch: 0, value: 1}] → []"
       replicas.2/orders-0.epochs: "[{epoch: 0, startOffset: 0}] → []"
       history.atRisk: "{} → {1/orders-0: 0}"
@@ -159,7 +158,7 @@ steps:
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 2 → 3
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000022 → 1000025
-      servers.1.snapshot.nodes./brokers/ids/2: "absent → {data: {broker: 2, mayLackRecords: true}, version: 0, czxid: 1000024,…"
+      servers.1.snapshot.nodes./brokers/ids/2: "absent → {data: {broker: 2}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
       servers.1.snapshot.sessions.1000023: "absent → {client: broker2}"
       servers.1.snapshotZxid: 1000022 → 1000025
       servers.1.tree.nodes./brokers/ids.pzxid: 1000021 → 1000024
@@ -168,7 +167,7 @@ steps:
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 2 → 3
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000022 → 1000025
-      servers.1.tree.nodes./brokers/ids/2: "absent → {data: {broker: 2, mayLackRecords: true}, version: 0, czxid: 1000024,…"
+      servers.1.tree.nodes./brokers/ids/2: "absent → {data: {broker: 2}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
       servers.1.tree.sessions.1000023: "absent → {client: broker2}"
       servers.1.lastProcessed: 1000022 → 1000025
       servers.1.connections.broker2: "absent → {session: 1000023, dataWatches: [/controller], childWatches: [/config…"

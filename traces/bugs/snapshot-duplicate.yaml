@@ -15,12 +15,12 @@ baseline: defaults-2026
 config:
   kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
     unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
-    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, replicaDirectories: tracked,
-    addedReplica: unreported }
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
     producer: idempotent, produceRequests: 2, pipelining: true, consumer: idle, lowerMinIsr: atNextChange,
-    firstBatch: fromZero, snapshotBatches: last }
+    snapshotBatches: last }
   start: settled
   inFlight: dropped
   diskReports: withControl

@@ -14,9 +14,13 @@ says: "stale-elr-index: A crashed broker cannot register if it was in a topic's 
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 0, exists: true } } }
+    topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, startIndex: 0, exists: true } },
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -14,10 +14,13 @@ says: "stale-offset: A consumer gets a stale committed offset from a deposed gro
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   transactions: { producers: [ { protocol: KIP-98 } ], application: exactly-once,
     stateTopic: { replicationFactor: 1, minInsyncReplicas: 2, startIndex: 1 },
     offsetsTopic: { replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }, offlinePartition: skipped }
@@ -27,8 +30,8 @@ config:
   budgets: { sessionExpiries: 0, cuts: 1, brokerCrashes: 0, slowFollowers: 0, records: 0, topicsCreated: 0,
     topicsDeleted: 0, configsAltered: 0, preferredElections: 0, controllerFailovers: 0, controllerCrashes: 0,
     controllerTailLosses: 0, voterChanges: 0, electionTimeouts: 0, transactionsBegun: 0, producerStarts: 0,
-    producerCrashes: 0, lateRequests: 0, lateMarkers: 0, failedSends: 0, transactionTimeouts: 0, stateWriteTimeouts: 0,
-    idExpiries: 0, rebalances: 0, applicationAborts: 1, reads: 0 }
+    applicationAborts: 1, producerCrashes: 0, lateRequests: 0, lateMarkers: 0, failedSends: 0, transactionTimeouts: 0,
+    stateWriteTimeouts: 0, idExpiries: 0, rebalances: 0, reads: 0 }
 found: { by: exhaustive, states: 2415, depth: 28, shortest: true }
 where: { input: 0, times: 2 }
 steps:

@@ -12,10 +12,13 @@ says: "stalled-reassignment: A reassignment of a partition without a leader is n
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { elrIndex: stale, lastLeaderOnMinIsrChange: cleared, replicaDirectories: tracked }
+  kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -14,11 +14,11 @@ baseline: defaults-2026
 config:
   kraft: { votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
     unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
-    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, replicaDirectories: tracked,
-    addedReplica: unreported }
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 2, clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    lowerMinIsr: atNextChange }
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -13,11 +13,11 @@ says: "stuck-deletion: A topic that is deleted during a reassignment stays forev
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1, exists: true } },
-    lowerMinIsr: atNextChange, strayReplicas: deleted, deletionInReassignment: starts, leaderlessReassignment: waits,
-    endAtElection: missed }
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept
   prompt: [ clients, zookeeper, control, fetches, checkpoints ]

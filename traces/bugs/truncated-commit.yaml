@@ -15,7 +15,7 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce,
-    earlierAcknowledgements: forgotten, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
+    zxidGaps: refused }
   budgets: { serverCrashes: 2, transactions: 1, writes: 0 }
 found: { by: exhaustive, states: 15627, depth: 15, shortest: true }
 where: { what: a leader is without it, leader: 2, zxid: 1000003 }
@@ -51,7 +51,7 @@ steps:
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: COMMIT, zxid: 1000003}]"
@@ -71,10 +71,11 @@ steps:
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       peers.1.pending: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk1: "[{kind: COMMIT, zxid: 1000003}] → []"
       budgets.serverCrashes: 2 → 1
   - action: RestartServer # 7
@@ -96,7 +97,7 @@ steps:
       peers.1.connection: none → open
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
-      peers.3.learners.1.lastZxid: 1000002 → 1000003
+      peers.3.learners.1.lastZxid: 0 → 1000003
       peers.3.learners.1.hasAcknowledged: true → false
   - action: SynchroniseLearner # 9
     choice: { leader: 3, learner: 1 }
@@ -127,13 +128,14 @@ steps:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.3.learners.1: "{phase: synchronising, acceptedEpoch: 1, lastZxid: 1000003, hasPromis… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000003 → 0
       peers.3.lastCommitted: 1000003 → 0
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
+      peers.3.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}  − {kind: NEWLEADER, epoch: 1}"
       quorumChannels.zk3>zk2: "− {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…  − {kind: COMMIT, zxid: 1000003}"
       budgets.serverCrashes: 1 → 0
@@ -152,7 +154,7 @@ steps:
       servers.2.leader: 3 → none
       peers.2.state: following → looking
       peers.2.phase: broadcast → election
-      peers.2.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.2.leader: 3 → none
       peers.2.connection: lost → none
   - action: ElectZooKeeperLeader # 14

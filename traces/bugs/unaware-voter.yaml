@@ -13,11 +13,13 @@ says: "unaware-voter: A new voter that has not yet read its own addition rejects
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { grain: voters, removedVoter: stands, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
-    replicaDirectories: tracked }
+  kraft: { grain: voters, votersAfterTruncation: skipped, defeatedCandidate: stands, lateAcknowledgement: fails,
+    unknownEndpoints: fails, unattachedFetch: fails, elrIndex: stale, lastLeaderOnMinIsrChange: cleared,
+    raisedMinIsr: afterPartitions, removalInSnapshot: overlooked, unfencingReport: together,
+    replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    consumer: idle, lowerMinIsr: atNextChange }
+    consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   diskReports: withControl

@@ -12,9 +12,13 @@ says: "unchecked-leader: A leader that removes itself from a two-voter quorum ke
 model: kraft
 baseline: defaults-2026
 config:
-  kraft: { grain: voters, controllers: 2, spareControllers: 0 }
+  kraft: { grain: voters, controllers: 2, spareControllers: 0, votersAfterTruncation: skipped,
+    defeatedCandidate: stands, lateAcknowledgement: fails, unknownEndpoints: fails, unattachedFetch: fails,
+    elrIndex: stale, lastLeaderOnMinIsrChange: cleared, raisedMinIsr: afterPartitions, removalInSnapshot: overlooked,
+    unfencingReport: together, replicaDirectories: tracked, addedReplica: unreported }
   kafka: { brokers: 1, clients: 0,
-    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } } }
+    topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    lowerMinIsr: atNextChange, snapshotBatches: last }
   start: settled
   inFlight: kept
   cutLinks: stay

@@ -13,9 +13,11 @@ says: "undone-reassignment: Adding partitions during a reassignment writes the o
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2, clients: 0,
-    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } } }
+    topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0, exists: true } },
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: dropped
   prompt: [ control, fetches, checkpoints ]

@@ -13,12 +13,11 @@ says: "unknown-partition: A deposed controller rejects the ISR change of a parti
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { clients: 0,
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, startIndex: 1, exists: false } },
-    lowerMinIsr: atNextChange, alterPartitionConflict: comparedAgain, repeatedCreation: recognised,
-    deletionInReassignment: starts, reassignmentInDeletion: resumed, leaderlessReassignment: waits,
-    endAtElection: missed }
+    lowerMinIsr: atNextChange, snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: kept
   prompt: [ zookeeper, control, checkpoints ]

@@ -1,5 +1,6 @@
 /** The clusters whose random runs are compared, and how often those runs take each action. */
 
+import { kraftSystem } from "../../../properties/systems/kraft.ts"
 import type { Model } from "../../../src/engine/index.ts"
 import {
   type KraftCluster,
@@ -7,11 +8,10 @@ import {
   kraftClusterConfig,
   noKraftBudgets,
 } from "../../../src/model/kraft/index.ts"
-import { kraftSystem } from "../../../properties/systems/kraft.ts"
 import { quorumBehaviour } from "../../../src/model/kraft/quorum/behaviour.ts"
 import { splitWords } from "../../../src/model/schedule.ts"
-import { WeightedRuns, type Weights } from "../weighted-runs.ts"
 import { listOtherRules, type OtherRule } from "../other-rules.ts"
+import { WeightedRuns, type Weights } from "../weighted-runs.ts"
 
 type Settings = Readonly<Record<string, unknown>>
 
@@ -135,7 +135,13 @@ export const clusters = {
   },
   consumers: {
     kraft: { eligibleLeaderReplicas: "off" },
-    kafka: { brokers: 4, clients: 2, producer: "retries", offsetReset: "earliest", topics: { orders: topic(3, 1), payments: topic(2, 2) } },
+    kafka: {
+      brokers: 4,
+      clients: 2,
+      producer: "retries",
+      offsetReset: "earliest",
+      topics: { orders: topic(3, 1), payments: topic(2, 2) },
+    },
     start: "returning",
     budgets: plenty("retentions lostTails controlledShutdowns offsetLookups replicasRemoved lateFencings"),
   },

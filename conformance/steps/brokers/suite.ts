@@ -3,6 +3,7 @@
 import { followSteps } from "../../../src/engine/walk.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
 import type { KraftClusterConfig } from "../../../src/model/kraft/index.ts"
+import type { OtherRule } from "../other-rules.ts"
 import {
   type ComparisonOptions,
   compareEveryStep,
@@ -13,7 +14,6 @@ import {
   type Tally,
 } from "../runner.ts"
 import { listAllSteps } from "../traces.ts"
-import type { OtherRule } from "../other-rules.ts"
 import type { KafkaCluster } from "./cluster.ts"
 import { brokerCounterpart, type Clock, clocks } from "./counterpart.ts"
 import { type ClusterName, clusters, configOf, randomRunsOf } from "./models.ts"

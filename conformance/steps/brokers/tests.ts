@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from "vitest"
+import { catchRule } from "../other-rules.ts"
 import { expectNoDifference } from "../quorum/tests.ts"
 import { atRest, type Tally } from "../runner.ts"
-import { catchRule } from "../other-rules.ts"
-import { randomTrials, traceTrials } from "./trials.ts"
-import { listBrokerRules } from "./models.ts"
 import { KafkaCluster } from "./cluster.ts"
+import { listBrokerRules } from "./models.ts"
 import { type BrokerComparison, compareBrokers } from "./suite.ts"
+import { randomTrials, traceTrials } from "./trials.ts"
 
 /** One JVM for the tests of a file. */
 export function useKafkaCluster(): KafkaCluster {

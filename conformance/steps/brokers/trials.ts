@@ -1,20 +1,22 @@
 /** The runs in which a rule of brokers or controller may differ from Kafka. */
 
 import * as fc from "fast-check"
-import { listCurrentBugs } from "../../../scripts/obstacles.ts"
 import { followSteps } from "../../../src/engine/walk.ts"
-import { listStoredTraces, readStoredTrace } from "../../../src/formats/trace/stored.ts"
+import { readStoredTrace } from "../../../src/formats/trace/stored.ts"
 import type { KraftCluster, KraftClusterConfig } from "../../../src/model/kraft/index.ts"
-import { partAt } from "../../../src/support/validate.ts"
-import { listTransitions } from "../runner.ts"
-import { listAllSteps, readWithCurrentRules, storedTraceFile } from "../traces.ts"
 import type { OtherRule, Trial } from "../other-rules.ts"
+import { listTransitions } from "../runner.ts"
+import { listAllSteps, listTracesOfRule, readWithCurrentRules, storedTraceFile } from "../traces.ts"
 import type { KafkaCluster } from "./cluster.ts"
 import { brokerCounterpart, findObstacle } from "./counterpart.ts"
 import { type ClusterName, clusters, configOf, randomRunsOf } from "./models.ts"
 
 /** The clusters take turns. */
-export function* randomTrials(cluster: KafkaCluster, rule: OtherRule, runsPerCluster: number): Iterable<Trial<KraftCluster>> {
+export function* randomTrials(
+  cluster: KafkaCluster,
+  rule: OtherRule,
+  runsPerCluster: number,
+): Iterable<Trial<KraftCluster>> {
   const pairs = (Object.keys(clusters) as ClusterName[]).map((name) => ({
     name,
     changed: brokerCounterpart(cluster, configOf(name, [rule]), "slow"),
@@ -27,11 +29,10 @@ export function* randomTrials(cluster: KafkaCluster, rule: OtherRule, runsPerClu
 }
 
 /** The stored traces that have the rule, and those of the bugs that it fixes. */
-export function* traceTrials(cluster: KafkaCluster, { group, name, value }: OtherRule): Iterable<Trial<KraftCluster>> {
-  const fixed = listCurrentBugs().filter(({ mended }) => mended?.[`${group}.${name}`] === value)
-  for (const source of listStoredTraces("kraft")) {
+export function* traceTrials(cluster: KafkaCluster, rule: OtherRule): Iterable<Trial<KraftCluster>> {
+  const { group, name, value } = rule
+  for (const source of listTracesOfRule("kraft", rule)) {
     const config = readStoredTrace(source).config as KraftClusterConfig
-    if (partAt(config, [group, name]) !== value && !fixed.some(({ id }) => source === `bugs/${id}`)) continue
     const directories = config.budgets.diskFailures > 0 ? ["kraft.directoryAssignment=reported"] : []
     const current = readWithCurrentRules(storedTraceFile(source), directories)
     if (findObstacle(current.config as KraftClusterConfig) !== undefined) continue

@@ -1,5 +1,6 @@
 /** The calls into ZooKeeper for each action of the model `zookeeper` with `grain: server`, or the reason why it has none. */
 
+import { splitWords } from "../../../src/model/schedule.ts"
 import { sharedPath } from "../../../src/model/zookeeper/data/paths.ts"
 import type { ZooKeeperBehaviour, ZooKeeperState } from "../../../src/model/zookeeper/index.ts"
 import { createOperation, type NodeChange } from "../../../src/model/zookeeper/peer/actions/node-changes.ts"
@@ -40,7 +41,8 @@ const deliverToLearner = onServer(["deliverToLearner"])
 const deliverToLeader: StepCalls = ({ learner }, { real }) => real.call("deliverToLeader", { server: learner })
 const leave = onServer(["leave"])
 
-const openHandler: StepCalls = ({ leader, learner }, { real }) => real.call("open", { server: leader, gate: `handler${learner}` })
+const openHandler: StepCalls = ({ leader, learner }, { real }) =>
+  real.call("open", { server: leader, gate: `handler${learner}` })
 
 const synchroniseLearner: StepCalls = async (choice, context) => {
   await openHandler(choice, context)
@@ -61,7 +63,9 @@ const electLeader: StepCalls = async ({ leader, voters }, { real, rules }) => {
 }
 
 const findLeader: StepCalls = async ({ leader, learner }, { real, rules, before }) => {
-  const followers = Object.keys(before.peers).map(Number).filter((id) => before.peers[id]?.leader === leader)
+  const followers = Object.keys(before.peers)
+    .map(Number)
+    .filter((id) => before.peers[id]?.leader === leader)
   await electAmong(real, [learner, leader, ...followers])
   if (rules.election === "oracleWithEpoch") await discoverEpoch(real, [learner])
 }
@@ -119,8 +123,24 @@ export const stepCalls: Readonly<Record<string, StepCalls>> = {
   ApplyStalledCommit: open("stalledCommit"),
 }
 
-const because = (reason: string, actions: readonly string[]): Readonly<Record<string, string>> =>
-  Object.fromEntries(actions.map((action) => [action, reason]))
+const because = (reason: string, actions: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(splitWords(actions).map((action) => [action, reason]))
 
 export const actionsWithoutCalls: Readonly<Record<string, string>> = {
+  ...because(
+    "the comparison has no clients",
+    `ClientConnects ClientReceives ClientDisconnects ClientCloses ClientCreates ClientLocks ClientReads ClientReadsWithoutSync
+    ClientWatches ClientWrites CrashClient RestartClient AbandonSession ExpireSession ExpireLostSession RemoveEphemerals
+    ServeRequest HandleRequest HandleSync HandleSynced HandleRevalidation HandleRevalidated BeginSnapshotBeforeSessions`,
+  ),
+  ...because("the comparison has no observers", "HandleInform"),
+  ...because(
+    "the comparison needs zookeeper.grain=server",
+    "FollowerJoins FollowerLeaves HandleHistory RestartServerWithLostTail RestartServerWithMembers",
+  ),
+  ...because("the comparison cannot hold a thread within a snapshot", "BeginSnapshot FinishSnapshot"),
+  ...because("the comparison has no election connections", "LoseVoteConnection RenewVoteConnection"),
+  ...because("the comparison cannot make a truncation fail", "FailToTruncate"),
+  ...because("only older releases take this step", "RestartServerWithoutSnapshots RestartServerWithoutLeadersSnapshot"),
+  ...because("it is a shorthand for crashes or network partitions", "FailSite CutSite HealSite"),
 }

@@ -1,11 +1,10 @@
 import { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "../../../src/model/zookeeper/index.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
-import { type Counterpart, ListedDifference } from "../runner.ts"
+import type { Counterpart } from "../runner.ts"
 import { actionsWithoutCalls, type Choice, stepCalls } from "./calls.ts"
 import { reachStartState } from "./elections.ts"
 import type { RealEnsemble } from "./ensemble.ts"
 import { expectFacts } from "./facts.ts"
-import { findListedDifference } from "./listed-differences.ts"
 
 const healingStepsMax = 200
 
@@ -24,12 +23,9 @@ export function ensembleCounterpart(real: RealEnsemble, config: ZooKeeperConfig)
       await reachStartState(real, config)
       return {
         observe: () => real.status,
-        async take(transition) {
-          const { action, choice, before, after } = transition
+        async take({ action, choice, before, after }) {
           const calls = stepCalls[action]
           if (calls === undefined) throw cannotRun(actionsWithoutCalls[action] ?? `${action} has no calls`)
-          const listed = findListedDifference(rules, transition)
-          if (listed !== undefined) throw new ListedDifference(listed)
           await calls(choice as Choice, { real, rules, before, after })
         },
       }

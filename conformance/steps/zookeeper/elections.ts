@@ -1,8 +1,8 @@
 /** Sequences of calls that the model takes as one step, or not at all: a whole election, and the way to its start state. */
 
+import { upTo } from "../../../src/model/up-to.ts"
 import { parentPath, sharedPath } from "../../../src/model/zookeeper/data/paths.ts"
 import type { ZooKeeperConfig } from "../../../src/model/zookeeper/index.ts"
-import { upTo } from "../../../src/model/up-to.ts"
 import type { Facts } from "../runner.ts"
 import type { EnsembleStatus, RealEnsemble } from "./ensemble.ts"
 
@@ -11,7 +11,10 @@ type Call = readonly [op: string, fields: Facts]
 /** Far more than five servers need to start. */
 const callsMax = 1000
 
-async function callUntilNoneIsLeft(real: RealEnsemble, list: (status: EnsembleStatus) => readonly Call[]): Promise<void> {
+async function callUntilNoneIsLeft(
+  real: RealEnsemble,
+  list: (status: EnsembleStatus) => readonly Call[],
+): Promise<void> {
   for (let count = 0; count < callsMax; count += 1) {
     const [next] = list(real.status)
     if (next === undefined) return
@@ -27,7 +30,9 @@ const electionRounds = 3
 export async function electAmong(real: RealEnsemble, voters: readonly number[]): Promise<void> {
   const listDeliveries = ({ notifications }: EnsembleStatus): readonly Call[] =>
     voters.flatMap((server) =>
-      voters.filter((from) => `${from}>${server}` in notifications).map((from): Call => ["receiveNotification", { server, from }]),
+      voters
+        .filter((from) => `${from}>${server}` in notifications)
+        .map((from): Call => ["receiveNotification", { server, from }]),
     )
   for (let round = 0; round < electionRounds; round += 1) {
     for (const server of voters) {
@@ -35,7 +40,8 @@ export async function electAmong(real: RealEnsemble, voters: readonly number[]):
       if (state === "looking" && !isDecided) await real.call("resendNotification", { server })
     }
     await callUntilNoneIsLeft(real, listDeliveries)
-    for (const server of voters) if (real.status.servers[server]?.isDecided) await real.call("concludeElection", { server })
+    for (const server of voters)
+      if (real.status.servers[server]?.isDecided) await real.call("concludeElection", { server })
   }
 }
 
@@ -50,13 +56,20 @@ function listWork({ servers }: EnsembleStatus): readonly Call[] {
   const all = Object.entries(servers).map(([id, status]) => ({ server: Number(id), ...status }))
   return [
     ...all.flatMap(({ server, gates }) => Object.keys(gates).map((gate): Call => ["open", { server, gate }])),
-    ...all.flatMap(({ server, connection }): Call[] => (connection?.toLearner.length ? [["deliverToLearner", { server }]] : [])),
-    ...all.flatMap(({ server, connection }): Call[] => (connection?.toLeader.length ? [["deliverToLeader", { server }]] : [])),
+    ...all.flatMap(({ server, connection }): Call[] =>
+      connection?.toLearner.length ? [["deliverToLearner", { server }]] : [],
+    ),
+    ...all.flatMap(({ server, connection }): Call[] =>
+      connection?.toLeader.length ? [["deliverToLeader", { server }]] : [],
+    ),
   ]
 }
 
 /** Servers with empty disks elect a leader, create the model's two nodes, and write snapshots. */
-export async function reachStartState(real: RealEnsemble, { servers: size, zookeeper }: ZooKeeperConfig): Promise<void> {
+export async function reachStartState(
+  real: RealEnsemble,
+  { servers: size, zookeeper }: ZooKeeperConfig,
+): Promise<void> {
   // A factor of 0 sets no limit, and a negative one never lets a leader send its log.
   const snapshotSizeFactor = zookeeper.logOnDisk === "sent" ? 0 : -1
   await real.call("reset", { size, commitLogCount: zookeeper.commitLogCount, snapshotSizeFactor })
@@ -64,7 +77,8 @@ export async function reachStartState(real: RealEnsemble, { servers: size, zooke
   await electAmong(real, upTo(size))
   await discoverEpoch(real, upTo(size - 1))
   await callUntilNoneIsLeft(real, listWork)
-  for (const path of [sharedPath, parentPath]) await real.call("submit", { server: size, operation: { op: "create", path } })
+  for (const path of [sharedPath, parentPath])
+    await real.call("submit", { server: size, operation: { op: "create", path } })
   await callUntilNoneIsLeft(real, listWork)
   for (const server of upTo(size)) await real.call("takeSnapshot", { server })
 }

@@ -9,7 +9,9 @@ export const zooKeeperRelease = "zookeeper-3.9.4"
 
 /** Why the servers cannot run on this machine, if they cannot. */
 export const machineObstacle: string | undefined =
-  process.platform === "linux" ? undefined : "The comparison with ZooKeeper needs Linux, where /proc tells when all threads rest"
+  process.platform === "linux"
+    ? undefined
+    : "The comparison with ZooKeeper needs Linux, where /proc tells when all threads rest"
 
 /** The part of `Status.java` that calls depend on. */
 export interface ServerStatus extends Facts {

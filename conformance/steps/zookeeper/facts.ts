@@ -1,17 +1,26 @@
 /** What ZooKeeper's servers must show in a state of the model, in the form of `Status.java`. */
 
-import { zxid, type Zxid } from "../../../src/model/zookeeper/data/zxid.ts"
-import { serverProcess, type ZkServer, type ZkTxn, type ZooKeeperBehaviour, type ZooKeeperState } from "../../../src/model/zookeeper/index.ts"
+import { linkName } from "../../../src/model/network/state.ts"
+import { type Zxid, zxid } from "../../../src/model/zookeeper/data/zxid.ts"
+import {
+  serverProcess,
+  type ZkServer,
+  type ZkTxn,
+  type ZooKeeperBehaviour,
+  type ZooKeeperState,
+} from "../../../src/model/zookeeper/index.ts"
 import type { QuorumPacket } from "../../../src/model/zookeeper/peer/messages.ts"
 import type { LearnerHandler, Peer } from "../../../src/model/zookeeper/peer/state.ts"
-import { linkName } from "../../../src/model/network/state.ts"
 import { type Facts, onlyThese } from "../runner.ts"
 
 export function expectFacts(rules: ZooKeeperBehaviour, state: ZooKeeperState): Facts {
   const running = Object.entries(state.servers).filter(([, { up }]) => up)
   const servers = running.map(([id, server]) => [id, expectServer(rules, state, Number(id), server)])
   const hasAllNotifications = rules.election === "fast" && rules.lateAnswers === "kept"
-  return { servers: onlyThese(Object.fromEntries(servers)), ...(hasAllNotifications && { notifications: expectNotifications(state) }) }
+  return {
+    servers: onlyThese(Object.fromEntries(servers)),
+    ...(hasAllNotifications && { notifications: expectNotifications(state) }),
+  }
 }
 
 const listZxids = (txns: readonly ZkTxn[]): readonly Zxid[] => txns.map((txn) => txn.zxid)
@@ -31,7 +40,9 @@ function expectServer(rules: ZooKeeperBehaviour, state: ZooKeeperState, id: numb
     outstanding: listZxids(peer.outstanding.map(({ txn }) => txn)),
     log: listZxids([...peer.olderLog, ...server.log]),
     committedLog: listZxids(peer.committedLog),
-    nodes: onlyThese(Object.fromEntries(nodes.map(([path, { czxid, mzxid, version }]) => [path, { czxid, mzxid, version }]))),
+    nodes: onlyThese(
+      Object.fromEntries(nodes.map(([path, { czxid, mzxid, version }]) => [path, { czxid, mzxid, version }])),
+    ),
     gates: expectGates(state, id, peer),
     connection: expectConnection(state, id, peer),
   }

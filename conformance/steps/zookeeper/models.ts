@@ -18,15 +18,20 @@ interface Ensemble {
 /** The weights limit these, and no run spends them. */
 const everyday = { serverCrashes: 99, cuts: 99, timeouts: 99, transactions: 99, nodeChanges: 99, writes: 0 }
 
-export const ensembles = {
+const ensembles = {
   three: { servers: 3 },
   five: { servers: 5 },
   "log-on-disk": { servers: 3, zookeeper: { commitLogCount: 1 } },
   snapshots: { servers: 3, zookeeper: { commitLogCount: 2, logOnDisk: "tooLarge" } },
-  "disk-faults": { servers: 3, budgets: { diskErrors: 2, epochWriteFailures: 2, serverDiskLosses: 1, stalledCommits: 1 } },
+  "disk-faults": {
+    servers: 3,
+    budgets: { diskErrors: 2, epochWriteFailures: 2, serverDiskLosses: 1, stalledCommits: 1 },
+  },
 } as const satisfies Record<string, Ensemble>
 
 export type EnsembleName = keyof typeof ensembles
+
+export const ensembleNames = Object.keys(ensembles) as readonly EnsembleName[]
 
 export const listEnsembleRules = (): readonly OtherRule[] => listOtherRules(zooKeeperSystem)
 

@@ -32,18 +32,30 @@ export async function compareEnsembles(
   return undefined
 }
 
-export async function compareEnsembleTrace(real: RealEnsemble, trace: Trace, tally?: Tally): Promise<Difference | undefined> {
+export async function compareEnsembleTrace(
+  real: RealEnsemble,
+  trace: Trace,
+  tally?: Tally,
+): Promise<Difference | undefined> {
   return await compareEveryStep(ensembleCounterpart(real, trace.config as ZooKeeperConfig), listAllSteps(trace), tally)
 }
 
 /** The stored traces in which a rule may differ from ZooKeeper, and then random runs, in which the ensembles take turns. */
-export function* listTrials(real: RealEnsemble, rule: OtherRule, runsPerEnsemble: number): Iterable<Trial<ZooKeeperState>> {
+export function* listTrials(
+  real: RealEnsemble,
+  rule: OtherRule,
+  runsPerEnsemble: number,
+): Iterable<Trial<ZooKeeperState>> {
   for (const source of listTracesOfRule("zookeeper", rule)) {
-    const [current, changed] = [[], [`zookeeper.${rule.name}=${rule.value}`]].map(
-      (overrides) => readWithCurrentRules(storedTraceFile(source), overrides),
+    const [current, changed] = [[], [`zookeeper.${rule.name}=${rule.value}`]].map((overrides) =>
+      readWithCurrentRules(storedTraceFile(source), overrides),
     ) as [Trace, Trace]
     const { steps } = followSteps(changed.model, listAllSteps(changed))
-    if (findObstacle(current.config as ZooKeeperConfig) !== undefined || steps.some(({ action }) => !(action in stepCalls))) continue
+    if (
+      findObstacle(current.config as ZooKeeperConfig) !== undefined ||
+      steps.some(({ action }) => !(action in stepCalls))
+    )
+      continue
     const counterpartOf = ({ config }: Trace) => ensembleCounterpart(real, config as ZooKeeperConfig)
     yield { source, steps, changed: counterpartOf(changed), current: counterpartOf(current) }
   }

@@ -23,8 +23,7 @@ export async function expectAgreement(real: RealEnsemble, options: EnsembleCompa
 }
 
 /** The values that no compared run tells from the current rule, each with the reason. */
-export const unnoticed: Readonly<Record<string, string>> = {
-}
+export const unnoticed: Readonly<Record<string, string>> = {}
 
 const nameOf = ({ name, value }: OtherRule): string => `${name}=${value}`
 

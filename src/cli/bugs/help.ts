@@ -20,7 +20,7 @@ Looks up an error message, or the known bugs of a Kafka or ZooKeeper release.
 
 Evidence for a bug, after its name in a release's list
   +         reproduced on real servers
-  *         reproduced on Kafka's own classes, with simulated clients, network and time
+  *         reproduced on the product's own classes, with simulated clients, network and time
   ?         reproduced in the model alone
 
 Symbols in the matrix

@@ -19,10 +19,16 @@ export function formatFoundTrace(
   side: BugScenario,
   { report, violation }: NonNullable<ExaminedBug["found"]>,
 ): string {
-  const text = formatWithHeader(bug, traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation))
+  const text = formatWithHeader(
+    bug,
+    traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation),
+  )
   if (bug.mended === undefined) return text
   const released = rewriteBugTrace(bug, side, text)
-  invariant(released !== null, `the trace of ${bug.id} needs a fix that no release has. Remove that fix from its config`)
+  invariant(
+    released !== null,
+    `the trace of ${bug.id} needs a fix that no release has. Remove that fix from its config`,
+  )
   return released
 }
 

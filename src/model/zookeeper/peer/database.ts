@@ -15,12 +15,7 @@ import type { NewerSnapshot } from "./state.ts"
 import { isRefusedByCommittedLog, refusesGaps } from "./zxid-gaps.ts"
 
 /** Keeps a committed transaction for learners that are slightly behind, and drops the oldest (`ZKDatabase.addCommittedProposal`). */
-export function addToCommittedLog(
-  draft: ZooKeeperDraft,
-  behaviour: ZooKeeperBehaviour,
-  id: number,
-  txn: ZkTxn,
-): void {
+export function addToCommittedLog(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txn: ZkTxn): void {
   const peer = peerOf(draft, id)
   const committedLog = itemsFromDraft(peer.committedLog)
   const isKnown = txn.zxid <= (committedLog.at(-1)?.zxid ?? 0) && refusesGaps(behaviour)
@@ -67,7 +62,8 @@ export function writeLeadersSnapshot(draft: ZooKeeperDraft, behaviour: ZooKeeper
   if (peerOf(draft, id).skipsSnapshots) return
   const server = serverOf(draft, id)
   if (server.lastProcessed === server.snapshotZxid) server.snapshot = fromDraft(server.tree)
-  else if (server.lastProcessed > server.snapshotZxid) keepSnapshot(draft, id, fromDraft(server.tree), server.lastProcessed)
+  else if (server.lastProcessed > server.snapshotZxid)
+    keepSnapshot(draft, id, fromDraft(server.tree), server.lastProcessed)
 }
 
 function keepSnapshot(draft: ZooKeeperDraft, id: number, tree: DataTree, zxid: Zxid): void {

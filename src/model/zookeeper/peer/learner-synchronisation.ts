@@ -71,7 +71,12 @@ function checkContinuity(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: num
 }
 
 /** A follower receives PROPOSAL while it synchronises. */
-export function proposeWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
+export function proposeWhileSynchronising(
+  draft: ZooKeeperDraft,
+  ensemble: EnsembleSetup,
+  id: number,
+  txn: ZkTxn,
+): void {
   if (checkContinuity(draft, ensemble, id, txn.zxid)) peerOf(draft, id).synchronisation?.notLogged.push(castDraft(txn))
 }
 

@@ -56,7 +56,15 @@ export type NewLeaderStep = "snapshot" | "log" | "epoch" | "acknowledge"
 /** A leader's record of one learner (`LearnerHandler`). */
 export interface LearnerHandler {
   /** `closed`: the learner has connected again, and the new connection has not delivered anything yet. */
-  readonly phase: "closed" | "connected" | "informed" | "promised" | "serialising" | "synchronising" | "synchronised" | "upToDate"
+  readonly phase:
+    | "closed"
+    | "connected"
+    | "informed"
+    | "promised"
+    | "serialising"
+    | "synchronising"
+    | "synchronised"
+    | "upToDate"
   /** The epoch that the learner had accepted when it connected. */
   readonly acceptedEpoch: number
   /** The last zxid in the learner's ACKEPOCH. */

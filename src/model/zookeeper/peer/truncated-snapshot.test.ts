@@ -8,7 +8,7 @@ type Rules = NonNullable<Parameters<typeof scripted>[0]["zookeeper"]>
 function withUncommittedSnapshot(rules: Rules, hasLog: boolean) {
   const ensemble = scripted({
     servers: 5,
-    zookeeper: { electors: "anyQuorum", bootEpoch: "fromLog", ...rules },
+    zookeeper: { electors: "anyQuorum", bootEpoch: "fromLog", truncatedLog: "exact", ...rules },
     budgets: { serverCrashes: 8, serverDiskLosses: 2, transactions: 2 },
   })
   const { take } = ensemble

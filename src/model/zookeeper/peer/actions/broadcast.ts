@@ -6,7 +6,11 @@ import type { ZooKeeperState } from "../../state.ts"
 import { acknowledge, applyNext, logNext } from "../broadcast.ts"
 import { acknowledgeNewLeader } from "../leader-synchronisation.ts"
 import { acceptCommit, acceptInform, acceptProposal } from "../learner.ts"
-import { commitWhileSynchronising, informWhileSynchronising, proposeWhileSynchronising } from "../learner-synchronisation.ts"
+import {
+  commitWhileSynchronising,
+  informWhileSynchronising,
+  proposeWhileSynchronising,
+} from "../learner-synchronisation.ts"
 import { returnToLooking } from "../lifecycle.ts"
 import { canPropose, newestTree } from "../next-proposal.ts"
 import { isLeading, peerOf } from "../peers.ts"

@@ -25,7 +25,8 @@ export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeep
     ],
     choices: eachPeer(ensemble),
     guard: (state, { server }) =>
-      !isPreparing(state.peers[server]) && (hasLostLeader(state, ensemble, server) || waitsInVain(state, ensemble, server)),
+      !isPreparing(state.peers[server]) &&
+      (hasLostLeader(state, ensemble, server) || waitsInVain(state, ensemble, server)),
     effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { server: number }>("LearnerTimesOut", {
@@ -33,7 +34,10 @@ export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeep
     spends: "timeouts",
     cites: ["zookeeper.follower-loses-leader"],
     choices: eachPeer(ensemble),
-    guard: (state, { server }) => state.peers[server]?.leader != null && !isPreparing(state.peers[server]) && !hasLostLeader(state, ensemble, server),
+    guard: (state, { server }) =>
+      state.peers[server]?.leader != null &&
+      !isPreparing(state.peers[server]) &&
+      !hasLostLeader(state, ensemble, server),
     effect: (draft, { server }) => returnToLooking(draft, ensemble, server),
   }),
   action<ZooKeeperState, { leader: number }>("LeaderStepsDown", {

@@ -2,14 +2,14 @@ import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
 import { isObstacle } from "../src/commands/lockstep/reproduce/plan.ts"
 import { planOrSubstitute } from "../src/commands/lockstep/reproduce/substitute.ts"
-import { type Bug, type OutOfScopeBug, readCorpus } from "../src/formats/spec/bugs.ts"
+import { type Bug, isCurrent, type OutOfScopeBug, readCorpus } from "../src/formats/spec/bugs.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
-/** The defects that a current release has. With ZooKeeper that is Kafka 3.9, whose defects all have a correction in the model. */
+/** The defects that a current release has. */
 export function listCurrentEntries(): readonly (Bug | OutOfScopeBug)[] {
   const { bugs, outOfScope } = readCorpus(join(packageRoot, "spec/bugs"))
-  return [...bugs, ...outOfScope].filter((entry) => "mended" in entry || entry.fixed?.startsWith("not yet"))
+  return [...bugs, ...outOfScope].filter(isCurrent)
 }
 
 /** Those that a model shows. */

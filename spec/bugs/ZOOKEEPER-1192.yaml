@@ -15,11 +15,9 @@ config:
     snapshotTransfer: atOnce
     bootEpoch: fromLog
     snapshotAfterTruncation: passedOver
-  budgets: { serverCrashes: 1, writes: 0, timeouts: 2 }
-property: no-split-brain-in-zookeeper
-length: 27
-runs: 1000000
-strategy: actionPriorities
+  budgets: { serverCrashes: 1, writes: 0 }
+property: epochs-begin-with-a-majority
+length: 6
 affected: no release
 fixed: 3.4.0
 fix: >-
@@ -28,9 +26,7 @@ story:
   - >-
     A leader proposes an epoch to a connected follower. It starts to synchronise at once, before the follower has promised anything.
   - >-
-    The follower leaves it. Another leader proposes the same epoch, because no server has stored it.
-  - >-
-    Both leaders are established in the same epoch.
+    If that follower leaves now, another leader can propose the same epoch, because no other server has stored it.
 source:
   repo: apache/zookeeper
   commit: b41cdbc8fb6d645292290b89a99283c480813a3a

@@ -8,7 +8,7 @@ mended:
 rules: [zookeeper.looking-commit-thread]
 model: zookeeper
 config:
-  servers: 2
+  servers: 3
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce, truncation: toCommitted }
   budgets: { writes: 0, serverCrashes: 0, transactions: 2, stalledCommits: 1 }

@@ -9,7 +9,7 @@ mended:
 rules: [zookeeper.truncated-log, zookeeper.log-before-snapshot]
 model: zookeeper
 config:
-  servers: 2
+  servers: 3
   clients: 0
   zookeeper:
     grain: server
@@ -17,6 +17,8 @@ config:
     newLeaderSteps: atOnce
     snapshotTransfer: atOnce
     incompleteTruncation: cleared
+    earlierAcknowledgements: forgotten
+    snapshotAfterTruncation: passedOver
   budgets: { serverCrashes: 0, timeouts: 2, writes: 0, transactions: 2 }
 property: servers-agree
 length: 25

@@ -10,11 +10,11 @@ rules: [zookeeper.later-accepted-epoch, zookeeper.stale-leader-refused]
 model: zookeeper
 config:
   clients: 0
-  zookeeper: { grain: zab }
+  zookeeper: { grain: server, election: oracle, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
   budgets: { serverCrashes: 3, cuts: 0, writes: 0 }
 property: trees-converge
 onlyStalls: true
-length: 8
+length: 13
 runs: 200
 affected: from 3.4.0
 fixed: not yet
@@ -39,10 +39,10 @@ source:
   commit: 53a78e36f99602162643303ab330377fc383b41f
   path: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java
   lines: [1469, 1473]
-sure: medium
+sure: high
 because: >-
-  The model predicts it from the code. It has not been reproduced on a running ensemble.
+  Seen on the servers of ZooKeeper 3.9.4 in one JVM, with crashes at chosen moments.
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for zookeeper.
-classes: { is: cannot run, because: "So far, the comparison needs zookeeper.grain=server." }
+classes: { is: reproduced, release: zookeeper-3.9.4, by: npm run compare -- traces/bugs/locked-out-server.yaml }

@@ -13,10 +13,12 @@ says: "KAFKA-14190: A pre-2.8 tool adds a partition and drops the topic id. The 
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 2,
     topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0, exists: true } },
-    acks: [ all ], consumer: idle, topicExpansion: writtenWithoutId }
+    acks: [ all ], consumer: idle, lowerMinIsr: atNextChange, snapshotBatches: last, topicExpansion: writtenWithoutId,
+    deletionInReassignment: starts, reassignmentInDeletion: resumed, leaderlessReassignment: waits,
+    endAtElection: missed }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

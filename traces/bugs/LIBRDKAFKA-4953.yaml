@@ -13,10 +13,12 @@ says: "LIBRDKAFKA-4953: An idempotent producer bumps its epoch for one partition
 model: cluster
 baseline: defaults-2026
 config:
-  zookeeper: { servers: 1 }
+  zookeeper: { servers: 1, zxidGaps: refused }
   kafka: { brokers: 1,
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true }, payments: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: true } },
-    producer: idempotent, produceRequests: 2, consumer: idle, epochBump: allPartitions }
+    producer: idempotent, produceRequests: 2, consumer: idle, lowerMinIsr: atNextChange, epochBump: allPartitions,
+    snapshotBatches: last, deletionInReassignment: starts, reassignmentInDeletion: resumed,
+    leaderlessReassignment: waits, endAtElection: missed }
   start: settled
   inFlight: dropped
   prompt: [ clients, zookeeper, control, checkpoints ]

@@ -1,7 +1,7 @@
 # ZOOKEEPER-1732: A server cannot join an ensemble that has a leader and a quorum, because its members name different election rounds for the same leader.
-# 1. A leader crashes. One follower notices this, and looks for a leader in the next round. The other follower has not noticed it, and still responds that it follows.
-# 2. The leader returns. It leads because the second follower still names it, and gives up. Meanwhile, the first follower has followed it in that round, and waits for it. When the second follower has noticed the crash too, it votes for the same leader. So this leader is elected in a later round, and has a quorum with the waiting follower.
-# 3. The second follower still looks for a leader. The leader and its follower name the same leader and the same epoch, but different rounds. The second follower counts them as two leaders, neither of them with a quorum, and looks for a leader forever.
+# 1. A leader crashes and restarts. One follower elects it in the next round, and waits for it.
+# 2. The other follower has meanwhile elected a server that does not lead, and looks again in a later round. Its vote makes the former leader win that round. So the leader has a quorum with the waiting follower.
+# 3. The other follower still looks for a leader. The leader and its follower name the same leader and the same epoch, but different rounds. It counts them as two leaders, neither of them with a quorum, and looks for a leader forever.
 # Fixed: For servers outside an election, only the leader and its epoch are compared. As soon as a server serves, it names the epoch that the ensemble has agreed on.
 #
 # Violated: ZOOKEEPER-1732: A server cannot join an ensemble that has a leader and a quorum, because its members name different election rounds for the same leader.

@@ -5,7 +5,7 @@
 # Fixed: No fix is known. With `stepsDown` the leader steps down when such a server connects.
 #
 # Violated: locked-out-server: A server that has accepted a later epoch than that of the leader cannot join its ensemble until the next election.
-# by 8 steps, and 16 after faults stop, and then an endless loop of 4.
+# by 13 steps, and 15 after faults stop, and then an endless loop of 4.
 # See it happen: quorate replay traces/bugs/locked-out-server.yaml
 
 property: trees-converge
@@ -14,30 +14,98 @@ model: zookeeper
 baseline: defaults-2026
 config:
   clients: 0
-  zookeeper: { grain: zab, zxidGaps: refused }
+  zookeeper: { grain: server, election: oracle, newLeaderSteps: atOnce, snapshotTransfer: atOnce, zxidGaps: refused }
   budgets: { serverCrashes: 3, writes: 0 }
-found: { by: exhaustive, states: 490621, depth: 67, shortest: true }
+found: { by: exhaustive, states: 668753, depth: 74, shortest: true }
 where: { what: not serving, server: 2 }
 steps:
   - action: CrashServer # 1
+    choice: { server: 3 }
+    changes:
+      servers.3.up: true → false
+      servers.3.role: leading → looking
+      servers.3.tree.nodes./.pzxid: 1000002 → 0
+      servers.3.tree.nodes./.creates: 2 → 0
+      servers.3.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
+      servers.3.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
+      servers.3.lastProcessed: 1000002 → 0
+      peers.{1,2}.connection: open → lost
+      peers.3.state: leading → looking
+      peers.3.phase: broadcast → election
+      peers.3.election.round: 1 → 0
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.proposedEpoch: 1 → none
+      peers.3.lastProposed: 1000002 → 0
+      peers.3.lastCommitted: 1000002 → 0
+      peers.3.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      budgets.serverCrashes: 3 → 2
+  - action: LearnerLeaves # 2
+    choice: { server: 1 }
+    changes:
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.1.leader: 3 → none
+      peers.1.connection: lost → none
+  - action: LearnerLeaves # 3
+    choice: { server: 2 }
+    changes:
+      servers.2.role: following → looking
+      servers.2.leader: 3 → none
+      peers.2.state: following → looking
+      peers.2.phase: broadcast → election
+      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.2.leader: 3 → none
+      peers.2.connection: lost → none
+  - action: ElectZooKeeperLeader # 4
+    choice: { leader: 2, voters: [ 1, 2 ] }
+    changes:
+      peers.1.state: looking → following
+      peers.{1,2}.phase: election → discovery
+      peers.1.leader: none → 2
+      peers.2.state: looking → leading
+  - action: ConnectToLeader # 5
+    choice: { server: 1 }
+    changes:
+      peers.1.connection: none → open
+      quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
+  - action: HandleFollowerInfo # 6
+    choice: { leader: 2, learner: 1 }
+    changes:
+      servers.2.acceptedEpoch: 1 → 2
+      peers.2.learners.1: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
+      peers.2.proposedEpoch: none → 2
+      quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
+      quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
+  - action: CrashServer # 7
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
-      servers.1.role: following → looking
-      servers.1.leader: 3 → none
       servers.1.tree.nodes./.pzxid: 1000002 → 0
       servers.1.tree.nodes./.creates: 2 → 0
       servers.1.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
       servers.1.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
       servers.1.lastProcessed: 1000002 → 0
       peers.1.state: following → looking
-      peers.1.phase: broadcast → election
+      peers.1.phase: discovery → election
       peers.1.election.round: 1 → 0
-      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
-      peers.1.leader: 3 → none
+      peers.1.leader: 2 → none
       peers.1.connection: open → none
-      budgets.serverCrashes: 3 → 2
-  - action: RestartServer # 2
+      peers.1.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
+      budgets.serverCrashes: 2 → 1
+  - action: LeaderStepsDown # 8
+    choice: { leader: 2 }
+    changes:
+      peers.2.state: leading → looking
+      peers.2.phase: discovery → election
+      peers.2.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
+      peers.2.proposedEpoch: 2 → none
+  - action: RestartServer # 9
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -46,54 +114,27 @@ steps:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  - action: CrashServer # 3
-    choice: { server: 2 }
-    changes:
-      servers.2.up: true → false
-      servers.2.role: following → looking
-      servers.2.leader: 3 → none
-      servers.2.tree.nodes./.pzxid: 1000002 → 0
-      servers.2.tree.nodes./.creates: 2 → 0
-      servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
-      servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.2.lastProcessed: 1000002 → 0
-      peers.2.state: following → looking
-      peers.2.phase: broadcast → election
-      peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
-      peers.2.leader: 3 → none
-      peers.2.connection: open → none
-      budgets.serverCrashes: 2 → 1
-  - action: RestartServer # 4
-    choice: { server: 2 }
-    changes:
-      servers.2.up: false → true
-      servers.2.tree.nodes./.pzxid: 0 → 1000002
-      servers.2.tree.nodes./.creates: 0 → 2
-      servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
-      servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.2.lastProcessed: 0 → 1000002
-  - action: ElectZooKeeperLeader # 5
+  - action: ElectZooKeeperLeader # 10
     choice: { leader: 2, voters: [ 1, 2 ] }
     changes:
       peers.1.state: looking → following
       peers.{1,2}.phase: election → discovery
       peers.1.leader: none → 2
       peers.2.state: looking → leading
-  - action: ConnectToLeader # 6
+  - action: ConnectToLeader # 11
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
       quorumChannels.zk1>zk2: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-  - action: HandleFollowerInfo # 7
+  - action: HandleFollowerInfo # 12
     choice: { leader: 2, learner: 1 }
     changes:
-      servers.2.acceptedEpoch: 1 → 2
+      servers.2.acceptedEpoch: 2 → 3
       peers.2.learners.1: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
-      peers.2.proposedEpoch: none → 2
+      peers.2.proposedEpoch: none → 3
       quorumChannels.zk1>zk2: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-      quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
-  - action: CrashServer # 8
+      quorumChannels.zk2>zk1: "[] → [{kind: LEADERINFO, epoch: 3}]"
+  - action: CrashServer # 13
     choice: { server: 1 }
     changes:
       servers.1.up: true → false
@@ -106,7 +147,7 @@ steps:
       peers.1.phase: discovery → election
       peers.1.leader: 2 → none
       peers.1.connection: open → none
-      quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
+      quorumChannels.zk2>zk1: "[{kind: LEADERINFO, epoch: 3}] → []"
       budgets.serverCrashes: 1 → 0
 healing:
   - action: LeaderStepsDown # 1
@@ -115,20 +156,8 @@ healing:
       peers.2.state: leading → looking
       peers.2.phase: discovery → election
       peers.2.learners.1: "{phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, … → absent"
-      peers.2.proposedEpoch: 2 → none
-  - action: FindLeader # 2
-    choice: { leader: 3, learner: 2 }
-    changes:
-      peers.2.state: looking → following
-      peers.2.phase: election → discovery
-      peers.2.leader: none → 3
-  - action: ConnectToLeader # 3
-    choice: { server: 2 }
-    changes:
-      peers.2.connection: none → open
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
-      quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-  - action: RestartServer # 4
+      peers.2.proposedEpoch: 3 → none
+  - action: RestartServer # 2
     choice: { server: 1 }
     changes:
       servers.1.up: false → true
@@ -137,83 +166,107 @@ healing:
       servers.1.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.1.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
       servers.1.lastProcessed: 0 → 1000002
-  - action: FindLeader # 5
-    choice: { leader: 3, learner: 1 }
+  - action: RestartServer # 3
+    choice: { server: 3 }
     changes:
-      peers.1.state: looking → following
-      peers.1.phase: election → discovery
-      peers.1.leader: none → 3
-  - action: ConnectToLeader # 6
+      servers.3.up: false → true
+      servers.3.tree.nodes./.pzxid: 0 → 1000002
+      servers.3.tree.nodes./.creates: 0 → 2
+      servers.3.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
+      servers.3.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
+      servers.3.lastProcessed: 0 → 1000002
+  - action: ElectZooKeeperLeader # 4
+    choice: { leader: 3, voters: [ 1, 2, 3 ] }
+    changes:
+      peers.{1,2}.state: looking → following
+      peers.{1,2,3}.phase: election → discovery
+      peers.{1,2}.leader: none → 3
+      peers.3.state: looking → leading
+  - action: ConnectToLeader # 5
     choice: { server: 1 }
     changes:
       peers.1.connection: none → open
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       quorumChannels.zk1>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 1}"
+  - action: ConnectToLeader # 6
+    choice: { server: 2 }
+    changes:
+      peers.2.connection: none → open
+      quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 3}"
   - action: HandleFollowerInfo # 7
     choice: { leader: 3, learner: 1 }
     changes:
+      servers.3.acceptedEpoch: 1 → 2
       peers.3.learners.1: "absent → {phase: informed, acceptedEpoch: 1, lastZxid: 0, hasPromised: false, …"
+      peers.3.proposedEpoch: none → 2
       quorumChannels.zk1>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 1}"
-      quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 1}]"
+      quorumChannels.zk3>zk1: "[] → [{kind: LEADERINFO, epoch: 2}]"
   - action: HandleLeaderInfo # 8
     choice: { server: 1 }
     changes:
+      servers.1.acceptedEpoch: 1 → 2
       peers.1.phase: discovery → synchronisation
-      quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
-      quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 1}] → []"
+      quorumChannels.zk1>zk3: "+ {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
+      quorumChannels.zk3>zk1: "[{kind: LEADERINFO, epoch: 2}] → []"
   - action: HandleAckEpoch # 9
     choice: { leader: 3, learner: 1 }
     changes:
+      servers.3.currentEpoch: 1 → 2
+      peers.3.phase: discovery → synchronisation
       peers.3.learners.1.phase: informed → promised
       peers.3.learners.1.lastZxid: 0 → 1000002
-      quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: none, lastZxid: 1000002}"
+      peers.3.learners.1.hasPromised: false → true
+      quorumChannels.zk1>zk3: "− {kind: ACKEPOCH, currentEpoch: 1, lastZxid: 1000002}"
   - action: SynchroniseLearner # 10
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
-      quorumChannels.zk3>zk1: "+ {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…  + {kind: NEWLEADER, epoch: 1}"
-  - action: HandleHistory # 11
+      quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000002}  + {kind: NEWLEADER, epoch: 2}"
+  - action: HandleSynchronisation # 11
     choice: { server: 1 }
     changes:
-      peers.1.synchronisation: "none → {mode: HISTORY, notLogged: [], committed: [], newLeader: none, toAckn…"
-      quorumChannels.zk3>zk1: "− {kind: HISTORY, snapshot: {nodes: {/: {data: none, version: 0, czxid:…"
+      peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000002}"
   - action: HandleNewLeader # 12
     choice: { server: 1 }
     changes:
-      peers.1.synchronisation.newLeader: none → [acknowledge]
-      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
-  - action: PrepareForNewLeader # 13
-    choice: { server: 1 }
-    changes:
-      peers.1.synchronisation.newLeader: "[acknowledge] → []"
-      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: HandleAck # 14
+      servers.1.currentEpoch: 1 → 2
+      peers.1.synchronisation.newLeader: none → []
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
+      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 2}] → []"
+  - action: HandleAck # 13
     choice: { leader: 3, learner: 1 }
     changes:
+      servers.3.role: looking → leading
+      servers.3.lastProcessed: 1000002 → 2000000
+      peers.3.phase: synchronisation → broadcast
       peers.3.learners.1.phase: synchronising → upToDate
       peers.3.learners.1.hasAcknowledged: false → true
-      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000000}] → []"
+      peers.3.lastProposed: 0 → 2000000
+      peers.3.lastCommitted: 0 → 2000000
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
-  - action: HandleUpToDate # 15
+      history.quorum.leaders: "{1: [3]} → {1: [3], 2: [3]}"
+      history.quorum.before: "{} → {2000000: 1000002}"
+  - action: HandleUpToDate # 14
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
       servers.1.leader: none → 3
       peers.1.phase: synchronisation → broadcast
-      peers.1.synchronisation: "{mode: HISTORY, notLogged: [], committed: [], newLeader: [], toAcknow… → none"
-      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 2000000}]"
       quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"
-  - action: HandleAck # 16
+  - action: HandleAck # 15
     choice: { leader: 3, learner: 1 }
     changes:
-      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000000}] → []"
+      quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 2000000}] → []"
 loop:
   - action: HandleFollowerInfo # 1
     choice: { leader: 3, learner: 2 }
     changes:
-      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, …"
-      quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 2}"
-      quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 1}]"
+      peers.3.learners.2: "absent → {phase: informed, acceptedEpoch: 3, lastZxid: 0, hasPromised: false, …"
+      quorumChannels.zk2>zk3: "− {kind: FOLLOWERINFO, acceptedEpoch: 3}"
+      quorumChannels.zk3>zk2: "[] → [{kind: LEADERINFO, epoch: 2}]"
   - action: HandleLeaderInfo # 2
     choice: { server: 2 }
     changes:
@@ -221,7 +274,7 @@ loop:
       peers.2.phase: discovery → election
       peers.2.leader: 3 → none
       peers.2.connection: open → none
-      quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 1}] → []"
+      quorumChannels.zk3>zk2: "[{kind: LEADERINFO, epoch: 2}] → []"
   - action: FindLeader # 3
     choice: { leader: 3, learner: 2 }
     changes:
@@ -232,5 +285,5 @@ loop:
     choice: { server: 2 }
     changes:
       peers.2.connection: none → open
-      peers.3.learners.2: "{phase: informed, acceptedEpoch: 2, lastZxid: 0, hasPromised: false, … → absent"
-      quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 2}"
+      peers.3.learners.2: "{phase: informed, acceptedEpoch: 3, lastZxid: 0, hasPromised: false, … → absent"
+      quorumChannels.zk2>zk3: "+ {kind: FOLLOWERINFO, acceptedEpoch: 3}"

@@ -20,6 +20,7 @@ const everyday = { serverCrashes: 99, cuts: 99, timeouts: 99, transactions: 99, 
 
 const ensembles = {
   three: { servers: 3 },
+  four: { servers: 4 },
   five: { servers: 5 },
   "log-on-disk": { servers: 3, zookeeper: { commitLogCount: 1 } },
   snapshots: { servers: 3, zookeeper: { commitLogCount: 2, logOnDisk: "tooLarge" } },

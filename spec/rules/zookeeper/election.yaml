@@ -280,7 +280,7 @@
   details: >-
     So a model of the later phases can have the whole election in one step. Under `oracle` it does, and under
     `oracleWithEpoch` the same step also decides the new epoch. Under `fast` the servers exchange every
-    notification.
+    notification. A server that comes later finds the leader only if a quorum still follows it.
   source:
     document: "Multi-Grained Specifications for Distributed System Model Checking and Verification (EuroSys 2025)"
     section: "3"

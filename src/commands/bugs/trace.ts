@@ -1,4 +1,4 @@
-import type { Bug } from "../../formats/spec/bugs.ts"
+import { type Bug, isCurrent } from "../../formats/spec/bugs.ts"
 import { ruleChoicesIn } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/trace/baseline.ts"
@@ -23,7 +23,7 @@ export function formatFoundTrace(
     bug,
     traceOf({ ...side, file: undefined, properties: [side.property] }, report, violation),
   )
-  if (bug.mended === undefined) return text
+  if (!isCurrent(bug)) return text
   const released = rewriteBugTrace(bug, side, text)
   invariant(
     released !== null,
@@ -37,7 +37,7 @@ export function formatFoundTrace(
  * they are no longer a shortest way to the bug.
  */
 export function rewriteBugTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
-  const { system, config, model, property } = bug.mended === undefined ? side : withReleasedRules(bug, side)
+  const { system, config, model, property } = isCurrent(bug) ? withReleasedRules(bug, side) : side
   const old = parseTrace(bug, recorded)
   const { steps, healing = [], loop = [] } = old
   const all = withChanges(model, [...steps, ...healing, ...loop])
@@ -63,7 +63,7 @@ export function rewriteBugTrace(bug: Bug, side: BugScenario, recorded: string): 
  */
 function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
   const again = rewriteBugTrace(bug, side, recorded)
-  if (again === null || again === recorded || bug.mended !== undefined) return again
+  if (again === null || again === recorded || isCurrent(bug)) return again
   const { system, config } = side
   const old = fillDefaults(parseTrace(bug, recorded).config, readBaselineValues(newestBaseline, system.name, config))
   const former = listLaterChoices(system)

@@ -200,3 +200,6 @@ function readEntry(path: string, name: string): Bug | OutOfScopeBug {
   if (entry.id !== name) throw inputError("BAD_SPEC", path, [{ ...document.place(["id"]), says }])
   return entry
 }
+
+/** Whether a current release has a bug. With ZooKeeper that is Kafka 3.9, whose bugs all have a fix in the model. */
+export const isCurrent = (entry: Bug | OutOfScopeBug): boolean => "mended" in entry || entry.fixed?.startsWith("not yet") === true

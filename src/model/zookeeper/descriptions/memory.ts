@@ -38,7 +38,11 @@ export function describeTreeChanges({ before, after }: ZkStepContext, id: number
     return [`applies a part of ${last} and counts all of it as applied`]
   const isSame = sameData(was.tree, is.tree)
   if (is.lastProcessed === was.lastProcessed) return phraseIf(!isSame, `changes its tree within ${last}`)
-  if (is.lastProcessed < was.lastProcessed) return [`rolls its tree back to ${last}`]
+  if (is.lastProcessed < was.lastProcessed) {
+    const kept = zxidsOf(peer?.committedLog ?? []).filter((zxid) => zxid > is.lastProcessed)
+    if (kept.length === 0) return [`rolls its tree back to ${last}`]
+    return describeZxids(kept, (text) => `goes back to ${last} but keeps ${text} in its log and its tree`)
+  }
   if (counterOf(is.lastProcessed) === 0) return []
   const isKnown = holds(is, is.lastProcessed) || zxidsOf(peer?.committedLog ?? []).includes(is.lastProcessed)
   if (isSame && !isKnown) return [`counts ${last} as applied without a change to its tree`]

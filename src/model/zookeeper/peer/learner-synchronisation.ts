@@ -23,8 +23,8 @@ export function beginSynchronising(
   const server = serverOf(draft, id)
   if (peerOf(draft, id).isAfterSnap) delete peerOf(draft, id).isAfterSnap
   if (packet.kind === "TRUNC") {
-    if (!truncateLog(draft, behaviour, id, packet.zxid)) return crash(draft, id)
-    if (!reloadDatabase(draft, behaviour, id)) return
+    if (!truncateLog(draft, behaviour, id, packet.zxid)) crash(draft, id)
+    if (!server.up || !reloadDatabase(draft, behaviour, id)) return
     server.lastProcessed = packet.zxid
   }
   if (packet.kind === "SNAP" && packet.tree !== undefined) {

@@ -24,7 +24,7 @@ export const replayLog = (snapshot: DataTree, log: readonly ZkTxn[], replay: Rep
  * fails if the node exists or its parent does not, and a change fails if the node is missing. So a diverged tree stays diverged.
  */
 export function fitToTree({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
-  function fit(path: ZnodePath, wanted: Znode | null): Znode | null {
+  function nodeAfter(path: ZnodePath, wanted: Znode | null): Znode | null {
     const found = nodes[path]
     if (wanted === null) return null
     if (wanted.czxid === txn.zxid) {
@@ -37,8 +37,8 @@ export function fitToTree({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
     return { ...found, data, version, mzxid, pzxid: wanted.pzxid, creates: Math.max(found.creates, wanted.creates) }
   }
   const changes = Object.entries(txn.changes)
-  if (changes.every(([path, wanted]) => fit(path, wanted) === wanted)) return txn
-  return { ...txn, changes: Object.fromEntries(changes.map(([path, wanted]) => [path, fit(path, wanted)])) }
+  if (changes.every(([path, wanted]) => nodeAfter(path, wanted) === wanted)) return txn
+  return { ...txn, changes: Object.fromEntries(changes.map(([path, wanted]) => [path, nodeAfter(path, wanted)])) }
 }
 
 /** Earlier versions checked every change again when they replayed it, so the tree could come out differently. */

@@ -1,7 +1,7 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
-import { type ElectionResult, type EnsembleSetup, listElections } from "../../ensemble.ts"
-import { mayLead } from "../../quorums.ts"
+import { type ElectionResult, type EnsembleSetup, getVoters, listElections } from "../../ensemble.ts"
+import { keepsQuorum, mayLead } from "../../quorums.ts"
 import { hasVote } from "../../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { agreeOnEpoch, beginLeading, yieldsToLaterEpoch } from "../discovery.ts"
@@ -45,6 +45,7 @@ export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeepe
     guard: (state, { leader, learner }) => {
       if (state.peers[learner]?.state !== "looking" || !state.servers[learner]?.up) return false
       if (!isLeading(state, leader) || !reaches(state, learner, leader)) return false
+      if (!hearsOfQuorum(state, ensemble, leader, learner)) return false
       return !rejectsEpoch(state, ensemble, leader, learner) || yieldsToLaterEpoch(ensemble)
     },
     effect: (draft, { leader, learner }) => {
@@ -58,6 +59,12 @@ export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeepe
     },
   }),
 ]
+
+/** A server finds a leader only if a quorum tells it of that leader, which its own vote cannot complete. */
+function hearsOfQuorum(state: ZooKeeperView, ensemble: EnsembleSetup, leader: number, learner: number): boolean {
+  const namesLeader = (id: number) => id === leader || (state.peers[id]?.leader === leader && reaches(state, learner, id))
+  return keepsQuorum(ensemble, getVoters(ensemble), leader, namesLeader)
+}
 
 /** Whether a learner rejects the leader's epoch in the step that finds the leader. With `oracle`, later messages decide that. */
 const rejectsEpoch = (state: ZooKeeperView, { behaviour }: EnsembleSetup, leader: number, learner: number): boolean =>

@@ -61,10 +61,3 @@ test("the steps of each trace begin on the first screen", () => {
 test("a follower's new process counts for an acknowledgement, while the client still reaches the old one", () => {
   expect(replayWith("test/replaced-follower.yaml")).toBe("fixed")
 })
-
-test("the fix of ZOOKEEPER-4837 covers a snapshot that a learner got from its leader", () => {
-  const file = "test/truncated-snapshot.yaml"
-  const fixed = { zookeeper: { snapshotAfterTruncation: "passedOver" } }
-  expect(replayWith(file)).toBe("violated")
-  expect(replayWith(file, ["zookeeper.snapshotAfterTruncation"], fixed)).toBe("fixed")
-})

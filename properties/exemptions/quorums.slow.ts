@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { parse } from "yaml"
-import { propertiesNamed, retrace, type Step } from "../../src/engine/index.ts"
+import { type Model, propertiesNamed, retrace, type Step } from "../../src/engine/index.ts"
 import { withAllowedLosses } from "../../src/formats/spec/allowed-losses.ts"
 import type { Rules } from "../../src/model/rules.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
@@ -11,13 +11,26 @@ import { run } from "../../test/drivers/zookeeper.ts"
 import { scenarioOf } from "../../test/exemption-mutants.ts"
 import { hasForked } from "../zookeeper/committed.ts"
 
+/** Late notifications can lead a server to a leader whose followers have left. The election in one step leaves them out. */
+function withLateNotifications(model: Model<object>): Model<object> {
+  const guard = ({ peers }: ZooKeeperState, { leader, learner }: { leader: number; learner: number }) =>
+    peers[leader]?.state === "leading" && peers[learner]?.state === "looking"
+  const actions = model.actions.map((action) => (action.name === "FindLeader" ? { ...action, guard } : action))
+  return { ...model, actions } as Model<object>
+}
+
+function buildScenario(...given: Parameters<typeof scenarioOf>) {
+  const scenario = scenarioOf(...given)
+  return { ...scenario, model: withLateNotifications(scenario.model) }
+}
+
 test.each([
   ["a rival that proposes the same epoch does not make up for the lost disk of its leader", "contested-epoch"],
   ["a holder of a write with an old current epoch does not make up for a lost disk", "forgotten-epoch"],
 ])("%s", (_, name) => {
   const trace = parse(readFileSync(join(packageRoot, `test/${name}.yaml`), "utf8"))
   const names = [trace.property, "acknowledged-writes-are-durable"]
-  const { system, model, properties, allowedLosses } = scenarioOf(trace, { properties: names })
+  const { system, model, properties, allowedLosses } = buildScenario(trace, { properties: names })
   const strict = propertiesNamed(properties, names)
   expect(retrace(model, strict, trace)?.steps.at(-1)).toMatchObject(trace.steps.at(-1))
   const exempted = withAllowedLosses(system, model, strict, allowedLosses)
@@ -69,7 +82,7 @@ function judge(property: string, parts: readonly Step[][], rules: Rules = {}, se
     },
     budgets: { serverCrashes: 3, serverDiskLosses: 1, timeouts: 12, transactions: 1 },
   }
-  const { model, properties } = scenarioOf({ model: "zookeeper", config, rules }, { properties: [property] })
+  const { model, properties } = buildScenario({ model: "zookeeper", config, rules }, { properties: [property] })
   const steps = parts.flat()
   const end = run(model, model.initial, ...steps.map(({ action, choice }) => [action, choice] as const))
   return {

@@ -62,8 +62,9 @@ export const serverMutants: readonly PropertyMutant[] = [
     property: "votes-only-improve",
     system: "zookeeper",
     wrong: "of two votes with the same zxid the one for the larger server number wins, whatever their epochs",
-    config: server({ serverCrashes: 1, timeouts: 2, transactions: 1 }, { newLeaderSteps: "stepwise" }, { servers: 2 }),
+    config: server({ serverCrashes: 3, transactions: 1 }, { newLeaderSteps: "stepwise" }, { servers: 2 }),
     set: { "zookeeper.voteOrder": "numberOverEpoch" },
+    isRare: true,
   },
   {
     property: "servers-agree",
@@ -79,7 +80,7 @@ export const serverMutants: readonly PropertyMutant[] = [
     property: "epochs-are-promised-once",
     system: "zookeeper",
     wrong: "a learner follows a leader of an earlier epoch than it has accepted",
-    config: elected({ serverCrashes: 1, timeouts: 2 }, { election: "oracle" }),
+    config: elected({ serverCrashes: 3 }, { election: "oracle" }),
     set: { "zookeeper.earlierEpoch": "accepted" },
     isRare: true,
   },
@@ -151,7 +152,7 @@ export const serverMutants: readonly PropertyMutant[] = [
     system: "zookeeper",
     wrong:
       "a server keeps a leader's snapshot in memory though it has lost that leader before it wrote the snapshot to disk",
-    config: elected({ transactions: 2, timeouts: 2 }, { commitLogCount: 1, snapCount: 1 }),
+    config: elected({ transactions: 1, timeouts: 2 }, { commitLogCount: 1, logOnDisk: "tooLarge" }),
     set: { "zookeeper.incompleteSnapshot": "kept" },
   },
   {

@@ -22,6 +22,7 @@ config:
   budgets: { serverCrashes: 0, timeouts: 2, writes: 0, transactions: 2 }
 property: servers-agree
 length: 25
+runs: 2000
 affected: from 3.4.0
 fixed: not yet
 fix: >-

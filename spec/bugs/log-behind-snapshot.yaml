@@ -24,6 +24,7 @@ config:
   budgets: { serverCrashes: 1, timeouts: 1, writes: 0, transactions: 2 }
 property: followers-have-their-leaders-history
 length: 27
+runs: 2000
 affected: from 3.5.0
 fixed: not yet
 fix: >-

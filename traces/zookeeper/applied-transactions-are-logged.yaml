@@ -1,5 +1,5 @@
 # Violated: Every transaction that a server has applied while serving is on its disk or about to be written. Wrong here: a server keeps a leader's snapshot in memory though it has lost that leader before it wrote the snapshot to disk
-# by 20 steps.
+# by 17 steps.
 # See it happen: quorate replay traces/zookeeper/applied-transactions-are-logged.yaml
 
 property: applied-transactions-are-logged
@@ -9,10 +9,11 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, election: oracleWithEpoch, lateAnswers: dropped, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce, incompleteSnapshot: kept, truncation: toCommitted, earlierAcknowledgements: forgotten,
-    commitLogCount: 1, snapCount: 1, bootEpoch: fromLog, snapshotAfterTruncation: passedOver }
-  budgets: { serverCrashes: 0, timeouts: 2, transactions: 2, writes: 0 }
-found: { by: random, seed: 1, path: "4762:0:0", runs: 12763, steps: 367105, shrunkFrom: 24, searchedTo: 16 }
+    snapshotTransfer: atOnce, incompleteSnapshot: kept, zxidGaps: refused, truncation: toCommitted,
+    earlierAcknowledgements: forgotten, logOnDisk: tooLarge, commitLogCount: 1, bootEpoch: fromLog,
+    snapshotAfterTruncation: passedOver, truncatedLog: exact, logBeforeSync: dropped }
+  budgets: { serverCrashes: 0, timeouts: 2, transactions: 1, writes: 0 }
+found: { by: random, seed: 1, path: "467:0:0", runs: 1404, steps: 25777, shrunkFrom: 19, shortest: true }
 where: { server: 1, zxid: 1000003 }
 steps:
   - action: LearnerTimesOut # 1
@@ -22,7 +23,7 @@ steps:
       servers.1.leader: 3 → none
       peers.1.state: following → looking
       peers.1.phase: broadcast → election
-      peers.1.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
+      peers.1.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       budgets.timeouts: 2 → 1
@@ -35,6 +36,7 @@ steps:
       peers.1.connection: none → open
       peers.3.learners.1.phase: upToDate → promised
       peers.3.learners.1.acceptedEpoch: 0 → 1
+      peers.3.learners.1.lastZxid: 0 → 1000002
       peers.3.learners.1.hasAcknowledged: true → false
   - action: ProposeWrite # 3
     choice: { leader: 3 }
@@ -43,7 +45,7 @@ steps:
       peers.3.lastProposed: 1000002 → 1000003
       peers.3.logQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000003, changes: {/shared: {data: none,…"
-      budgets.transactions: 2 → 1
+      budgets.transactions: 1 → 0
       history.quorum.before: "{} → {1000003: 1000002}"
   - action: HandleProposal # 4
     choice: { server: 2 }
@@ -67,7 +69,7 @@ steps:
     choice: { leader: 3, learner: 2 }
     changes:
       peers.3.outstanding: "− {txn: {zxid: 1000003, changes: {/shared: {data: none, version: 1, czx…"
-      peers.3.lastCommitted: 1000000 → 1000003
+      peers.3.lastCommitted: 1000002 → 1000003
       peers.3.commitQueue: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
       quorumChannels.zk2>zk3: "[{kind: ACK, zxid: 1000003}] → []"
       quorumChannels.zk3>zk2: "[] → [{kind: COMMIT, zxid: 1000003}]"
@@ -79,41 +81,23 @@ steps:
       servers.3.tree.nodes./shared.mzxid: 1000001 → 1000003
       servers.3.lastProcessed: 1000002 → 1000003
       peers.3.commitQueue: "− {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-      peers.3.committedLog: "+ {zxid: 1000003, changes: {/shared: {data: none, version: 1, czxid: 10…"
-  - action: ProposeWrite # 9
-    choice: { leader: 3 }
-    changes:
-      peers.3.outstanding: "+ {txn: {zxid: 1000004, changes: {/shared: {data: none, version: 2, czx…"
-      peers.3.lastProposed: 1000003 → 1000004
-      peers.3.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk3>zk2: "+ {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-      budgets.transactions: 1 → 0
-      history.quorum.before: "{1000003: 1000002} → {1000003: 1000002, 1000004: 1000003}"
-  - action: LogTransaction # 10
-    choice: { server: 3 }
-    changes:
-      servers.3.snapshot.nodes./shared.version: 0 → 1
-      servers.3.snapshot.nodes./shared.mzxid: 1000001 → 1000003
-      servers.3.snapshotZxid: 1000002 → 1000003
-      servers.3.log.0.zxid: 1000003 → 1000004
-      servers.3.log.0.changes./shared.version: 1 → 2
-      servers.3.log.0.changes./shared.mzxid: 1000003 → 1000004
-      peers.3.outstanding.0.acks: "[] → [3]"
-      peers.3.logQueue: "− {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-  - action: SynchroniseLearner # 11
+      peers.3.committedLog.0.zxid: 1000002 → 1000003
+      peers.3.committedLog.0.changes./shared: "absent → {data: none, version: 1, czxid: 1000001, mzxid: 1000003, pzxid: 10000…"
+  - action: SynchroniseLearner # 9
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
-      quorumChannels.zk3>zk1: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data:…"
-  - action: HandleSynchronisation # 12
+      quorumChannels.zk3>zk1: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 1}"
+  - action: HandleSynchronisation # 10
     choice: { server: 1 }
     changes:
       servers.1.tree.nodes./shared.version: 0 → 1
       servers.1.tree.nodes./shared.mzxid: 1000001 → 1000003
       servers.1.lastProcessed: 1000002 → 1000003
       peers.1.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      peers.1.committedLog: "− {zxid: 1000002, changes: {}, session: none}"
       quorumChannels.zk3>zk1: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  - action: LearnerTimesOut # 13
+  - action: LearnerTimesOut # 11
     choice: { server: 1 }
     changes:
       peers.1.state: following → looking
@@ -121,9 +105,9 @@ steps:
       peers.1.leader: 3 → none
       peers.1.connection: open → none
       peers.1.synchronisation: "{mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl… → none"
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  − {kind: NEWLEADER, epoch: 1}"
+      quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
       budgets.timeouts: 1 → 0
-  - action: FindLeader # 14
+  - action: FindLeader # 12
     choice: { leader: 3, learner: 1 }
     changes:
       peers.1.state: looking → following
@@ -132,42 +116,35 @@ steps:
       peers.1.connection: none → open
       peers.3.learners.1.phase: synchronising → promised
       peers.3.learners.1.lastZxid: 1000002 → 1000003
-  - action: SynchroniseLearner # 15
+  - action: SynchroniseLearner # 13
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: promised → synchronising
-      quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…  + {kind: NEWLEADER, epoch: 1}"
-  - action: HandleSynchronisation # 16
+      quorumChannels.zk3>zk1: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
+  - action: HandleSynchronisation # 14
     choice: { server: 1 }
     changes:
       peers.1.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
       quorumChannels.zk3>zk1: "− {kind: DIFF, zxid: 1000003}"
-  - action: HandleProposal # 17
-    choice: { server: 1 }
-    changes:
-      peers.1.synchronisation.notLogged: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      quorumChannels.zk3>zk1: "− {kind: PROPOSAL, txn: {zxid: 1000004, changes: {/shared: {data: none,…"
-  - action: HandleNewLeader # 18
+  - action: HandleNewLeader # 15
     choice: { server: 1 }
     changes:
       peers.1.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk1: "[{kind: NEWLEADER, epoch: 1}] → []"
-  - action: HandleAck # 19
+  - action: HandleAck # 16
     choice: { leader: 3, learner: 1 }
     changes:
       peers.3.learners.1.phase: synchronising → upToDate
       peers.3.learners.1.hasAcknowledged: false → true
       quorumChannels.zk1>zk3: "[{kind: ACK, zxid: 1000000}] → []"
       quorumChannels.zk3>zk1: "[] → [{kind: UPTODATE}]"
-  - action: HandleUpToDate # 20
+  - action: HandleUpToDate # 17
     choice: { server: 1 }
     changes:
       servers.1.role: looking → following
       servers.1.leader: none → 3
       peers.1.phase: synchronisation → broadcast
-      peers.1.synchronisation: "{mode: DIFF, notLogged: [{zxid: 1000004, changes: {/shared: {data: no… → none"
-      peers.1.logQueue: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
-      peers.1.pending: "+ {zxid: 1000004, changes: {/shared: {data: none, version: 2, czxid: 10…"
+      peers.1.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk3: "[] → [{kind: ACK, zxid: 1000000}]"
       quorumChannels.zk3>zk1: "[{kind: UPTODATE}] → []"

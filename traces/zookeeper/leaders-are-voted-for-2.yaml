@@ -1,5 +1,5 @@
 # Violated: A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server goes back to the election round in which others have found it
-# by 9 steps.
+# by 8 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-voted-for-2.yaml
 
 property: leaders-are-voted-for
@@ -9,10 +9,10 @@ baseline: defaults-2026
 config:
   clients: 0
   zookeeper: { grain: server, leaderRound: ignored, lateAnswers: dropped, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
-    snapshotAfterTruncation: passedOver }
+    snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver, truncatedLog: exact, logBeforeSync: dropped }
   budgets: { writes: 0 }
-found: { by: random, seed: 1, path: "102:0:0", runs: 603, steps: 8920, shrunkFrom: 11, shortest: true }
+found: { by: random, seed: 1, path: "120:0:0", runs: 621, steps: 9192, shrunkFrom: 11, shortest: true }
 where: { what: back, leader: 3, round: 1 }
 steps:
   - action: CrashServer # 1
@@ -29,12 +29,13 @@ steps:
       peers.3.state: leading → looking
       peers.3.phase: broadcast → election
       peers.3.election.round: 1 → 0
-      peers.3.election.vote: "{leader: 3, zxid: 1000002, epoch: 1} → none"
-      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
-      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 1000002, hasPromised: t… → absent"
+      peers.3.election.vote: "{leader: 3, zxid: 0, epoch: 1} → none"
+      peers.3.learners.1: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
+      peers.3.learners.2: "{phase: upToDate, acceptedEpoch: 0, lastZxid: 0, hasPromised: true, h… → absent"
       peers.3.proposedEpoch: 1 → none
       peers.3.lastProposed: 1000002 → 0
-      peers.3.lastCommitted: 1000000 → 0
+      peers.3.lastCommitted: 1000002 → 0
+      peers.3.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
       budgets.serverCrashes: 1 → 0
   - action: RestartServer # 2
     choice: { server: 3 }
@@ -52,45 +53,52 @@ steps:
   - action: HandleNotification # 3
     choice: { from: 3, to: 1 }
     changes:
-      electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
+      electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"
       electionChannels.zk3>zk1: "− {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
   - action: HandleNotification # 4
     choice: { from: 1, to: 3 }
     changes:
-      peers.3.state: looking → leading
-      peers.3.phase: election → discovery
-      peers.3.election.received.3: "{state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
-      electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-  - action: LeaderStepsDown # 5
-    choice: { leader: 3 }
+      peers.3.election.received.1: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"
+      peers.3.election.outOfElection.1: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"
+      electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"
+  - action: HandleNotification # 5
+    choice: { from: 3, to: 2 }
     changes:
-      peers.3.state: leading → looking
-      peers.3.phase: discovery → election
-      peers.3.election.round: 1 → 2
-      peers.3.election.received.3: "absent → {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-      electionChannels.zk3>zk1: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-      electionChannels.zk3>zk2.0.round: 1 → 2
-  - action: HandleNotification # 6
-    choice: { from: 3, to: 1 }
+      electionChannels.zk2>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"
+      electionChannels.zk3>zk2: "− {state: looking, round: 1, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
+  - action: LearnerLeaves # 6
+    choice: { server: 1 }
     changes:
-      electionChannels.zk1>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-      electionChannels.zk3>zk1: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
+      servers.1.role: following → looking
+      servers.1.leader: 3 → none
+      peers.1.state: following → looking
+      peers.1.phase: broadcast → election
+      peers.1.election.round: 1 → 2
+      peers.1.election.vote.leader: 3 → 1
+      peers.1.election.vote.zxid: 0 → 1000002
+      peers.1.election.received.1: "absent → {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
+      peers.1.leader: 3 → none
+      peers.1.connection: lost → none
+      electionChannels.{zk1>zk2,zk1>zk3}: "+ {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
   - action: HandleNotification # 7
     choice: { from: 1, to: 3 }
     changes:
-      peers.3.election.outOfElection.1: "absent → {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-      electionChannels.zk1>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
+      peers.3.election.round: 1 → 2
+      peers.3.election.received.1.state: following → looking
+      peers.3.election.received.1.round: 1 → 2
+      peers.3.election.received.1.vote.leader: 3 → 1
+      peers.3.election.received.1.vote.zxid: 0 → 1000002
+      peers.3.election.received.3.round: 1 → 2
+      electionChannels.zk1>zk3: "− {state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}}"
+      electionChannels.{zk3>zk1,zk3>zk2}: "+ {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
   - action: HandleNotification # 8
-    choice: { from: 3, to: 2 }
-    changes:
-      electionChannels.zk2>zk3: "+ {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
-      electionChannels.zk3>zk2: "− {state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}}"
-  - action: HandleNotification # 9
     choice: { from: 2, to: 3 }
     changes:
       peers.3.state: looking → leading
       peers.3.phase: election → discovery
       peers.3.election.round: 2 → 1
+      peers.3.election.vote.zxid: 1000002 → 0
+      peers.3.election.received.1: "{state: looking, round: 2, vote: {leader: 1, zxid: 1000002, epoch: 1}} → absent"
       peers.3.election.received.3: "{state: looking, round: 2, vote: {leader: 3, zxid: 1000002, epoch: 1}} → absent"
-      peers.3.election.outOfElection.1: "{state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: … → absent"
-      electionChannels.zk2>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 1000002, epoch: …"
+      peers.3.election.outOfElection.1: "{state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}} → absent"
+      electionChannels.zk2>zk3: "− {state: following, round: 1, vote: {leader: 3, zxid: 0, epoch: 1}}"

@@ -1,5 +1,5 @@
 # Violated: All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: a server counts a multi as applied when it has applied only a part of it
-# by 14 steps.
+# by 17 steps.
 # See it happen: quorate replay traces/zookeeper/servers-agree-2.yaml
 
 property: servers-agree
@@ -10,13 +10,82 @@ config:
   servers: 1
   clients: 0
   zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, lateAnswers: dropped, newLeaderSteps: atOnce,
-    snapshotTransfer: atOnce, truncation: toCommitted, earlierAcknowledgements: forgotten, bootEpoch: fromLog,
-    snapshotAfterTruncation: passedOver, multiProgress: firstChange }
+    snapshotTransfer: atOnce, zxidGaps: refused, truncation: toCommitted, earlierAcknowledgements: forgotten,
+    bootEpoch: fromLog, snapshotAfterTruncation: passedOver, truncatedLog: exact, logBeforeSync: dropped,
+    multiProgress: firstChange }
   budgets: { nodeChanges: 1, snapshots: 1, writes: 0 }
-found: { by: random, seed: 1, path: "276:0:0", runs: 831, steps: 11048, shrunkFrom: 17, shortest: true }
+found: { by: random, seed: 1, path: "1687:0:0", runs: 5064, steps: 67622, shrunkFrom: 18, shortest: true }
 where: { what: "one zxid, two trees", zxid: 1000003, servers: [ 1, 2 ] }
 steps:
-  - action: CrashServer # 1
+  - action: ProposeNodeChange # 1
+    choice: { leader: 1, change: multi }
+    changes:
+      peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
+      peers.1.lastProposed: 1000002 → 1000003
+      peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      budgets.nodeChanges: 1 → 0
+      history.quorum.before: "{} → {1000003: 1000002}"
+  - action: LogTransaction # 2
+    choice: { server: 1 }
+    changes:
+      servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
+      peers.1.lastCommitted: 1000002 → 1000003
+      peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      quorumChannels.zk1>zk2: "+ {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
+      history.zkCommitted: "[] → [1000003]"
+  - action: ApplyCommitted # 3
+    choice: { server: 1 }
+    changes:
+      servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.1.tree.nodes./nodes.creates: 0 → 1
+      servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.1.lastProcessed: 1000002 → 1000003
+      peers.1.partsApplied: 0 → 1
+  - action: ApplyCommitted # 4
+    choice: { server: 1 }
+    changes:
+      servers.1.tree.nodes./nodes.creates: 1 → 2
+      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.1.partsApplied: 1 → 0
+  - action: HandleInform # 5
+    choice: { server: 2 }
+    changes:
+      peers.2.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      quorumChannels.zk1>zk2: "− {kind: INFORM, txn: {zxid: 1000003, changes: {/nodes: {data: none, ve…"
+  - action: ApplyCommitted # 6
+    choice: { server: 2 }
+    changes:
+      servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.2.tree.nodes./nodes.creates: 0 → 1
+      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.lastProcessed: 1000002 → 1000003
+      peers.2.partsApplied: 0 → 1
+  - action: BeginSnapshot # 7
+    choice: { server: 2, pause: atTheBeginning }
+    changes:
+      peers.2.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
+      budgets.snapshots: 1 → 0
+  - action: LogTransaction # 8
+    choice: { server: 2 }
+    changes:
+      servers.2.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+  - action: FinishSnapshot # 9
+    choice: { server: 2 }
+    changes:
+      servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
+      servers.2.snapshot.nodes./nodes.creates: 0 → 1
+      servers.2.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.snapshotZxid: 1000002 → 1000003
+      servers.2.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.olderLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
+  - action: CrashServer # 10
     choice: { server: 2 }
     changes:
       servers.2.up: true → false
@@ -26,54 +95,19 @@ steps:
       servers.2.tree.nodes./.creates: 2 → 0
       servers.2.tree.nodes./shared: "{data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000… → absent"
       servers.2.tree.nodes./nodes: "{data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000… → absent"
-      servers.2.lastProcessed: 1000002 → 0
+      servers.2.tree.nodes./nodes/n0000000000: "{data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000… → absent"
+      servers.2.lastProcessed: 1000003 → 0
       peers.2.state: observing → looking
       peers.2.phase: broadcast → election
       peers.2.election.round: 1 → 0
-      peers.2.election.vote: "{leader: 1, zxid: 1000002, epoch: 1} → none"
+      peers.2.election.vote: "{leader: 1, zxid: 0, epoch: 1} → none"
       peers.2.leader: 1 → none
       peers.2.connection: open → none
+      peers.2.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
+      peers.2.committedLog: "− {zxid: 1000001, changes: {}, session: none}  − {zxid: 1000002, changes: {}, session: none}"
+      peers.2.partsApplied: 1 → 0
       budgets.serverCrashes: 1 → 0
-  - action: ProposeNodeChange # 2
-    choice: { leader: 1, change: multi }
-    changes:
-      peers.1.outstanding: "+ {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastProposed: 1000002 → 1000003
-      peers.1.logQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      budgets.nodeChanges: 1 → 0
-      history.quorum.before: "{} → {1000003: 1000002}"
-  - action: LogTransaction # 3
-    choice: { server: 1 }
-    changes:
-      servers.1.log: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.outstanding: "− {txn: {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxi…"
-      peers.1.lastCommitted: 1000000 → 1000003
-      peers.1.logQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.commitQueue: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      history.zkCommitted: "[] → [1000003]"
-  - action: ApplyCommitted # 4
-    choice: { server: 1 }
-    changes:
-      servers.1.tree.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.1.tree.nodes./nodes.creates: 0 → 1
-      servers.1.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.1.lastProcessed: 1000002 → 1000003
-      peers.1.partsApplied: 0 → 1
-  - action: BeginSnapshot # 5
-    choice: { server: 1, pause: atTheBeginning }
-    changes:
-      peers.1.serialisation: "none → {zxid: 1000003, nodes: {}, listed: [/]}"
-      budgets.snapshots: 1 → 0
-  - action: FinishSnapshot # 6
-    choice: { server: 1 }
-    changes:
-      servers.1.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.1.snapshot.nodes./nodes.creates: 0 → 1
-      servers.1.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.1.snapshotZxid: 1000002 → 1000003
-      servers.1.log: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.serialisation: "{zxid: 1000003, nodes: {}, listed: [/]} → none"
-  - action: RestartServer # 7
+  - action: RestartServer # 11
     choice: { server: 2 }
     changes:
       servers.2.up: false → true
@@ -81,62 +115,48 @@ steps:
       servers.2.tree.nodes./.creates: 0 → 2
       servers.2.tree.nodes./shared: "absent → {data: none, version: 0, czxid: 1000001, mzxid: 1000001, pzxid: 10000…"
       servers.2.tree.nodes./nodes: "absent → {data: none, version: 0, czxid: 1000002, mzxid: 1000002, pzxid: 10000…"
-      servers.2.lastProcessed: 0 → 1000002
-  - action: FindLeader # 8
+      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
+      servers.2.lastProcessed: 0 → 1000003
+  - action: FindLeader # 12
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: upToDate → promised
       peers.1.learners.2.acceptedEpoch: 0 → 1
+      peers.1.learners.2.lastZxid: 0 → 1000003
       peers.1.learners.2.hasAcknowledged: true → false
       peers.2.state: looking → observing
       peers.2.phase: election → synchronisation
       peers.2.leader: none → 1
       peers.2.connection: none → open
-  - action: SynchroniseLearner # 9
+  - action: SynchroniseLearner # 13
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: promised → synchronising
-      quorumChannels.zk1>zk2: "+ {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…  + {kind: NEWLEADER, epoch: 1}"
-  - action: ApplyCommitted # 10
-    choice: { server: 1 }
-    changes:
-      servers.1.tree.nodes./nodes.creates: 1 → 2
-      servers.1.tree.nodes./nodes/once: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      peers.1.commitQueue: "− {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.committedLog: "+ {zxid: 1000003, changes: {/nodes: {data: none, version: 0, czxid: 100…"
-      peers.1.partsApplied: 1 → 0
-  - action: HandleSynchronisation # 11
+      quorumChannels.zk1>zk2: "+ {kind: DIFF, zxid: 1000003}  + {kind: NEWLEADER, epoch: 1}"
+  - action: HandleSynchronisation # 14
     choice: { server: 2 }
     changes:
-      servers.2.tree.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.2.tree.nodes./nodes.creates: 0 → 1
-      servers.2.tree.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.2.lastProcessed: 1000002 → 1000003
-      peers.2.synchronisation: "none → {mode: SNAP, notLogged: [], committed: [], newLeader: none, toAcknowl…"
-      quorumChannels.zk1>zk2: "− {kind: SNAP, zxid: 1000003, tree: {nodes: {/: {data: none, version: 0…"
-  - action: HandleNewLeader # 12
+      peers.2.synchronisation: "none → {mode: DIFF, notLogged: [], committed: [], newLeader: none, toAcknowl…"
+      quorumChannels.zk1>zk2: "− {kind: DIFF, zxid: 1000003}"
+  - action: HandleNewLeader # 15
     choice: { server: 2 }
     changes:
-      servers.2.snapshot.nodes./nodes.pzxid: 1000002 → 1000003
-      servers.2.snapshot.nodes./nodes.creates: 0 → 1
-      servers.2.snapshot.nodes./nodes/n0000000000: "absent → {data: none, version: 0, czxid: 1000003, mzxid: 1000003, pzxid: 10000…"
-      servers.2.snapshotZxid: 1000002 → 1000003
       peers.2.synchronisation.newLeader: none → []
       quorumChannels.zk1>zk2: "[{kind: NEWLEADER, epoch: 1}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"
-  - action: HandleAck # 13
+  - action: HandleAck # 16
     choice: { leader: 1, learner: 2 }
     changes:
       peers.1.learners.2.phase: synchronising → upToDate
       peers.1.learners.2.hasAcknowledged: false → true
       quorumChannels.zk1>zk2: "[] → [{kind: UPTODATE}]"
       quorumChannels.zk2>zk1: "[{kind: ACK, zxid: 1000000}] → []"
-  - action: HandleUpToDate # 14
+  - action: HandleUpToDate # 17
     choice: { server: 2 }
     changes:
       servers.2.role: looking → following
       servers.2.leader: none → 1
       peers.2.phase: synchronisation → broadcast
-      peers.2.synchronisation: "{mode: SNAP, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
+      peers.2.synchronisation: "{mode: DIFF, notLogged: [], committed: [], newLeader: [], toAcknowled… → none"
       quorumChannels.zk1>zk2: "[{kind: UPTODATE}] → []"
       quorumChannels.zk2>zk1: "[] → [{kind: ACK, zxid: 1000000}]"

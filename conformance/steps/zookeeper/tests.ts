@@ -1,4 +1,5 @@
 import { afterAll, beforeEach, expect, test } from "vitest"
+import { splitWords } from "../../../src/model/schedule.ts"
 import { catchRule, type OtherRule } from "../other-rules.ts"
 import { expectNoDifference } from "../quorum/tests.ts"
 import type { Tally } from "../runner.ts"
@@ -23,13 +24,22 @@ export async function expectAgreement(real: RealEnsemble, options: EnsembleCompa
 }
 
 /** The values that no compared run tells from the current rule, each with the reason. */
-export const unnoticed: Readonly<Record<string, string>> = {}
+const unnoticed: Readonly<Record<string, string>> = {
+  "zxidGaps=accepted": "No random run has reached a gap that ZooKeeper refuses",
+}
+
+/** The rules of what the comparison lacks, or the model has only at another level of detail. */
+const notCompared =
+  splitWords(`watches reconnection sessionEnd synchronisation electionConnections leaderSupport closingSessions
+  sessionOwner sync newEpochZxid lockOwner zxidRollover missingSnapshot learnerSnapshot failedTruncation sessionProgress replay`)
 
 const nameOf = ({ name, value }: OtherRule): string => `${name}=${value}`
 
 /** Checks that the comparison notices each of these rules. */
-export function testOtherRules(real: RealEnsemble, isTested: (name: string) => boolean): void {
-  const rules = listEnsembleRules().filter((rule) => isTested(nameOf(rule)) && !(nameOf(rule) in unnoticed))
+export function testOtherRules(real: RealEnsemble, isTested: (rule: OtherRule) => boolean): void {
+  const rules = listEnsembleRules().filter(
+    (rule) => isTested(rule) && !notCompared.includes(rule.name) && !(nameOf(rule) in unnoticed),
+  )
   test.each(rules)("the model differs from ZooKeeper with $name=$value", async (rule) => {
     expect(await catchRule(listTrials(real, rule, 40))).toBeDefined()
   })

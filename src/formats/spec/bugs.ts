@@ -202,4 +202,5 @@ function readEntry(path: string, name: string): Bug | OutOfScopeBug {
 }
 
 /** Whether a current release has a bug. With ZooKeeper that is Kafka 3.9, whose bugs all have a fix in the model. */
-export const isCurrent = (entry: Bug | OutOfScopeBug): boolean => "mended" in entry || entry.fixed?.startsWith("not yet") === true
+export const isCurrent = (entry: Bug | OutOfScopeBug): boolean =>
+  "mended" in entry || entry.fixed?.startsWith("not yet") === true

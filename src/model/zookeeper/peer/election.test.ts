@@ -123,6 +123,11 @@ describe("servers that follow or lead", () => {
     expect(receiving(two, start, [3, settled("leading", 3, 2)], [1, other]).found).toBeNull()
   })
 
+  test("may name different epochs within the server's own round", () => {
+    const inLaterEpoch: Notification = { state: "leading", round: start.round, vote: vote(3, 10, 2) }
+    expect(receiving(two, start, [3, inLaterEpoch], [1, settled("following", 3, start.round)]).found).not.toBeNull()
+  })
+
   test("with ZOOKEEPER-3537, a leader of another round counts in this one", () => {
     const arrivals: readonly Arrival[] = [
       [3, { ...settled("leading", 3, 4), vote: vote(3, 10, 0) }],

@@ -62,7 +62,8 @@ export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeepe
 
 /** A server finds a leader only if a quorum tells it of that leader, which its own vote cannot complete. */
 function hearsOfQuorum(state: ZooKeeperView, ensemble: EnsembleSetup, leader: number, learner: number): boolean {
-  const namesLeader = (id: number) => id === leader || (state.peers[id]?.leader === leader && reaches(state, learner, id))
+  const namesLeader = (id: number) =>
+    id === leader || (state.peers[id]?.leader === leader && reaches(state, learner, id))
   return keepsQuorum(ensemble, getVoters(ensemble), leader, namesLeader)
 }
 

@@ -97,12 +97,14 @@ public final class EnsembleDriver {
         String gate = call.path("gate").asText();
         switch (call.get("op").asText()) {
             case "crash" -> processes.crash(server);
-            case "receiveNotification" -> receiveNotification(server, call.get("from").asInt());
+            case "receiveNotification" -> receiveNotification(
+                    server, call.get("from").asInt());
             case "concludeElection" -> {
                 Refusal.unless(server.election.isDecided, "no quorum agrees with its vote");
                 server.election.fireTimer();
             }
-            case "resendNotification" -> resendNotification(server, call.has("to") ? call.get("to").asLong() : null);
+            case "resendNotification" -> resendNotification(
+                    server, call.has("to") ? call.get("to").asLong() : null);
 
             case "connect" -> connect(server);
             case "deliverToLeader" -> connectionOf(server).atLeader.deliverPacket();
@@ -129,8 +131,10 @@ public final class EnsembleDriver {
             processes.endAll();
         }
         connections.clear();
-        System.setProperty(ZKDatabase.SNAPSHOT_SIZE_FACTOR, call.get("snapshotSizeFactor").asText());
-        processes = new Processes(root, call.get("size").asInt(), call.get("commitLogCount").asInt(), quiescence);
+        System.setProperty(
+                ZKDatabase.SNAPSHOT_SIZE_FACTOR, call.get("snapshotSizeFactor").asText());
+        processes = new Processes(
+                root, call.get("size").asInt(), call.get("commitLogCount").asInt(), quiescence);
     }
 
     private void receiveNotification(Server server, int from) {

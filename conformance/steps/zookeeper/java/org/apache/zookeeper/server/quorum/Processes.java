@@ -126,6 +126,9 @@ final class Processes {
     /** The server to which the current thread belongs, or null if that has crashed. */
     Server findCurrent() {
         ThreadGroup group = Thread.currentThread().getThreadGroup();
-        return running.values().stream().filter(server -> threads.get(server.id) == group).findFirst().orElse(null);
+        return running.values().stream()
+                .filter(server -> threads.get(server.id) == group)
+                .findFirst()
+                .orElse(null);
     }
 }

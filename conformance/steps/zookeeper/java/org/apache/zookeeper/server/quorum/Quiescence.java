@@ -36,7 +36,9 @@ final class Quiescence {
 
     /** Only the thread that creates it may use it. */
     Quiescence() throws IOException {
-        ownTask = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName().toString();
+        ownTask = Files.readSymbolicLink(Path.of("/proc/thread-self"))
+                .getFileName()
+                .toString();
     }
 
     void await() throws IOException {

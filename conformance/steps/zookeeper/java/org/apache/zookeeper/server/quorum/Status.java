@@ -59,9 +59,14 @@ record Status(
                 leader == null ? 0 : Math.max(0, decimal(leader.lastCommitted)),
                 leader == null
                         ? List.of()
-                        : leader.outstandingProposals.keySet().stream().sorted().map(Status::decimal).toList(),
+                        : leader.outstandingProposals.keySet().stream()
+                                .sorted()
+                                .map(Status::decimal)
+                                .toList(),
                 server.database.readLog(),
-                server.database.getCommittedLog().stream().map(txn -> decimal(txn.getZxid())).toList(),
+                server.database.getCommittedLog().stream()
+                        .map(txn -> decimal(txn.getZxid()))
+                        .toList(),
                 collectNodes(server.database, "", new TreeMap<>()),
                 server.gates.describe(),
                 connection == null || connection.isBroken

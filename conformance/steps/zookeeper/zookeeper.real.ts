@@ -1,0 +1,22 @@
+import { expect, test } from "vitest"
+import { countSteps } from "../runner.ts"
+import { expectAgreement, requireMachine, testOtherRules, useRealEnsemble } from "./tests.ts"
+
+requireMachine()
+const real = useRealEnsemble()
+
+test("random runs of each ensemble have no difference", async () => {
+  const tally = await expectAgreement(real, { runs: 18, seed: 1 })
+  expect(countSteps(tally)).toBeGreaterThan(7000)
+  expect(tally.get("SendSnapshot")).toBeGreaterThan(0)
+})
+
+const fixesOfFindings = [
+  "truncatedLog",
+  "logBeforeSync",
+  "incompleteTruncation",
+  "earlierAcknowledgements",
+  "truncation",
+]
+
+testOtherRules(real, ({ name }) => fixesOfFindings.includes(name))

@@ -55,7 +55,8 @@ function formatElected({ before, after, step, serverLabel }: ZkStepContext, id: 
   if (voters === undefined && counted !== undefined) {
     const [last] =
       from === undefined ? [] : (before.electionChannels[linkName(serverProcess(from), serverProcess(id))] ?? [])
-    const votes = { ...votesIn(counted), ...(from !== undefined && { [from]: last }) }
+    const earlier = result?.round === counted.round ? votesIn(counted) : counted.outOfElection
+    const votes = { ...earlier, ...(from !== undefined && { [from]: last }) }
     return `becomes the leader in round ${result?.round} with ${formatVotes(votes, id, serverLabel)}`
   }
   const rivals = (voters ?? [])

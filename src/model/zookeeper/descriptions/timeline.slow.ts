@@ -22,20 +22,21 @@ function told(bug: string): string {
 
 describe("the story of an ensemble", () => {
   test("shows that a server stores an epoch before its history, and then wins by that epoch", () => {
-    expect(told("ZOOKEEPER-4643").split("\n").slice(-5)).toEqual([
-      "13. server 2 receives NEWLEADER, stores 2 as its current epoch before 1:3 is on its disk and has not responded yet",
-      "14. server 2 times out, leaves server 1 and loses 1:3 before it is logged",
-      "15. server 3 stops leading without a majority and applies 1:3",
-      "16. server 2 wins the election with (epoch 2, 1:2) against server 3 (epoch 1, 1:3) " +
-        "and begins epoch 3; server 3 follows server 2 and accepts epoch 3",
-      "Server 2 leads without transaction 1:3, which is committed.",
+    expect(told("ZOOKEEPER-4643").split("\n").slice(-6)).toEqual([
+      "13. server 1 receives NEWLEADER, stores 2 as its current epoch before 1:3 is on its disk and has not responded yet",
+      "14. server 3 stops leading without a majority and applies 1:3",
+      "15. server 1 crashes and loses 1:3 before it is logged",
+      "16. server 1 restarts",
+      "17. server 1 wins the election with (epoch 2, 1:2) against server 3 (epoch 1, 1:3) " +
+        "and begins epoch 3; server 3 follows server 1 and accepts epoch 3",
+      "Server 1 leads without transaction 1:3, which is committed.",
     ])
   })
 
   test("has the accepted epoch, the current one and the memory of a server where they differ from its disk", () => {
     const column = (bug: string): ReadonlySet<string | undefined> =>
-      new Set(storyIn(`bugs/${bug}.yaml`).steps.map(({ summary }) => summary["server 2"]))
-    expect([...column("ZOOKEEPER-4643")].slice(2, 4)).toEqual(["follows 1:2 a2", "follows 1:2 e2"])
+      new Set(storyIn(`bugs/${bug}.yaml`).steps.map(({ summary }) => summary["server 1"]))
+    expect([...column("ZOOKEEPER-4643")].slice(1, 3)).toEqual(["follows 1:2 a2", "follows 1:2 e2"])
     expect(column("ZOOKEEPER-3642")).toContain("looks 1:2 m1:3")
   })
 
@@ -54,7 +55,7 @@ describe("the story of an ensemble", () => {
     [
       "the last vote that a leader counts",
       "ZOOKEEPER-1514",
-      /^9\. .* in round 1 with the votes of servers 1, 2 and 3$/m,
+      /^8\. .* in round 1 with the votes of servers 1 and 2$/m,
     ],
     ["that a leader is behind its learner", "truncated-commit", "at 1:3 (which it has not applied itself)"],
     ["the epoch that a leader proposes", "ZOOKEEPER-1343", "(accepted epoch 2) from server 1 and proposes epoch 2"],
@@ -62,7 +63,8 @@ describe("the story of an ensemble", () => {
     ["what a leader does not send", "ZOOKEEPER-2418", "finds server 3 at 1:2, leaves out the committed 1:3"],
     ["a transaction that only a learner has", "ZOOKEEPER-1154", "finds server 3 at 1:3 (not in its own log)"],
     ["what a replay gets wrong", "ZOOKEEPER-1046", "the replay leaves /nodes with child counter 1 instead of 2"],
-    ["what a disk loses", "ZOOKEEPER-2872", "drops 1:3 and 1:4 from its disk"],
+    ["what a truncation leaves", "kept-transaction", "goes back to 1:3 but keeps 1:4 in its log and its tree"],
+    ["what a disk loses", "ZOOKEEPER-2872", "drops 1:3 from its disk"],
     ["a write that is one step", "CURATOR-696", "writes 1:5 (close session 0:1 and delete /nodes/lock)"],
     ["why a leader steps down", "ZOOKEEPER-2307", "1. server 3 stops leading at the last zxid of its epoch"],
     ["that a start fails", "ZOOKEEPER-2307", "21. server 2 checks its disk and refuses to start"],

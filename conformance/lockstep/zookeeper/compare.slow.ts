@@ -14,7 +14,7 @@ test.each(stored)("the model of ZooKeeper follows $name", ({ file }) => {
 })
 
 test.each([
-  [{ logOnDisk: "sent" }, "after start: zxid"],
+  [{ logOnDisk: "tooLarge" }, "after start: zxid"],
   [{ newEpochZxid: "hidden" }, "after start: zxid"],
 ] as const)("the comparison notices the rule %o", (rules, symptom) => {
   const recording = readEnsembleRecording(join(packageRoot, "spec/tapes/zookeeper-3.9.4-3-servers.jsonl"))

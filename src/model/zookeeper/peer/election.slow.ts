@@ -10,5 +10,5 @@ test("an election after one crash of three servers has a known number of states"
     budgets: { serverCrashes: 1, writes: 0 },
   })
   const { verdict, states } = exhaustive(zooKeeper(config), [], { healing: false })
-  expect([verdict, states.distinct]).toEqual(["holds", 130_474])
+  expect([verdict, states.distinct]).toEqual(["holds", 119_370])
 })

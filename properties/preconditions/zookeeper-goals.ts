@@ -49,7 +49,10 @@ export const zooKeeperGoalPreconditions: Preconditions<EnsembleConfig> = {
     "two servers, and a learner that rejoins",
     ({ servers, has }) => servers > 1 && has("serverCrashes", "cuts", "timeouts"),
   ),
-  "a-learner-is-synchronised-by-trunc": ensembleGoalPrecondition("two servers, a write and a crash", crashesInWrite),
+  "a-learner-is-synchronised-by-trunc": ensembleGoalPrecondition(
+    "three servers, a write and a crash",
+    (ensemble) => ensemble.servers > 2 && crashesInWrite(ensemble),
+  ),
   "a-learner-is-synchronised-by-snap": ensembleGoalPrecondition(
     "three servers, a crash, and more writes than zookeeper.commitLogCount",
     (ensemble) =>

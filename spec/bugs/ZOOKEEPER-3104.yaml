@@ -25,9 +25,6 @@ runs: 200000
 affected: before 3.6.0
 fixed: 3.5.5 and 3.6.0
 matrix:
-  - profiles: [zookeeper-3.5, zookeeper-3.6]
-    because: >-
-      There, a server applies its log before it looks for a leader again, but its log thread writes the waiting proposals only after that. This violates the same property in the same scenario.
   - profiles: [zookeeper-3.7, zookeeper-3.8.0]
     because: >-
       ZOOKEEPER-4712 violates the same property there, in the same scenario.

@@ -22,10 +22,6 @@ property: applied-transactions-are-logged
 length: 17
 affected: before 3.7.0
 fixed: 3.5.10, 3.6.3 and 3.7.0
-matrix:
-  - profiles: [zookeeper-3.7, zookeeper-3.8.0]
-    because: >-
-      ZOOKEEPER-4712 violates the same property there, in the same scenario, one step earlier.
 fix: >-
   If a server looks for a leader again before its snapshot is complete, it drops its tree in memory and reads its disk.
 harm: divergence

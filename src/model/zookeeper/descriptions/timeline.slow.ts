@@ -52,11 +52,7 @@ describe("the story of an ensemble", () => {
     ],
     ["when it arrives", "ZOOKEEPER-417", /^10\. server 3 receives the delayed REQUEST of step 2, proposes 1:4/m],
     ["the votes that a server counts", "ZOOKEEPER-975", "counts only the vote of server 3 as a quorum"],
-    [
-      "the last vote that a leader counts",
-      "ZOOKEEPER-1514",
-      /^8\. .* in round 1 with the votes of servers 1 and 2$/m,
-    ],
+    ["the last vote that a leader counts", "ZOOKEEPER-1514", /^8\. .* in round 1 with the votes of servers 1 and 2$/m],
     ["that a leader is behind its learner", "truncated-commit", "at 1:3 (which it has not applied itself)"],
     ["the epoch that a leader proposes", "ZOOKEEPER-1343", "(accepted epoch 2) from server 1 and proposes epoch 2"],
     ["an acknowledgement without a disk", "stale-acknowledgement", "1:3 is committed with the earlier ACK of server 1"],

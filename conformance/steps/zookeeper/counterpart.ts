@@ -34,10 +34,12 @@ export function ensembleCounterpart(real: RealEnsemble, config: ZooKeeperConfig)
 }
 
 /** Why the servers cannot be set up for a configuration, if they cannot. */
-export function findObstacle({ clients, newServers, zookeeper }: ZooKeeperConfig): string | undefined {
+export function findObstacle({ clients, newServers, zookeeper, budgets }: ZooKeeperConfig): string | undefined {
   if (clients > 0) return "the comparison has no clients"
   if (zookeeper.observers > 0) return "the comparison has no observers"
   if (zookeeper.grain !== "server") return "the comparison needs zookeeper.grain=server"
   if (zookeeper.groups !== undefined) return "the comparison has no groups of voters"
+  if (zookeeper.snapCount < budgets.transactions + budgets.nodeChanges)
+    return "the comparison takes no periodic snapshots. Raise zookeeper.snapCount"
   return newServers > 0 ? "the comparison begins with all servers running" : undefined
 }

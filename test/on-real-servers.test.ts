@@ -5,11 +5,10 @@ import { groupScripts } from "../conformance/findings/groups/scripts.ts"
 import { comparedModels, storedTraceFile } from "../conformance/steps/traces.ts"
 import { systems } from "../properties/systems.ts"
 import { listCurrentBugs, listCurrentEntries } from "../scripts/obstacles.ts"
-import { ruleChoicesIn } from "../src/formats/spec/choices.ts"
+import { ruleChoicesLabelled } from "../src/formats/spec/choices.ts"
 import { toCatalogueBug } from "../src/formats/spec/release-bugs.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import { partAt } from "../src/support/validate.ts"
 
 const defects = listCurrentBugs()
 
@@ -55,9 +54,7 @@ test("a bug that is out of scope names a command of the page that it cites", () 
 test("the trace of a current bug has no fix that no release has", () => {
   const unreleased = defects.flatMap(({ id }) => {
     const { system, config } = readTrace(storedTraceFile(`bugs/${id}`), systems)
-    return ruleChoicesIn(system, config)
-      .filter(({ path, labels }) => labels?.[String(partAt(config, path))] === "unreleased")
-      .map((rule) => `${id}: ${rule.id}`)
+    return ruleChoicesLabelled(system, config, ["unreleased"]).map((rule) => `${id}: ${rule.id}`)
   })
   expect(unreleased, "npm run generate -- traces bugs").toEqual([])
 })

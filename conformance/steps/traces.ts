@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
 import { listCurrentBugs } from "../../scripts/obstacles.ts"
 import type { Step } from "../../src/engine/index.ts"
-import { ruleChoicesIn } from "../../src/formats/spec/choices.ts"
+import { ruleChoicesLabelled } from "../../src/formats/spec/choices.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
 import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
 import { listStoredTraces, readStoredTrace } from "../../src/formats/trace/stored.ts"
@@ -29,9 +29,8 @@ export function readWithCurrentRules(file: string, overrides: readonly string[] 
       "USAGE",
       `${file} is a trace of the model ${system.name}. Only ${comparedModels.join(" and ")} run on the real code`,
     )
-  const currentRules = ruleChoicesIn(system, config)
+  const currentRules = ruleChoicesLabelled(system, config, ["older", "unreleased", "wrong"])
     .filter(({ id }) => id !== "kraft.voterIdentity")
-    .filter(({ path, labels }) => /older|unreleased|wrong/.test(labels?.[String(partAt(config, path))] ?? ""))
     .map(({ id, values: [current] }) => `${id}=${current}`)
   return readTrace(
     file,

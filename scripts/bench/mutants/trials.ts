@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { systems } from "../../../properties/systems.ts"
 import { retrace, sampleRuns } from "../../../src/engine/index.ts"
 import { readOpenBugs } from "../../../src/formats/spec/bugs.ts"
-import { ruleChoicesIn } from "../../../src/formats/spec/choices.ts"
+import { ruleChoicesLabelled } from "../../../src/formats/spec/choices.ts"
 import { scenarioFile } from "../../../src/formats/spec/find-scenario.ts"
 import { findFix } from "../../../src/formats/spec/known-bugs.ts"
 import { applyOverrides, parseOverrides } from "../../../src/formats/spec/overrides.ts"
@@ -18,7 +18,6 @@ import { createPlan } from "../../../src/search/plan.ts"
 import { newRound } from "../../../src/search/search.ts"
 import { emptyTally, type NumberedFinding } from "../../../src/search/tally.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
-import { partAt } from "../../../src/support/validate.ts"
 
 /** What one trial has shown. */
 export interface TrialResult {
@@ -88,9 +87,10 @@ export function trialsOfTraces(): Trials {
   const traces: Trace[] = []
 
   function withRightRules({ system, config }: Trace): unknown {
-    const current = ruleChoicesIn(system, config)
-      .filter(({ path, labels }) => ["older", "wrong"].includes(labels?.[String(partAt(config, path))] ?? ""))
-      .map(({ id, values: [first = ""] }) => [id, first])
+    const current = ruleChoicesLabelled(system, config, ["older", "wrong"]).map(({ id, values: [first = ""] }) => [
+      id,
+      first,
+    ])
     const released = applyOverrides(system, config, parseOverrides(Object.fromEntries(current)))
     return applyOverrides(
       system,

@@ -1,5 +1,5 @@
 import { type Bug, isCurrent } from "../../formats/spec/bugs.ts"
-import { ruleChoicesIn } from "../../formats/spec/choices.ts"
+import { ruleChoicesLabelled } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
@@ -80,9 +80,11 @@ export function formatBugTrace({ bug, pair: { before }, found }: ExaminedBug, re
 
 /** The scenario of a current bug may fix other bugs, so that a search finds only this one. Its trace must do without those fixes. */
 function withReleasedRules(bug: Bug, { system, config }: BugScenario): BugScenario {
-  const released = ruleChoicesIn(system, config)
-    .filter(({ path, labels }) => labels?.[String(partAt(config, path))] === "unreleased")
-    .map(({ id, path, values: [value] }) => ({ text: `${id}=${value}`, path, value }))
+  const released = ruleChoicesLabelled(system, config, ["unreleased"]).map(({ id, path, values: [value] }) => ({
+    text: `${id}=${value}`,
+    path,
+    value,
+  }))
   return buildBugScenario(bug, system, applyOverrides(system, config, released))
 }
 

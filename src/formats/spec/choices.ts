@@ -1,6 +1,7 @@
 import { cached } from "../../support/collections.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
 import { choicesAt, keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { partAt } from "../../support/validate.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import type { System } from "./system.ts"
 
@@ -38,6 +39,16 @@ function findChoices({ config, rulesAt = [] }: Configurable): readonly RuleChoic
 /** The same without those of an optional part that a configuration lacks. */
 export const ruleChoicesIn = (system: System, config: unknown): readonly RuleChoice[] =>
   ruleChoices(system).filter(({ path }) => !isSwitchedOff(system, config, path))
+
+/** Those whose value in a configuration has one of these labels, such as `unreleased`. */
+export const ruleChoicesLabelled = (
+  system: System,
+  config: unknown,
+  wanted: readonly string[],
+): readonly RuleChoice[] =>
+  ruleChoicesIn(system, config).filter(({ path, labels }) =>
+    wanted.includes(labels?.[String(partAt(config, path))] ?? ""),
+  )
 
 /** The choices that a profile of a system decides. */
 export function profileChoices(system: System): readonly RuleChoice[] {

@@ -4,26 +4,28 @@ import { isPlainRecord } from "./intern.ts"
 /** Whether this is an object or an array. */
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
-/** Objects that are frozen with all their parts. */
+/** Objects that are frozen with all their parts. One without parts is quicker to check again. */
 const deeplyFrozen = new WeakSet<object>()
 
 /**
  * Freezes plain data with all its parts, also the parts of objects that were frozen before. Other objects are left as they
- * are: a state that holds one is rejected, and typed arrays cannot be frozen.
+ * are: a state that holds one is rejected, and typed arrays cannot be frozen. A view is replaced by a copy of its present contents.
  */
 export function deepFreeze<T>(data: T): T {
-  if (isObject(data) && !deeplyFrozen.has(data)) freezeParts(data)
-  return data
+  if (!isObject(data) || deeplyFrozen.has(data)) return data
+  if (!Array.isArray(data) && !isPlainRecord(data)) return data
+  const parts = (isView(data) ? copyOf(data) : data) as Record<string, unknown>
+  for (const name in parts) {
+    const part = parts[name]
+    if (!isObject(part)) continue
+    deeplyFrozen.add(parts)
+    const frozen = deepFreeze(part)
+    if (frozen !== part) parts[name] = frozen
+  }
+  return Object.freeze(parts) as T
 }
 
-function freezeParts(data: object): void {
-  if (isView(data))
-    throw new TypeError("a record of the state that splits into components cannot be kept; use its name, or copy it")
-  deeplyFrozen.add(data)
-  if (!Array.isArray(data) && !isPlainRecord(data)) return
-  for (const part of Object.values(data)) deepFreeze(part)
-  Object.freeze(data)
-}
+const copyOf = (view: object): object => (Array.isArray(view) ? [...view] : { ...view })
 
 /** Whether two values of plain JSON data are equal. The order of keys does not matter. */
 export function sameData(a: unknown, b: unknown): boolean {

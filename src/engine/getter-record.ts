@@ -1,10 +1,10 @@
-const viewKey = Symbol("view")
+export const viewKey = Symbol("view")
 
-/** Whether this is a record from `newGetterRecord`. Its values change, although it is frozen. */
+/** Whether this shows a part of whichever state is being checked. Its values change, even if it is frozen. */
 export const isView = (value: object): boolean => viewKey in value
 
 /**
- * A frozen record whose values come from getters. Records of one `owner` must use the same getter for the same name.
+ * A frozen record or array whose values come from getters. Records of one `owner` must use the same getter for the same name.
  *
  * V8 keeps getters in the shape of an object. If two objects begin with the same shape and then get different getters, the
  * second becomes a slow dictionary. So each record begins with the symbol of its owner.
@@ -13,9 +13,9 @@ export function newGetterRecord(
   owner: symbol,
   names: readonly string[],
   getters: readonly (() => unknown)[],
-  hidden?: PropertyDescriptorMap,
+  { hidden, isArray }: { readonly hidden?: PropertyDescriptorMap; readonly isArray?: boolean } = {},
 ): Readonly<Record<string, unknown>> {
-  const record = Object.defineProperty({}, owner, {})
+  const record = Object.defineProperty(isArray ? [] : {}, owner, {})
   Object.defineProperties(record, { [viewKey]: {}, ...hidden })
   for (const [index, name] of names.entries())
     Object.defineProperty(record, name, { enumerable: true, get: getters[index] as () => unknown })

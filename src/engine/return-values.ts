@@ -1,3 +1,4 @@
+import { findIntendedName } from "../support/similar-names.ts"
 import { isObject } from "./data.ts"
 import { assignment } from "./draft/assignment.ts"
 import { backingOf } from "./draft/draft-node.ts"
@@ -45,6 +46,7 @@ type DraftOf<S> = Parameters<Action<S>["effect"]>[0]
  */
 export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): boolean {
   assignment.last = undefined
+  assignment.hasChanged = false
   const result: unknown = action.effect(draft, choice)
   return isObject(result) && result !== draft && adoptReturnedState(draft, result)
 }
@@ -60,7 +62,15 @@ function adoptReturnedState(draft: object, result: object): boolean {
   const given = Object.keys(result)
   const missing = wanted.filter((key) => !given.includes(key) && key !== rootKey)
   const unknown = given.filter((key) => !wanted.includes(key))
-  if (given.length === 0 || (missing.length > 0 && unknown.length > 0)) return false
+  if (given.length === 0) return false
+  if (missing.length > 0 && unknown.length > 0) {
+    const isLikeState =
+      given.length - unknown.length >= missing.length || unknown.some((key) => findIntendedName(key, missing))
+    if (assignment.hasChanged || !isLikeState) return false
+    throw new TypeError(
+      `it changed nothing, and returned a state with ${unknown.join(", ")} in place of ${missing.join(", ")}`,
+    )
+  }
   if (missing.length > 0)
     throw new TypeError(
       `it returned a state without ${missing.join(", ")}; return all of it, as in { ...state, ${given[0]}: … }`,

@@ -1,7 +1,8 @@
 import type { Draft } from "immer"
 import { QuorateError, shouldPropagate } from "../support/errors.ts"
+import { compareRanks, rankOf } from "./canonical.ts"
 import { checkModel } from "./check-model.ts"
-import { deepFreeze, sameData, toCanonicalJson } from "./data.ts"
+import { deepFreeze, sameData } from "./data.ts"
 import { applyEffect } from "./draft/index.ts"
 import { isRoot } from "./initial-states.ts"
 import { type Action, type EnabledStep, isOutOfBudget, type Model, type Step } from "./model.ts"
@@ -25,51 +26,43 @@ export function initialState<S extends object>(model: Model<S>): S {
 }
 
 /** The steps of one action, enabled or not, in the order of its choices. */
-export function listSteps<S>(definition: Action<S>, state: S): Iterable<EnabledStep<S>> {
+export function listSteps<S>(definition: Action<S>, state: S): readonly EnabledStep<S>[] {
   const { choices } = definition
   if (typeof choices !== "function") return staticStepsOf(definition, choices)
   const listed = choices(state)
   if (!isRoot(state) || !Array.isArray(listed) || !Object.isFrozen(listed))
-    return dynamicSteps(definition, sortChoices(listed))
+    return stepsOf(definition, sortChoices([...expectList(listed)]))
   // Each run lists the initial states again, and there may be thousands.
   return staticStepsOf(definition, listed)
+}
+
+function expectList(choices: Iterable<unknown>): Iterable<unknown> {
+  if (typeof choices?.[Symbol.iterator] === "function") return choices
+  throw new TypeError(`choices returned ${describeValue(choices)}; it must return an array or another list`)
 }
 
 /**
  * Sorts choices that depend on the state: numbers by size, and the rest by their text. Equal states may list the keys of a
  * record in different orders, and results must not depend on that.
  */
-function sortChoices(choices: Iterable<unknown>): readonly unknown[] {
-  if (typeof choices?.[Symbol.iterator] !== "function")
-    throw new TypeError(`choices returned ${describeValue(choices)}; it must return an array or another list`)
-  const all = [...choices]
-  if (all.length < 2) return all
-  const ranked = all.map((choice) => ({
-    choice,
-    rank: typeof choice === "number" ? choice : toCanonicalJson(choice),
-  }))
-  ranked.sort((a, b) => compare(a.rank, b.rank))
+function sortChoices(choices: readonly unknown[]): readonly unknown[] {
+  if (choices.length < 2) return choices
+  const ranked = choices.map((choice) => ({ choice, rank: rankOf(choice) }))
+  ranked.sort((a, b) => compareRanks(a.rank, b.rank))
   return ranked.map(({ choice }) => choice)
-}
-
-function compare(a: number | string, b: number | string): number {
-  if (typeof a === "number" && typeof b === "number") return a - b
-  if (typeof a === "number" || typeof b === "number") return typeof a === "number" ? -1 : 1
-  return a < b ? -1 : a > b ? 1 : 0
 }
 
 /** The steps of an action whose choices do not depend on the state. */
 export function staticStepsOf<S>(definition: Action<S>, choices: readonly unknown[]): readonly EnabledStep<S>[] {
   const known = staticSteps.get(definition)
   if (known !== undefined) return known as readonly EnabledStep<S>[]
-  const steps = [...dynamicSteps(definition, choices)]
+  const steps = stepsOf(definition, [...choices])
   staticSteps.set(definition, steps as unknown as readonly EnabledStep<never>[])
   return steps
 }
 
-function* dynamicSteps<S>(definition: Action<S>, choices: Iterable<unknown>): Iterable<EnabledStep<S>> {
-  for (const choice of choices) yield { action: definition.name, choice: deepFreeze(choice), definition }
-}
+const stepsOf = <S>(definition: Action<S>, choices: readonly unknown[]): readonly EnabledStep<S>[] =>
+  choices.map((choice) => ({ action: definition.name, choice: deepFreeze(choice), definition }))
 
 /** The enabled steps of some actions, in their order. */
 export function listEnabledSteps<S>(actions: readonly Action<S>[], state: S): EnabledStep<S>[] {
@@ -85,14 +78,21 @@ export function enabledSteps<S extends object>({ actions }: Model<S>, state: S):
 
 function addEnabled<S>(enabled: EnabledStep<S>[], definition: Action<S>, state: S): void {
   if (isOutOfBudget(definition, state)) return
+  const { choices } = definition
   let part = "choices"
   let choice: unknown
+  function isAllowed(one: unknown): boolean {
+    part = "guard"
+    choice = one
+    return runGuard(definition, state, one)
+  }
   try {
-    for (const step of listSteps(definition, state)) {
-      part = "guard"
-      choice = step.choice
-      if (runGuard(definition, state, choice)) enabled.push(step)
-    }
+    // Most choices are not enabled, and to sort them would take longer than their guards.
+    const steps =
+      typeof choices === "function" && !isRoot(state)
+        ? stepsOf(definition, sortChoices([...expectList(choices(state))].filter(isAllowed)))
+        : listSteps(definition, state).filter((step) => isAllowed(step.choice))
+    for (const step of steps) enabled.push(step)
   } catch (cause) {
     throw actionError(definition, part, choice, cause)
   }

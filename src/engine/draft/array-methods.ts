@@ -24,15 +24,16 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
     splice(...given: [start: number, count: number]) {
       const node = openNodeOf(this)
       const [start, count] = given
-      const onlyRemoves =
-        given.length === 2 &&
-        given.every(Number.isInteger) &&
+      const isWithin =
+        Number.isInteger(start) &&
+        Number.isInteger(count) &&
         start >= 0 &&
-        count > 0 &&
+        count >= 0 &&
         start + count <= lengthOf(node)
-      if (!onlyRemoves) return Array.prototype.splice.apply(this, given)
+      const changesLength = count !== given.length - 2
+      if (!isWithin || !changesLength) return Array.prototype.splice.apply(this, given)
       for (let index = start; index < start + count; index += 1) itemAt(node, index)
-      return node.modifyItems().splice(start, count)
+      return node.modifyItems().splice(...given)
     },
     includes(item: unknown, from?: number) {
       return Array.prototype.includes.call(isObject(item) ? this : openNodeOf(this).latest, item, from)

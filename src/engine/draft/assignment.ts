@@ -1,5 +1,5 @@
 /**
- * The last value that was assigned to a part of a draft. An arrow function whose body is an assignment returns that value,
- * so this tells such an effect from one that returns a new state.
+ * What the running effect has done to its draft, which tells an accidental return value from a new state. `last` is the last value
+ * that it assigned: an arrow function whose body is an assignment returns that.
  */
-export const assignment: { last: unknown } = { last: undefined }
+export const assignment: { last: unknown; hasChanged: boolean } = { last: undefined, hasChanged: false }

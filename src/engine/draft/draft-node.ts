@@ -1,3 +1,5 @@
+import { assignment } from "./assignment.ts"
+
 /** A record or an array, by name or index. */
 export type DraftParts = Record<PropertyKey, unknown>
 
@@ -34,7 +36,7 @@ export class DraftNode {
   declare previous: DraftNode | null
   /** The same by name, once the list is long. */
   declare byName: Map<PropertyKey | null, DraftNode> | null
-  /** Its name in the parent record. Null when it is not there any more. */
+  /** Its name in the parent record. Null when it is not there any more. Whoever makes a draft without a parent may name it. */
   declare name: PropertyKey | null
   /** For a record: the names of parts that were assigned an object. That object can contain drafts. */
   declare assigned: PropertyKey[] | null
@@ -92,6 +94,7 @@ export class DraftNode {
 
   /** The contents to write to, after marking this node and all that contain it as changed. */
   modify(): DraftParts {
+    assignment.hasChanged = true
     for (let one: DraftNode | null = this; one !== null && !one.isModified; one = one.parent) one.isModified = true
     return this.writable()
   }

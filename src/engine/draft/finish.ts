@@ -43,11 +43,20 @@ export function finishValue(value: object, old: unknown): unknown {
 }
 
 const partOf = (old: unknown, name: PropertyKey): unknown => (isObject(old) ? (old as DraftParts)[name] : undefined)
+/** After an insertion or a removal, the other items are next to where they were. */
+function finishItems(items: DraftParts & unknown[], old: unknown): void {
+  const before = Array.isArray(old) ? [...old] : []
+  for (let index = 0; index < items.length; index += 1) {
+    const item = items[index]
+    if (item === before[index] || (index > 0 && item === before[index - 1]) || item === before[index + 1]) continue
+    finishPart(items, index, item, before[index])
+  }
+}
+
 const itemOf = (old: unknown, index: number): unknown => (Array.isArray(old) && index < old.length ? old[index] : null)
 
 function finishParts(parts: DraftParts, old: unknown): void {
-  if (Array.isArray(parts))
-    for (let index = 0; index < parts.length; index += 1) finishPart(parts, index, parts[index], itemOf(old, index))
+  if (Array.isArray(parts)) finishItems(parts, old)
   else for (const name in parts) if (isObject(parts[name])) finishPart(parts, name, parts[name], partOf(old, name))
 }
 

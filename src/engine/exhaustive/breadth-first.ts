@@ -18,6 +18,7 @@ import {
 } from "./parts/shared-board.ts"
 import { isBefore } from "./parts/thread-report.ts"
 import { type JoinPolicy, newSoloPhase } from "./solo.ts"
+import { leaveKernel } from "./state-loader.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** The limits of a search, and the functions that it calls as it continues. */
@@ -71,6 +72,9 @@ export interface BreadthFirstResult extends SearchPosition {
   readonly evaluations: number
   readonly lookUps: number
 }
+
+/** A larger search stays in the kernel, because there might be no memory for a copy of its states. */
+const movedMax = 1_000_000
 
 type Transition = Pick<TransitionFinding, "parent" | "ordinal">
 
@@ -143,7 +147,22 @@ export function searchBreadthFirst<S extends object>(
       if (thread.kernel !== undefined && sumReported(board, "evaluations") >= evaluationsMax) target = expanded
     }
     limits.onPause(pause(), false)
+    leaveKernelIfMemoMisses(threads)
     return true
+  }
+
+  /** Only the loops in TypeScript can run a query without the memo. The kernel does not count its look-ups, so this does. */
+  function leaveKernelIfMemoMisses(threads: number): void {
+    const { kernel } = thread
+    if (kernel?.store.identity !== "rows") return
+    const { position, counts } = beforeSlice
+    const steps = counts.slice(0, actions.length).reduce((left, count) => left - count, generated() - 1)
+    const misses = [
+      rowModel.transitions.memo.bypass?.review((expanded - position.expanded) / threads),
+      rowModel.stateChecker.bypass?.review((distinct - position.distinct) / threads),
+      rowModel.stepChecker.memo.bypass?.review(steps / threads),
+    ]
+    if (misses.includes(true) && distinct <= movedMax) leaveKernel(thread, board, expanded)
   }
 
   function round(): boolean {

@@ -1,6 +1,7 @@
 import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import { isSplits, type Splits } from "../splits/split.ts"
 import type { TransitionFinding } from "./findings.ts"
 
 /** Saves a search and loads it again. The engine has no access to files, so the caller stores the bytes. */
@@ -37,6 +38,8 @@ export interface CheckpointHeader {
   /** The most transitions that one state has. */
   readonly widest: number
   readonly findings: readonly TransitionFinding[]
+  /** Only for a model without `components`. */
+  readonly splits?: Splits
   /** Every component with the values it has had, in the order of their numbers. */
   readonly components: readonly { readonly path: readonly string[]; readonly values: readonly string[] }[]
   /** Bits of each component in a packed row. */
@@ -74,12 +77,22 @@ const isListOf = (value: unknown, isRight: (entry: never) => boolean): boolean =
 
 /** Whether a damaged file can be excluded, so far as the header shows it. */
 function isHeader(value: unknown): value is CheckpointHeader {
-  const { format, of, position, counts, widest, findings, components, widths } = (value ??
-    {}) as Partial<CheckpointHeader>
+  const {
+    format,
+    of,
+    position,
+    counts,
+    widest,
+    findings,
+    splits = {},
+    components,
+    widths,
+  } = (value ?? {}) as Partial<CheckpointHeader>
   const { expanded = -1, levelEnd = -1, depth, distinct = -1 } = (position ?? {}) as Partial<SearchPosition>
   return (
     format === 2 &&
     isText(of) &&
+    isSplits(splits) &&
     [expanded, levelEnd, depth, distinct, widest].every(isWhole) &&
     expanded <= levelEnd &&
     levelEnd <= distinct &&

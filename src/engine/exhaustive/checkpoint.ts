@@ -1,4 +1,5 @@
 import { sameData, toCanonicalJson } from "../data.ts"
+import type { StatePlace } from "../memo/place.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { SearchPause } from "./breadth-first.ts"
 import type { SearchPosition } from "./checkpoint-header.ts"
@@ -45,6 +46,7 @@ export function* encodeCheckpoint<S extends object>(
     counts,
     widest,
     findings: collectFindings(board).filter(({ parent }) => parent < position.expanded),
+    ...(rowModel.model.components === undefined && { splits: rowModel.catalogue.splits }),
     components: rowModel.catalogue.slots.map(({ place, list }) => ({
       path: place.path,
       values: list.map(encodeValue),
@@ -100,9 +102,10 @@ export function resume<S extends object>(
 
 /** Gives every component and value the number that it had, as the saved rows are made of these numbers. */
 function restoreNumbers<S extends object>({ catalogue }: RowModel<S>, { components }: CheckpointHeader): void {
+  const childOf = (above: StatePlace | undefined, name: string): StatePlace | undefined =>
+    typeof above?.split === "number" && above.split > 0 ? catalogue.child(above, name) : above?.children.get(name)
   for (const [slot, { path, values }] of components.entries()) {
-    const top = catalogue.top.get(path[0] ?? "")
-    const place = top && path.slice(1).reduce((above, name) => catalogue.child(above, name), top)
+    const place = path.slice(1).reduce(childOf, catalogue.top.get(path[0] ?? ""))
     const isSame = (text: string, number: number) => catalogue.numberOf(slot, parseSavedValue(text)) === number
     if (place?.slot !== slot || !values.every(isSame)) throw cannotResumeError("its values cannot be restored")
   }

@@ -62,7 +62,7 @@ export class Expander<S extends object> {
     const row = this.#row
     store.unpack(index, row)
     verifier?.verify(row)
-    const count = rowModel.transitions.find(row)
+    const count = rowModel.transitions.findOnce(row)
     this.#widen()
     if (count > transitionsMax) throw tooManyTransitions(count)
     if (!outbox.hasRoomFor(count, store.layout)) return false
@@ -200,7 +200,7 @@ export class Expander<S extends object> {
     both[stepAt] = stepNumbers.all[transition] as number
     for (let at = begin; at < end; at += 2)
       both[(written.all[at] as number) * afterAt.times + afterAt.plus] = written.all[at + 1] as number
-    const count = memo.lookUp(both)
+    const count = (memo.bypass ?? memo).lookUp(both)
     for (let i = 0; i < count; i += 1)
       report.reportFinding(rowModel.invariants.length + (memo.answers[i] as number) - 1, global, ordinal)
     for (let at = begin; at < end; at += 2) {

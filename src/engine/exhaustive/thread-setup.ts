@@ -1,13 +1,18 @@
 import { OtherThreadFailed } from "../../support/errors.ts"
 import { withoutUnbudgetedActions } from "../budgets.ts"
+import { sameData } from "../data.ts"
 import { newRowModel, type RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import { splitsOf } from "../splits/infer.ts"
+import { declaredSplits, type Splits } from "../splits/split.ts"
+import { type CheckpointHeader, otherSearchError } from "./checkpoint-header.ts"
 import { runCommands } from "./commands.ts"
 import { newSharedKernel } from "./kernel/shared-kernel.ts"
 import type { ExhaustiveOptions } from "./options.ts"
 import { type Canonicaliser, newCanonicaliser } from "./parts/canon.ts"
 import type { ThreadHeap } from "./parts/loops.ts"
+import { fitSplitsTo } from "./parts/renaming.ts"
 import { newBarrier, recordFailure } from "./parts/shared-barrier.ts"
 import { type BoardSizes, newBoard, type SharedBoard } from "./parts/shared-board.ts"
 import { shareFacts } from "./parts/shared-facts.ts"
@@ -42,6 +47,21 @@ export function sizesOf<S extends object>(
   return { threads, properties: properties.length + 1, actions: actions.length }
 }
 
+/** A saved search keeps its splits, since its rows depend on them. One that names none had only the declared ones. */
+export function chooseSplits<S extends object>(
+  model: Model<S>,
+  symmetry: boolean,
+  saved: CheckpointHeader | undefined,
+): Splits {
+  if (model.components !== undefined) return declaredSplits(model)
+  if (saved !== undefined) {
+    const splits = saved.splits ?? declaredSplits(model)
+    if (!sameData(Object.keys(splits).sort(), Object.keys(model.initial).sort())) throw otherSearchError()
+    return splits
+  }
+  return symmetry ? fitSplitsTo(symmetriesOf(model), splitsOf(model)) : splitsOf(model)
+}
+
 /** Builds everything that one thread of a search needs. */
 export function setUpThread<S extends object>(
   model: Model<S>,
@@ -52,11 +72,12 @@ export function setUpThread<S extends object>(
     heap,
     shouldStop,
     kernelBytes,
-  }: MemberOptions & Pick<ExhaustiveOptions, "shouldStop" | "kernelBytes">,
+    splits,
+  }: MemberOptions & Pick<ExhaustiveOptions, "shouldStop" | "kernelBytes"> & Pick<SharedMemory, "splits">,
   memory: SharedMemory | undefined,
   me: number,
 ): ThreadSetup<S> {
-  const rowModel = newRowModel(model, properties)
+  const rowModel = newRowModel(model, properties, splits)
   const memos = [rowModel.transitions.memo, rowModel.stateChecker, rowModel.stepChecker.memo]
   for (const memo of memos) memo.evaluatesTwice = verify
   const barrier = memory && newBarrier(memory, memory.sizes.threads, shouldStop)
@@ -106,7 +127,7 @@ export function joinSearch<S extends object>(
     const { thread, board } = setUpThread(
       reorderActions(withoutUnbudgetedActions(model), memory.actions),
       properties,
-      options,
+      { ...options, splits: memory.splits },
       memory,
       me,
     )

@@ -1,7 +1,7 @@
 import { newGetterRecord } from "../getter-record.ts"
-import { isPlainRecord } from "../intern.ts"
 import { hashAt, type ValueHash } from "../memo/hash.ts"
 import { absent, splitUp } from "../memo/place.ts"
+import { isArrayShape, partsOf, type Split, splitOfPart } from "../splits/split.ts"
 import type { ReadTracker } from "./readers.ts"
 
 type Listed = Record<string, unknown>
@@ -20,8 +20,8 @@ export interface TrackingContext {
 }
 
 /**
- * A place in a state that changes from step to step. It is one component, or a record that splits into further places,
- * `levels` deep. When its value changes, it marks its readers and updates the hash of the state.
+ * A place in a state that changes from step to step. It is one component, or a record or array that splits into further
+ * places. When its value changes, it marks its readers and updates the hash of the state.
  *
  * Each place has its own getter, in which V8 would have to look up every `#` name. So this class and `ReadTracker` use `private`.
  */
@@ -29,11 +29,8 @@ export class TrackedPlace {
   private readonly tracking: TrackingContext
   private readonly name: string
   private readonly number: number
-  private readonly levels: number
-  /**
-   * The record that contains it. Null for a key of the state. A key that splits always exists and has no component of
-   * its own.
-   */
+  private readonly split: Split
+  /** The record that contains it. Null for a key of the state. */
   private readonly parent: TrackedPlace | null
   private readonly parts = new Map<string, TrackedPlace>()
   /** The parts and their names in the order in which they first appeared. Most records list them in this order. */
@@ -53,16 +50,16 @@ export class TrackedPlace {
   private isOutdated = true
   private readonly owner = Symbol("place")
 
-  constructor(tracking: TrackingContext, name: string, levels: number, parent: TrackedPlace | null, initial: unknown) {
+  constructor(tracking: TrackingContext, name: string, split: Split, parent: TrackedPlace | null, initial: unknown) {
     this.tracking = tracking
     this.name = name
-    this.levels = levels
+    this.split = split
     this.parent = parent
     this.number = tracking.readers.addComponent()
     this.value = absent
     this.ownValue = this.ownValueOf(initial)
     this.initialHash = this.tracking.hashOf(this.ownValue, this.name)
-    this.updateParts(absent, initial, initial)
+    this.updateParts(initial, initial)
     this.value = initial
   }
 
@@ -74,16 +71,15 @@ export class TrackedPlace {
 
   /** Sets the value after a step. */
   update(value: unknown): void {
-    const before = this.value
-    if (before === value) return
+    if (this.value === value) return
     this.value = value
     const own = this.ownValueOf(value)
     if (own !== this.ownValue) {
       this.ownValue = own
       this.invalidate()
-      if (this.parent !== null || this.levels === 0) this.updateHash()
+      this.updateHash()
     }
-    this.updateParts(before, value, absent)
+    this.updateParts(value, absent)
   }
 
   private makeVisible(): unknown {
@@ -96,12 +92,12 @@ export class TrackedPlace {
 
   /** The value without its parts: the value itself, or `splitUp` for a record that splits. */
   private ownValueOf(value: unknown): unknown {
-    return this.levels > 0 && isPlainRecord(value) ? splitUp : value
+    return this.split !== 0 && partsOf(this.split, value) !== undefined ? splitUp : value
   }
 
   /** Updates the parts of a record that splits. */
-  private updateParts(before: unknown, value: unknown, initial: unknown): void {
-    if (this.levels === 0) return
+  private updateParts(value: unknown, initial: unknown): void {
+    if (this.split === 0) return
     const parts = this.ownValue === splitUp ? (value as Listed) : {}
     let count = 0
     let added = 0
@@ -110,18 +106,17 @@ export class TrackedPlace {
       count += 1
       if (part !== undefined && part.value === parts[name]) continue
       if (part === undefined || part.value === absent) added += 1
-      if (part === undefined) this.add(name, parts[name], isPlainRecord(initial) ? parts[name] : absent)
+      if (part === undefined) this.add(name, parts[name], initial === absent ? absent : parts[name])
       else part.update(parts[name])
     }
     const left = this.count - (count - added)
     this.count = count
-    if (left > 0)
-      for (const name in before as Listed) if (!Object.hasOwn(parts, name)) this.parts.get(name)?.update(absent)
+    if (left > 0) for (const [name, part] of this.parts) if (!Object.hasOwn(parts, name)) part.update(absent)
     if (added > 0 || left > 0) this.invalidate()
   }
 
   private add(name: string, value: unknown, initial: unknown): void {
-    const part = new TrackedPlace(this.tracking, `${this.name}.${name}`, this.levels - 1, this, initial)
+    const part = new TrackedPlace(this.tracking, `${this.name}.${name}`, splitOfPart(this.split, name), this, initial)
     this.parts.set(name, part)
     this.names.push(name)
     this.list.push(part)
@@ -129,14 +124,13 @@ export class TrackedPlace {
   }
 
   /**
-   * Marks the readers after the value or the names of the parts have changed. A record that splits is built together
-   * with the record that contains it, and reading it is not recorded. So a change counts as a change of the containing
-   * record too.
+   * Marks the readers after the value or the names of the parts have changed. With `eachField`, an entry is built together
+   * with the record that contains it, and reading it is not recorded. So a change counts as a change of that record too.
    */
   private invalidate(): void {
     this.isOutdated = true
     this.tracking.readers.markChanged(this.number)
-    if (this.levels > 0 && this.parent !== null) this.parent.invalidate()
+    if (this.parent?.split === 2) this.parent.invalidate()
   }
 
   private updateHash(): void {
@@ -153,11 +147,12 @@ export class TrackedPlace {
   private newView(): Readonly<Listed> {
     const names = Object.keys(this.value as Listed)
     const parts = names.map((name) => this.parts.get(name) as TrackedPlace)
-    if (this.levels === 1)
+    if (this.split !== 2)
       return newGetterRecord(
         this.owner,
         names,
         parts.map(({ read }) => read),
+        { isArray: isArrayShape(this.split) },
       )
     const view: Listed = {}
     for (const [index, name] of names.entries()) view[name] = (parts[index] as TrackedPlace).makeVisible()

@@ -2,8 +2,9 @@ import { wrongKeysError } from "../check-model.ts"
 import { type Derive, deriveKey } from "../derived.ts"
 import { newGetterRecord } from "../getter-record.ts"
 import { newComponentHasher } from "../memo/hash.ts"
-import { levelsFor } from "../memo/place.ts"
-import { componentsOf, type Model } from "../model.ts"
+import type { Model } from "../model.ts"
+import { splitsOf } from "../splits/infer.ts"
+import type { Split } from "../splits/split.ts"
 import { DerivedValues } from "./derived-values.ts"
 import type { ReadTracker } from "./readers.ts"
 import { TrackedPlace, type TrackingContext } from "./tracked-place.ts"
@@ -36,17 +37,19 @@ export class TrackedState<S extends object> implements TrackingContext {
   /** Begins with the initial state. */
   constructor(model: Model<S>, readers: ReadTracker) {
     const { name, initial } = model
-    const components = componentsOf(model)
+    const splits = splitsOf(model)
     this.#model = name
     this.hashOf = newComponentHasher(name)
     this.readers = readers
-    this.keys = Object.keys(components) as (keyof S & string)[]
+    this.keys = Object.keys(splits) as (keyof S & string)[]
     this.after = this.keys.map((key) => initial[key])
     this.before = [...this.after]
-    this.#places = this.keys.map((key) => new TrackedPlace(this, key, levelsFor(components[key]), null, initial[key]))
+    this.#places = this.keys.map((key) => new TrackedPlace(this, key, splits[key] as Split, null, initial[key]))
     const derive: Derive<S> = (compute) => this.#derived.read(compute)
     const getters = this.#places.map(({ read }) => read)
-    this.view = newGetterRecord(Symbol("state"), this.keys, getters, { [deriveKey]: { value: derive } }) as S
+    this.view = newGetterRecord(Symbol("state"), this.keys, getters, {
+      hidden: { [deriveKey]: { value: derive } },
+    }) as S
     this.#derived = new DerivedValues(readers, this.view)
   }
 

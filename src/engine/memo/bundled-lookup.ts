@@ -21,6 +21,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
   const trees = Array.from({ length: count }, () => new DecisionTree())
   const treeOf = (query: number): DecisionTree => trees[query] as DecisionTree
   const counts = { evaluations: 0, lookUps: 0, nodes: 0 }
+  const evaluationsOf = new Float64Array(count)
   const table = new BundleTable()
   const results = new IntList()
   /** Pairs of a query and a node. Those of a bundle end where `memberEnds` says, and begin where the bundle before it ends. */
@@ -71,6 +72,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     recall(query)
     if (isStale || takeBranch(query, node, number)) return
     counts.evaluations += 1
+    evaluationsOf[query] = (evaluationsOf[query] as number) + 1
     const { answer, read } = evaluate(query, row)
     const numbers = read.map((position) => row[position] ?? 0)
     insert(query, read, numbers, answer)
@@ -228,6 +230,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     bundles: single,
     answers: new Int32Array(64),
     counts,
+    evaluationsOf,
     lookUp(row, only = allQueries) {
       counts.lookUps += only === allQueries ? 1 : only.length / count
       for (;;) {

@@ -1,9 +1,10 @@
 import { invariant } from "../../support/errors.ts"
 import { notARecordError } from "../check-model.ts"
-import { componentsOf, type Model } from "../model.ts"
+import type { Model } from "../model.ts"
+import { declaredSplits, isDeclaredSplit, partsOf, type Split, type Splits, splitOfPart } from "../splits/split.ts"
 import { hashAt, newComponentHasher, type ValueHash } from "./hash.ts"
 import { doubleCapacity, IntList } from "./int-list.ts"
-import { absent, addChild, levelsFor, newPlace, partsOf, type StatePlace, splitUp } from "./place.ts"
+import { absent, addChild, newPlace, type StatePlace, splitUp } from "./place.ts"
 import { ValueList } from "./value-list.ts"
 
 /** The values of one component. Rows refer to them by number. */
@@ -34,6 +35,7 @@ export interface NumberSync {
  */
 export interface ComponentCatalogue<S extends object> {
   readonly model: Pick<Model<S>, "name" | "components" | "initial">
+  readonly splits: Splits
   /** The places of the state's keys. */
   readonly top: ReadonlyMap<string, StatePlace>
   /** By ID. All threads of a search add them in the same order. */
@@ -71,6 +73,7 @@ const singleThread: NumberSync = { exclusively: (work) => work(), announceCompon
 
 export function newCatalogue<S extends object>(
   model: Pick<Model<S>, "name" | "components" | "initial">,
+  splits: Splits = declaredSplits(model),
 ): ComponentCatalogue<S> {
   const hashOf = newComponentHasher(model.name)
   const slots: ComponentValues[] = []
@@ -81,14 +84,14 @@ export function newCatalogue<S extends object>(
   let sync = singleThread
   const top = new Map<string, StatePlace>()
 
-  function addPlace(name: string, parent: StatePlace | null, slot: number, levels: number): StatePlace {
-    const place = newPlace(places.length, name, parent, slot, levels)
+  function addPlace(name: string, parent: StatePlace | null, slot: number, split: Split): StatePlace {
+    const place = newPlace(places.length, name, parent, slot, split)
     places.push(place)
     return place
   }
 
-  function addComponent(name: string, parent: StatePlace | null, levels: number, initial: unknown): StatePlace {
-    const place = addPlace(name, parent, slots.length, levels)
+  function addComponent(name: string, parent: StatePlace | null, split: Split, initial: unknown): StatePlace {
+    const place = addPlace(name, parent, slots.length, split)
     const values = new ValueList()
     slots.push({ place, list: values.list, low: new Int32Array(4), high: new Int32Array(4) })
     numbers.push(values)
@@ -148,40 +151,37 @@ export function newCatalogue<S extends object>(
   }
 
   function addTo(place: StatePlace, name: string): StatePlace {
-    const made = addComponent(name, place, place.levels - 1, absent)
+    const made = addComponent(name, place, splitOfPart(place.split, name), absent)
     addChild(place, name, made)
     for (const listener of listeners) listener(place, "component")
     return made
   }
 
-  /** Creates the components of a record in the initial state. */
-  function initialise(place: StatePlace, record: Readonly<Record<string, unknown>>): void {
-    for (const [name, value] of Object.entries(record)) {
-      const parts = partsOf({ ...place, levels: place.levels - 1 }, value)
-      const made = addComponent(name, place, place.levels - 1, parts === undefined ? value : splitUp)
+  /** Creates a place with the components that it has in the initial state. */
+  function initialise(name: string, parent: StatePlace | null, split: Split, value: unknown): StatePlace {
+    const parts = partsOf(split, value)
+    const isDeclared = parent === null && isDeclaredSplit(model, name)
+    if (isDeclared && parts === undefined) throw notARecordError(model.name, name, model.components?.[name as keyof S])
+    const place = isDeclared
+      ? addPlace(name, null, -1, split)
+      : addComponent(name, parent, split, parts === undefined ? value : splitUp)
+    for (const part of Object.keys(typeof split === "number" ? (parts ?? {}) : split.parts)) {
       place.initial += 1
-      addChild(place, name, made)
-      if (parts !== undefined) initialise(made, parts)
+      addChild(
+        place,
+        part,
+        initialise(part, place, splitOfPart(split, part), parts === undefined ? absent : parts[part]),
+      )
     }
+    return place
   }
 
-  const components = componentsOf(model)
-  for (const key of Object.keys(components) as (keyof S & string)[]) {
-    const levels = levelsFor(components[key])
-    const value = model.initial[key]
-    if (levels === 0) {
-      top.set(key, addComponent(key, null, 0, value))
-      continue
-    }
-    const place = addPlace(key, null, -1, levels)
-    const parts = partsOf(place, value)
-    if (parts === undefined) throw notARecordError(model.name, key, components[key])
-    top.set(key, place)
-    initialise(place, parts)
-  }
+  for (const [key, split] of Object.entries(splits))
+    top.set(key, initialise(key, null, split, model.initial[key as keyof S]))
 
   return {
     model,
+    splits,
     top,
     places,
     slots,

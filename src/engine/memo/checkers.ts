@@ -1,10 +1,14 @@
+import { newGetterRecord } from "../getter-record.ts"
+import { rootKey } from "../initial-states.ts"
 import type { Step } from "../model.ts"
 import type { Always, AlwaysNext, Sometimes } from "../property.ts"
 import { isViolatedOrReached, locateViolation } from "../property-checker.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newRowView, oneState, type RowPositions } from "./row-view.ts"
+import { oneState, type RowPositions, RowReader } from "./row-reader.ts"
+import { newValueBuilder } from "./row-to-state.ts"
+import { newRowView } from "./row-view.ts"
 import type { StepNumbers } from "./step-numbers.ts"
 
 /** The answers of checks are indices of properties, which mean the same in every thread. */
@@ -58,8 +62,7 @@ export function newRowStepChecker<S extends object>(
   recorder: ReadRecorder,
   { list, fixed }: StepNumbers<S>,
 ): RowStepChecker {
-  const before = newRowView(catalogue, recorder, beforeAt)
-  const after = newRowView(catalogue, recorder, afterAt)
+  const isFinding = newStepTest(catalogue, recorder)
   const retired = new Set<number>()
   const readStep = () => {
     recorder.recordRead(stepAt)
@@ -78,7 +81,7 @@ export function newRowStepChecker<S extends object>(
     nameOf: (query) => `property ${properties[query]?.name}`,
     answer: (query) => {
       const property = properties[query] as AlwaysNext<S> | Sometimes<S>
-      return !retired.has(query) && isViolatedOrReached(property, before, after, step) ? query + 1 : 0
+      return !retired.has(query) && isFinding(property, step) ? query + 1 : 0
     },
     slotOf: (position) => (position === stepAt ? -1 : (position - 1) >> 1),
     codec: {
@@ -94,5 +97,38 @@ export function newRowStepChecker<S extends object>(
       retired.add(property)
       memo.forget(property)
     },
+  }
+}
+
+type StepTest<S> = (property: AlwaysNext<S> | Sometimes<S>, step: Step) => boolean
+
+/**
+ * `before.log === after.log` is a usual test for "unchanged", but two views are never the same. So unless the author has asked for
+ * the splits, a property that reads both states gets each key as a plain value.
+ */
+function newStepTest<S extends object>(catalogue: ComponentCatalogue<S>, recorder: ReadRecorder): StepTest<S> {
+  const after = newRowView(catalogue, recorder, afterAt)
+  if (catalogue.model.components !== undefined) {
+    const before = newRowView(catalogue, recorder, beforeAt)
+    return (property, step) => isViolatedOrReached(property, before, after, step)
+  }
+  const build = newValueBuilder()
+  let hasReadBefore = false
+  function newPlainView(positions: RowPositions): S {
+    const reader = new RowReader(catalogue, recorder, positions)
+    const getters = Array.from(catalogue.top, ([key, place]) => () => {
+      hasReadBefore ||= positions === beforeAt && key !== rootKey
+      return reader.valueAt(place, build)
+    })
+    return newGetterRecord(Symbol("state"), [...catalogue.top.keys()], getters) as S
+  }
+  const plain = { before: newPlainView(beforeAt), after: newPlainView(afterAt) }
+  return (property, step) => {
+    hasReadBefore = false
+    if (property.kind === "sometimes") {
+      const isReached = isViolatedOrReached(property, plain.before, after, step)
+      if (!hasReadBefore) return isReached
+    }
+    return isViolatedOrReached(property, plain.before, plain.after, step)
   }
 }

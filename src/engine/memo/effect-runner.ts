@@ -1,12 +1,19 @@
 import type { Draft } from "immer"
+import { notARecordError } from "../check-model.ts"
+import { isObject } from "../data.ts"
 import { assignment } from "../draft/assignment.ts"
-import { backingKey, checkOpen, type DraftStandIn } from "../draft/draft-node.ts"
+import { backingKey, backingOf, checkOpen, DraftNode, type DraftStandIn } from "../draft/draft-node.ts"
+import { finish, finishValue } from "../draft/finish.ts"
 import { immerState, immerStateOf } from "../draft/immer-state.ts"
+import { partsOf } from "../splits/split.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
-import { type EffectEdit, newEdit, type RowWrites } from "./edit.ts"
-import { absent, partsOf, type StatePlace, splitUp } from "./place.ts"
+import { absent, type StatePlace, splitUp } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newSplitRecord, type WriteTraps } from "./split-record.ts"
+import { oneState, RowReader } from "./row-reader.ts"
+import { draftAt, SplitDraft, thaw } from "./split-draft.ts"
+
+/** Pairs of a component and the number of its new value. */
+export type RowWrites = readonly number[]
 
 /** Runs effects on the row that the recorder holds, and returns what they write. */
 export interface EffectRunner<S> {
@@ -14,100 +21,98 @@ export interface EffectRunner<S> {
   run(effect: (draft: Draft<S>) => void): RowWrites
 }
 
-/**
- * For the state and its records that split, the effect receives records of our own, which record what it reads and replaces.
- * The components in them are ordinary drafts. They are made when the effect reads them, so the cost depends on what an
- * effect touches and not on the size of the state.
- */
+/** A key of the state, with its draft or the value that was assigned to it in some run. */
+interface TouchedKey {
+  readonly place: StatePlace
+  value: unknown
+  scope: object | null
+}
+
+/** Drafts are made when the effect reads them, so the cost depends on what an effect touches and not on the size of the state. */
 export function newEffectRunner<S extends object>(
   catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
 ): EffectRunner<S> {
+  const reader = new RowReader(catalogue, recorder, oneState)
   let scope = { isOpen: false }
-  const edit = newEdit(catalogue, recorder, newEditableRecord)
+  let touched: TouchedKey[] = []
+  let writes: number[] = []
+
+  function touch(key: TouchedKey, value: unknown): unknown {
+    if (key.scope !== scope) touched.push(key)
+    key.scope = scope
+    key.value = value
+    return value
+  }
+
   const root = {}
-  for (const [key, place] of catalogue.top) {
-    Object.defineProperty(root, key, {
+  for (const [name, place] of catalogue.top) {
+    const key: TouchedKey = { place, value: undefined, scope: null }
+    Object.defineProperty(root, name, {
       enumerable: true,
       get: () => {
         checkOpen(scope)
-        if (place.levels > 0) return edit.recordAt(place)
-        return edit.isOverwritten(place) ? edit.newValueAt(place) : edit.draftAt(place)
+        if (key.scope === scope) return touch(key, thaw(scope, key.value))
+        const value = draftAt(reader, scope, place)
+        return isObject(value) ? touch(key, value) : value
       },
       set: (value: unknown) => {
         checkOpen(scope)
-        assignment.last = value
-        edit.overwrite(place, value)
+        assignment.last = touch(key, value)
+        assignment.hasChanged = true
       },
     })
   }
   const before = () =>
-    Object.freeze(Object.fromEntries(Array.from(catalogue.top, ([key, place]) => [key, edit.valueBefore(place)])))
+    Object.freeze(Object.fromEntries(Array.from(catalogue.top, ([key, place]) => [key, reader.valueAt(place)])))
   const standIn: DraftStandIn = { valueBefore: before, valueAfter: () => ({ ...root }) }
   // Writable, because an object with nothing to write counts as frozen, and frozen objects are no drafts.
   Object.defineProperty(root, backingKey, { value: standIn, writable: true })
   Object.defineProperty(root, immerState, { get: () => immerStateOf(root) })
   Object.seal(root)
 
+  /** Writes what the effect has left at a place. Of a draft that is still at its own place, only the changes count. */
+  function write(place: StatePlace, value: unknown): void {
+    const backing = isObject(value) ? backingOf(value) : undefined
+    if (backing instanceof DraftNode) {
+      const isUnchanged = !backing.isModified && backing.parent === null && backing.name === place.slot
+      if (isUnchanged) return
+      if (place.split === 0) writes.push(place.slot, catalogue.numberOf(place.slot, finish(backing)))
+      else replace(place, finish(backing))
+    } else if (backing instanceof SplitDraft && backing.place === place && backing.whole === null)
+      for (const [name, part] of backing.parts) write(place.children.get(name) as StatePlace, part)
+    else replace(place, backing === undefined ? value : backing.valueAfter())
+  }
+
+  function replace(place: StatePlace, value: unknown): void {
+    const { slot, split } = place
+    const parts = partsOf(split, value)
+    if (slot >= 0) {
+      const whole = parts === undefined && isObject(value) ? finishValue(value, undefined) : value
+      writes.push(slot, catalogue.numberOf(slot, parts === undefined ? whole : splitUp))
+    } else if (parts === undefined)
+      throw notARecordError(catalogue.model.name, place.name, catalogue.model.components?.[place.name as keyof S])
+    if (split === 0) return
+    const isOpen = typeof split === "number"
+    if (isOpen) for (const name in parts) catalogue.child(place, name)
+    for (const name of reader.listNames(place)) {
+      const isThere = parts !== undefined && (!isOpen || Object.hasOwn(parts, name))
+      write(place.children.get(name) as StatePlace, isThere ? parts[name] : absent)
+    }
+  }
+
   function run(effect: (draft: Draft<S>) => void): RowWrites {
     scope = { isOpen: true }
-    edit.begin(scope)
+    touched = []
+    writes = []
     try {
       effect(root as Draft<S>)
-      return edit.end()
+      for (const { place, value } of touched) write(place, value)
+      return writes
     } finally {
       scope.isOpen = false
     }
   }
 
   return { run }
-}
-
-type Parts = Record<string, unknown>
-
-/**
- * A record that splits into components, as an effect sees it. Reads and writes go to `edit`, until the record's part of
- * the state is replaced as a whole. Then the record keeps the value that it had before.
- */
-function newEditableRecord(edit: EffectEdit, place: StatePlace): Parts {
-  const { catalogue, recorder } = edit
-
-  function isThere(name: string): boolean {
-    const before = edit.detachedValue(part, place)
-    if (before !== undefined) return Object.hasOwn(before, name)
-    const child = catalogue.child(place, name)
-    return (edit.isOverwritten(child) ? edit.newValueAt(child) : edit.valueAt(child)) !== absent
-  }
-
-  function partOf(name: string, known?: StatePlace): unknown {
-    const before = edit.detachedValue(part, place)
-    if (before !== undefined) return before[name]
-    const child = known ?? catalogue.child(place, name)
-    const value = edit.isOverwritten(child) ? edit.newValueAt(child) : edit.draftAt(child)
-    if (value === absent) return undefined
-    return value !== splitUp && partsOf(child, value) === undefined ? value : edit.recordAt(child)
-  }
-
-  function overwrite(name: string | symbol, value: unknown): boolean {
-    if (typeof name === "symbol") return false
-    const before = edit.detachedValue(part, place)
-    if (before === undefined) edit.overwrite(catalogue.child(place, name), value)
-    else if (value === absent) delete before[name]
-    else before[name] = value
-    return true
-  }
-
-  const writeTraps: WriteTraps = {
-    set: (_target, name, value) => {
-      assignment.last = value
-      return overwrite(name, value)
-    },
-    deleteProperty: (_target, name) => overwrite(name, absent),
-  }
-  const standIn = {
-    valueBefore: () => edit.valueBefore(place) as object,
-    valueAfter: (): unknown => edit.valueOfRecord(part, place),
-  }
-  const part = newSplitRecord(place, recorder, { isThere, partOf }, writeTraps, standIn)
-  return part
 }

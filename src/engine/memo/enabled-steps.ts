@@ -1,11 +1,12 @@
 import type { Action, EnabledStep } from "../model.ts"
-import { isEnabled, staticStepsOf } from "../walk.ts"
+import { isEnabled, listEnabledSteps, staticStepsOf } from "../walk.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { IntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newRowView, oneState } from "./row-view.ts"
-import { allStepsOf, type StepNumbers } from "./step-numbers.ts"
+import { oneState } from "./row-reader.ts"
+import { newRowView } from "./row-view.ts"
+import type { StepNumbers } from "./step-numbers.ts"
 
 /** Finds the enabled steps of one action. Random walks use it, since they try one action after another. */
 export interface RowEnabledSteps {
@@ -33,9 +34,7 @@ export function newRowEnabledSteps<S extends object>(
   const found = new IntList()
 
   function answerForAll(): number {
-    const numbers = allStepsOf(definition, state)
-      .filter((step) => isEnabled(state, step))
-      .map((step) => steps.numberOf(step))
+    const numbers = listEnabledSteps([definition], state).map((step) => steps.numberOf(step))
     if (numbers.length === 0) return 0
     const text = numbers.join()
     const known = answers.get(text)

@@ -1,3 +1,4 @@
+import { isCanonical } from "../canonical.ts"
 import { notDataError } from "../check-model.ts"
 import { isPlainRecord } from "../intern.ts"
 
@@ -82,7 +83,7 @@ const combineHigh = (before: number, part: number): number => mixBits((Math.imul
 
 /**
  * Records and arrays with at least this many entries are hashed once and remembered. For smaller ones, hashing again is
- * faster.
+ * faster, unless they are the items of a set, which many states share.
  */
 const largeFrom = 6
 
@@ -95,6 +96,8 @@ export function newHasher(): (value: unknown) => ValueHash {
   /** The result of the last call of `hashValue`. */
   let low = 0
   let high = 0
+  /** A whole component is seldom hashed again. */
+  let root: unknown
 
   function hashValue(value: unknown): void {
     if (typeof value === "number" && (value | 0) === value) {
@@ -120,7 +123,7 @@ export function newHasher(): (value: unknown) => ValueHash {
   }
 
   function remember(value: object): void {
-    if (Object.isFrozen(value)) known.set(value, { low, high })
+    if (value !== root && Object.isFrozen(value)) known.set(value, { low, high })
   }
 
   function hashItems(items: readonly unknown[]): void {
@@ -150,11 +153,12 @@ export function newHasher(): (value: unknown) => ValueHash {
     }
     low = combineLow(recordStart.low, ofLow)
     high = combineHigh(recordStart.high, ofHigh)
-    if (count >= largeFrom) remember(record)
+    if (count >= largeFrom || isCanonical(record)) remember(record)
   }
 
   return (value) => {
     if (typeof value === "symbol") return hashText(String(value))
+    root = value
     hashValue(value)
     return { low, high }
   }

@@ -1,15 +1,13 @@
-import { isObject } from "../data.ts"
-import { isPlainRecord } from "../intern.ts"
-import { type Components, componentsOf, type Model } from "../model.ts"
+import type { Split } from "../splits/split.ts"
 
 /** The value of a component that is missing in a state. */
 export const absent: unique symbol = Symbol("absent")
-/** The value of an entry whose fields are components of their own. It says only that the entry exists. */
+/** The value of a record or an array whose parts are components of their own. It says only that the whole exists. */
 export const splitUp: unique symbol = Symbol("split up")
 
 /**
- * A place in a state. It is either one component, or a record that splits into further places by name. An entry that
- * splits has a component too, which says whether the entry exists.
+ * A place in a state. It is one component, which can have further places as its children. These are `absent` unless the
+ * component is `splitUp`.
  */
 export interface StatePlace {
   /** Counts the places of one catalogue. */
@@ -17,57 +15,20 @@ export interface StatePlace {
   /** `brokers.1`, also as a list. */
   readonly name: string
   readonly path: readonly string[]
-  /** The place that contains it, or null for a key of the state. */
-  readonly parent: StatePlace | null
-  /** The number of its component in a row. -1 for a key that splits, as it always exists. */
+  /** The number of its component in a row. -1 for a key that `components` splits, which is always `splitUp`. */
   readonly slot: number
-  /** How many times it can split further. 0 for a single component. */
-  readonly levels: number
+  readonly split: Split
+  /** A place with a shape has all its children from the start. */
   readonly children: Map<string, StatePlace>
-  /** How many of the children exist in the initial state. */
+  /** How many of the children exist from the start. */
   initial: number
   /** The names of the children, in the order in which a record lists them. */
   names: readonly string[]
 }
 
-const levelsOf = { one: 0, each: 1, eachField: 2 } as const satisfies Record<Components<object>[never], number>
-
-export const levelsFor = <S>(split: Components<S>[keyof S]): number => levelsOf[split]
-
-/** How many components the initial state of a model has. */
-export function countComponents<S extends object>(model: Model<S>): number {
-  const { initial } = model
-  const components = componentsOf(model)
-  const below = (value: unknown, levels: number): number =>
-    levels > 0 && isPlainRecord(value)
-      ? Object.values(value).reduce((sum: number, part) => sum + 1 + below(part, levels - 1), 0)
-      : 0
-  const keys = Object.keys(components) as (keyof S)[]
-  return keys.reduce(
-    (sum, key) => sum + (components[key] === "one" ? 1 : below(initial[key], levelsFor(components[key]))),
-    0,
-  )
-}
-
-export function newPlace(
-  id: number,
-  name: string,
-  parent: StatePlace | null,
-  slot: number,
-  levels: number,
-): StatePlace {
+export function newPlace(id: number, name: string, parent: StatePlace | null, slot: number, split: Split): StatePlace {
   const path = [...(parent?.path ?? []), name]
-  return { id, name: path.join("."), path, parent, slot, levels, children: new Map(), initial: 0, names: [] }
-}
-
-/** The record at a place that splits. Undefined where the value is not a record, as it is then kept whole. */
-export function partsOf({ levels }: StatePlace, value: unknown): Readonly<Record<string, unknown>> | undefined {
-  return levels > 0 && isPlainRecord(value) ? value : undefined
-}
-
-/** The part of a value with a name, or `absent`. */
-export function partIn(value: unknown, name: string): unknown {
-  return isObject(value) && Object.hasOwn(value, name) ? (value as Readonly<Record<string, unknown>>)[name] : absent
+  return { id, name: path.join("."), path, slot, split, children: new Map(), initial: 0, names: [] }
 }
 
 /**

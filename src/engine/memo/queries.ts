@@ -35,7 +35,9 @@ export interface QueryLookup {
    * How often a query ran, for how many rows answers were looked up, and how many nodes the decision trees have. A look-up of
    * some queries counts as their share of one.
    */
-  readonly counts: { readonly evaluations: number; lookUps: number; readonly nodes: number }
+  readonly counts: { evaluations: number; lookUps: number; readonly nodes: number }
+  /** By query: how often it ran on a miss. */
+  readonly evaluationsOf: Float64Array
   /** Approximate memory in use. */
   bytes(): number
   readonly bundles: LookupBundles

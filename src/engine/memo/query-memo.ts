@@ -1,5 +1,7 @@
 import { QuorateError } from "../../support/errors.ts"
+import { ArrayCopies } from "./array-copies.ts"
 import { newBundledLookup } from "./bundled-lookup.ts"
+import { MemoBypass } from "./bypass.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { KeptAnswers, type QueryDependencies } from "./kept-answers.ts"
 import type { StatePlace } from "./place.ts"
@@ -14,6 +16,8 @@ export interface QueryDefinitions {
   readonly nameOf: (query: number) => string
   /** Runs a query. The recorder notes what it reads. */
   readonly answer: (query: number) => number
+  /** The same for an answer that the memo does not keep. */
+  readonly answerOnce?: (query: number) => number
   /** The component at a position, or -1 where the position holds something else. */
   readonly slotOf: (position: number) => number
   /** Converts answers for other threads. Null where there are never other threads. */
@@ -50,6 +54,8 @@ export interface FactChannel {
 export interface QueryMemo extends QueryLookup {
   /** Runs every query twice to check that it gives the same answer. For the option `verify`. */
   evaluatesTwice: boolean
+  /** Missing for a model with `components`. Its author has tuned it, and the kernel cannot run queries directly. */
+  readonly bypass: MemoBypass | undefined
   /** Publishes the kept answers, and from now on exchanges answers with other threads. */
   connect(channel: FactChannel): void
   /** Adds a fact of another thread. */
@@ -64,7 +70,7 @@ export interface QueryMemo extends QueryLookup {
 export function newQueryMemo<S extends object>(
   catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
-  { count, nameOf, answer, slotOf, codec }: QueryDefinitions,
+  { count, nameOf, answer, answerOnce = answer, slotOf, codec }: QueryDefinitions,
 ): QueryMemo {
   /** By the ID of a place, and then by query: 1 if its tree must be built again when the place changes. */
   const dependents: (Uint8Array | undefined)[] = []
@@ -72,6 +78,7 @@ export function newQueryMemo<S extends object>(
   /** Queries for which facts of other threads are ignored. */
   const unshared = new Set<number>()
   const kept = new KeptAnswers()
+  const copies = new ArrayCopies()
   /** Queries whose trees lack the kept answers. */
   const removed = new Set<number>()
   let channel: FactChannel | undefined
@@ -201,11 +208,27 @@ export function newQueryMemo<S extends object>(
     forget(query)
   }
 
+  function answerDirectly(query: number, row: Int32Array): number {
+    recorder.begin(row)
+    recorder.copies = copies
+    try {
+      const given = answerOnce(query)
+      const changed = copies.findChanged()
+      if (changed !== undefined)
+        throw new QuorateError("BAD_MODEL", `${nameOf(query)} changes ${changed.name} outside an effect`)
+      return given
+    } finally {
+      recorder.copies = undefined
+      recorder.end()
+    }
+  }
+
   const inner = newBundledLookup({ count, evaluate, onConflict, recall })
   const removeTree = inner.forget
   const forest: QueryMemo = Object.assign(inner, {
     forget,
     evaluatesTwice: false,
+    bypass: catalogue.model.components === undefined ? new MemoBypass(inner, answerDirectly) : undefined,
     connect,
     learn,
   })

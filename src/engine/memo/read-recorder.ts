@@ -1,4 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
+import type { ArrayCopies } from "./array-copies.ts"
 import type { StatePlace } from "./place.ts"
 
 /** Records which components of a row are read, in the order in which they are first read. */
@@ -9,6 +10,8 @@ export interface ReadRecorder {
   read: number[]
   /** The places whose names were listed. A component that is added there later would have been read too. */
   readonly listed: Set<StatePlace>
+  /** Set while a query runs without the memo. */
+  copies: ArrayCopies | undefined
   /** Starts recording. The row can be read until `end`. */
   begin(row: Int32Array): void
   end(): void
@@ -25,6 +28,7 @@ export function newReadRecorder(): ReadRecorder {
     row: new Int32Array(0),
     read: [],
     listed,
+    copies: undefined,
     begin(row) {
       recorder.row = row
       recorder.read = []

@@ -1,5 +1,7 @@
 import type { Model } from "../model.ts"
 import type { Always, AlwaysNext, NoDeadlock, Property, Sometimes } from "../property.ts"
+import { splitsOf } from "../splits/infer.ts"
+import type { Splits } from "../splits/split.ts"
 import { initialState } from "../walk.ts"
 import { type ComponentCatalogue, newCatalogue } from "./catalogue.ts"
 import { newRowStateChecker, newRowStepChecker, type RowStepChecker } from "./checkers.ts"
@@ -44,9 +46,13 @@ export interface RowModel<S extends object> {
   bytes(): number
 }
 
-export function newRowModel<S extends object>(model: Model<S>, properties: readonly Property<S>[]): RowModel<S> {
+export function newRowModel<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  splits?: Splits,
+): RowModel<S> {
   initialState(model)
-  const catalogue = newCatalogue(model)
+  const catalogue = newCatalogue(model, splits ?? splitsOf(model))
   const recorder = newReadRecorder()
   const transitions = newTransitions(model, catalogue, recorder, newStepNumbers(model.actions))
   const invariants = properties.filter((property): property is Always<S> => property.kind === "always")

@@ -1,16 +1,9 @@
+import { newGetterRecord, viewKey } from "../getter-record.ts"
+import type { Parts } from "../splits/split.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { absent, type StatePlace, splitUp } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newSplitRecord, type WriteTraps } from "./split-record.ts"
-
-/** Where the components of a state are in a row: slot × `times` + `plus`. Some rows hold two states. */
-export interface RowPositions {
-  readonly times: number
-  readonly plus: number
-}
-
-/** In a row that holds one state, the position of a component is its slot. */
-export const oneState = { times: 1, plus: 0 } as const satisfies RowPositions
+import { type RowPositions, RowReader } from "./row-reader.ts"
 
 /**
  * The read-only state that guards and properties see: plain data that records which components are read. It is built once
@@ -21,56 +14,64 @@ export function newRowView<S extends object>(
   recorder: ReadRecorder,
   positions: RowPositions,
 ): Readonly<S> {
-  const state = {} as S
-  for (const [key, place] of catalogue.top) {
-    const record = place.levels > 0 ? newReadonlyRecord(catalogue, recorder, positions, place) : undefined
-    const get = (): unknown => record ?? valueAt(catalogue, recorder, positions, place)
-    Object.defineProperty(state, key, { enumerable: true, get })
-  }
-  return Object.freeze(state)
+  const reader = new RowReader(catalogue, recorder, positions)
+  const getters = Array.from(catalogue.top.values(), (place) => newGetter(reader, place))
+  return newGetterRecord(Symbol("state"), [...catalogue.top.keys()], getters) as S
 }
 
-function valueAt<S extends object>(
-  catalogue: ComponentCatalogue<S>,
-  recorder: ReadRecorder,
-  positions: RowPositions,
-  { slot }: StatePlace,
-): unknown {
-  const position = slot * positions.times + positions.plus
-  recorder.recordRead(position)
-  return catalogue.valueOf(slot, recorder.row[position] ?? 0)
+/** The getter returns the value of a place, a view of it, or `absent`. */
+function newGetter(reader: RowReader, place: StatePlace): () => unknown {
+  const { split, children } = place
+  if (split === 0) return () => reader.visibleValueAt(place)
+  const view =
+    typeof split === "number"
+      ? newOpenRecord(reader, place)
+      : newGetterRecord(
+          Symbol("place"),
+          [...children.keys()],
+          Array.from(children.values(), (child) => newGetter(reader, child)),
+          { isArray: split.isArray },
+        )
+  return () => {
+    const value = reader.ownValueAt(place)
+    return value === splitUp ? view : value
+  }
 }
 
-function newReadonlyRecord<S extends object>(
-  catalogue: ComponentCatalogue<S>,
-  recorder: ReadRecorder,
-  positions: RowPositions,
-  place: StatePlace,
-): Readonly<Record<string, unknown>> {
-  const records = new Map<StatePlace, object>()
+/** A record whose names come and go. */
+function newOpenRecord(reader: RowReader, place: StatePlace): Readonly<Parts> {
+  const getters = new Map<string, () => unknown>()
 
-  function partOf(name: string, child: StatePlace = catalogue.child(place, name)): unknown {
-    const value = valueAt(catalogue, recorder, positions, child)
-    if (value === absent) return undefined
-    if (value !== splitUp) return value
-    const known = records.get(child)
-    if (known !== undefined) return known
-    const record = newReadonlyRecord(catalogue, recorder, positions, child)
-    records.set(child, record)
-    return record
+  function own(name: string | symbol): unknown {
+    if (typeof name === "symbol") return absent
+    let getter = getters.get(name)
+    if (getter === undefined) {
+      getter = newGetter(reader, reader.childOf(place, name) as StatePlace)
+      getters.set(name, getter)
+    }
+    return getter()
   }
 
-  const isThere = (name: string): boolean =>
-    valueAt(catalogue, recorder, positions, catalogue.child(place, name)) !== absent
-
-  const writeTraps: WriteTraps = {
-    set: (_target, name) => refuse(place, name),
-    deleteProperty: (_target, name) => refuse(place, name),
-    defineProperty: (_target, name) => refuse(place, name),
+  function refuse(_target: Parts, name: string | symbol): never {
+    throw new TypeError(`${place.name}.${String(name)} is changed outside an effect`)
   }
-  return newSplitRecord(place, recorder, { isThere, partOf }, writeTraps, null)
-}
 
-function refuse({ name }: StatePlace, part: string | symbol): never {
-  throw new TypeError(`${name}.${String(part)} is changed outside an effect`)
+  return new Proxy<Parts>(
+    {},
+    {
+      get(target, name) {
+        const value = own(name)
+        return value === absent ? Reflect.get(target, name) : value
+      },
+      has: (target, name) => name === viewKey || own(name) !== absent || name in target,
+      ownKeys: () => reader.listNames(place).filter((name) => own(name) !== absent),
+      getOwnPropertyDescriptor(_target, name) {
+        const value = own(name)
+        return value === absent ? undefined : { configurable: true, enumerable: true, writable: false, value }
+      },
+      set: refuse,
+      deleteProperty: refuse,
+      defineProperty: refuse,
+    },
+  )
 }

@@ -1,7 +1,7 @@
 import { toCanonicalJson } from "../data.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { DecisionTree } from "./decision-tree.ts"
-import type { RowWrites } from "./edit.ts"
+import type { RowWrites } from "./effect-runner.ts"
 import type { StatePlace } from "./place.ts"
 import { NotDeterministicError } from "./queries.ts"
 import type { ReadRecorder } from "./read-recorder.ts"

@@ -1,6 +1,7 @@
-import { toCanonicalJson } from "../data.ts"
-import { type Action, type EnabledStep, isOutOfBudget } from "../model.ts"
-import { actionError, listSteps, staticStepsOf } from "../walk.ts"
+import { cached } from "../../support/collections.ts"
+import { canonicalFormOf } from "../canonical.ts"
+import type { Action, EnabledStep } from "../model.ts"
+import { staticStepsOf } from "../walk.ts"
 
 /** Gives steps numbers, so that rows and memos can refer to them. */
 export interface StepNumbers<S> {
@@ -16,13 +17,17 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
   const list = actions.flatMap((one): readonly EnabledStep<S>[] =>
     typeof one.choices === "function" ? [] : staticStepsOf(one, one.choices),
   )
-  const known = new Map<EnabledStep<S> | string, number>(list.map((step, number) => [step, number]))
+  const fixed = new Map<EnabledStep<S> | string, number>(list.map((step, number) => [step, number]))
+  /** By action, and then by the text of the choice. */
+  const others = new Map<string, typeof fixed>()
   return {
     list,
     fixed: list.length,
     numberOf(step) {
       const { action, choice, definition } = step
-      const key = typeof definition.choices === "function" ? `${action} ${toCanonicalJson(choice)}` : step
+      const isFixed = typeof definition.choices !== "function"
+      const known = isFixed ? fixed : cached(others, action, () => new Map())
+      const key = isFixed ? step : canonicalFormOf(choice).text
       const existing = known.get(key)
       if (existing !== undefined) return existing
       const number = list.length
@@ -30,14 +35,5 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
       known.set(key, number)
       return number
     },
-  }
-}
-
-/** All steps of an action that has a budget left, enabled or not. Fails with BAD_MODEL, naming the action, where its choices cannot be listed. */
-export function allStepsOf<S>(definition: Action<S>, state: S): readonly EnabledStep<S>[] {
-  try {
-    return isOutOfBudget(definition, state) ? [] : [...listSteps(definition, state)]
-  } catch (cause) {
-    throw actionError(definition, "choices", undefined, cause)
   }
 }

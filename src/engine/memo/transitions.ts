@@ -1,13 +1,14 @@
 import type { Action, EnabledStep, Model } from "../model.ts"
-import { isEnabled, staticStepsOf } from "../walk.ts"
+import { isEnabled, listEnabledSteps, staticStepsOf } from "../walk.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
-import type { RowWrites } from "./edit.ts"
+import type { RowWrites } from "./effect-runner.ts"
 import { combineLow } from "./hash.ts"
 import { IntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newRowView, oneState } from "./row-view.ts"
-import { allStepsOf, type StepNumbers } from "./step-numbers.ts"
+import { oneState } from "./row-reader.ts"
+import { newRowView } from "./row-view.ts"
+import type { StepNumbers } from "./step-numbers.ts"
 import { newStepRunner } from "./step-runner.ts"
 
 /** Finds all transitions of a row. A transition is a step together with what it writes. */
@@ -17,6 +18,8 @@ export interface Transitions<S> {
    * a list from `queriesOf`.
    */
   find(row: Int32Array, only?: readonly number[]): number
+  /** Like `find`, but it may leave out the memo. So the numbers are valid only until either is called again. */
+  findOnce(row: Int32Array): number
   /** The queries of some actions. Call it once for them. */
   queriesOf(isWanted: (action: Action<S>) => boolean): readonly number[]
   readonly found: IntList
@@ -82,17 +85,21 @@ export function newTransitions<S extends object>(
   /** An answer is under its hash, or under the next key that was free. */
   const answers = new Map<number, number>()
   const found = new IntList()
+  /** How many of the last answers the memo does not have. */
+  let temporary = 0
   from.add(0)
   queryOf.add(-1)
   firstTransition.push(0, 0)
 
-  function answer(query: number): number {
+  function run(query: number): readonly FoundTransition[] {
     const { definition, step } = queries[query] as ActionQuery<S>
-    const candidates = step === undefined ? allStepsOf(definition, state) : [list[step] as EnabledStep<S>]
-    const enabled: FoundTransition[] = []
-    for (const one of candidates)
-      if (isEnabled(state, one)) enabled.push({ writes: runner.run(one), step: steps.numberOf(one) })
-    return answerFor(query, enabled)
+    if (step === undefined)
+      return listEnabledSteps([definition], state).map((one) => ({
+        writes: runner.run(one),
+        step: steps.numberOf(one),
+      }))
+    const one = list[step] as EnabledStep<S>
+    return isEnabled(state, one) ? [{ writes: runner.run(one), step }] : []
   }
 
   /** The answer that stands for these transitions. */
@@ -103,7 +110,30 @@ export function newTransitions<S extends object>(
       if (queryOf.all[known] === query && standsFor(known, transitions)) return known
       key += 1
     }
-    const number = queryOf.length
+    answers.set(key, queryOf.length)
+    return addAnswer(query, transitions)
+  }
+
+  function answerOnce(query: number): number {
+    const transitions = run(query)
+    if (transitions.length === 0) return 0
+    temporary += 1
+    return addAnswer(query, transitions)
+  }
+
+  function dropTemporary(): void {
+    if (temporary === 0) return
+    queryOf.length -= temporary
+    firstTransition.length -= temporary
+    temporary = 0
+    const count = firstTransition.all[queryOf.length] as number
+    stepNumbers.length = count
+    actionNumbers.length = count
+    from.length = count + 1
+    written.length = from.all[count] as number
+  }
+
+  function addAnswer(query: number, transitions: readonly FoundTransition[]): number {
     queryOf.add(query)
     for (const { step, writes } of transitions) {
       stepNumbers.add(step)
@@ -112,8 +142,7 @@ export function newTransitions<S extends object>(
       from.add(written.length)
     }
     firstTransition.add(stepNumbers.length)
-    answers.set(key, number)
-    return number
+    return queryOf.length - 1
   }
 
   function standsFor(number: number, transitions: readonly FoundTransition[]): boolean {
@@ -149,24 +178,32 @@ export function newTransitions<S extends object>(
   const memo = newQueryMemo(catalogue, recorder, {
     count: queries.length,
     nameOf: (query) => `action ${(queries[query] as ActionQuery<S>).definition.name}`,
-    answer,
+    answer: (query) => answerFor(query, run(query)),
+    answerOnce,
     slotOf: (position) => position,
     codec: { encode, decode, isPortable: () => true, isRetired: () => false },
   })
 
+  function listFound(count: number): number {
+    sortFirst(memo.answers, count, (number) => queryOf.all[number] as number)
+    found.length = 0
+    for (let i = 0; i < count; i += 1) {
+      const one = memo.answers[i] as number
+      const end = firstTransition.all[one + 1] as number
+      for (let transition = firstTransition.all[one] as number; transition < end; transition += 1) found.add(transition)
+    }
+    return found.length
+  }
+
   return {
     queriesOf: (isWanted) => queries.flatMap(({ definition }, query) => (isWanted(definition) ? [query] : [])),
     find(row, only) {
-      const count = memo.lookUp(row, only)
-      sortFirst(memo.answers, count, (number) => queryOf.all[number] as number)
-      found.length = 0
-      for (let i = 0; i < count; i += 1) {
-        const one = memo.answers[i] as number
-        const end = firstTransition.all[one + 1] as number
-        for (let transition = firstTransition.all[one] as number; transition < end; transition += 1)
-          found.add(transition)
-      }
-      return found.length
+      dropTemporary()
+      return listFound(memo.lookUp(row, only))
+    },
+    findOnce(row) {
+      dropTemporary()
+      return listFound((memo.bypass ?? memo).lookUp(row))
     },
     found,
     stepOf: (transition) => list[stepNumbers.all[transition] as number] as EnabledStep<S>,

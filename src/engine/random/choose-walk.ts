@@ -1,7 +1,8 @@
-import { countComponents } from "../memo/place.ts"
 import { newRowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
+import { splitsOf } from "../splits/infer.ts"
+import { countComponents } from "../splits/split.ts"
 import { initialState } from "../walk.ts"
 import { newDistinctStates } from "./distinct-states.ts"
 import { PlainWalk } from "./plain-walk.ts"
@@ -105,8 +106,9 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
     }
   }
 
-  initialState(model)
-  let phase = countComponents(model) > componentsMax ? untilValuesRepeat() : overRows(trial, untilValuesRepeat)
+  const initial = initialState(model)
+  let phase =
+    countComponents(splitsOf(model), initial) > componentsMax ? untilValuesRepeat() : overRows(trial, untilValuesRepeat)
   return {
     next(lastSteps) {
       phase = phase.after(lastSteps) ?? phase

@@ -42,7 +42,7 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
     const ofSteps = properties.filter((property) => property.kind === "alwaysNext" || property.kind === "sometimes")
     const first = derivedMax + this.#invariants.length + ofSteps.length
     this.#readers = new ReadTracker(model.actions.reduce((count, action) => count + readerCount(action), first))
-    this.#tracked = new TrackedState({ ...model, initial: this.#initial }, this.#readers)
+    this.#tracked = new TrackedState(model, this.#readers)
     this.#stepChecker = newTrackedStepChecker(ofSteps, this.#tracked, this.#readers, first - ofSteps.length)
     this.#steps = new TrackedSteps(model, this.#tracked.view, this.#readers, first)
   }

@@ -1,6 +1,9 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { deepFreeze } from "../../data.ts"
 import type { ComponentCatalogue } from "../../memo/catalogue.ts"
 import { absent, type StatePlace, splitUp } from "../../memo/place.ts"
-import type { Image, Symmetry } from "../../model.ts"
+import type { Symmetry } from "../../model.ts"
+import { type KeyRenaming, renameComponent, renamingOf } from "./renaming.ts"
 import { listImages } from "./symmetry.ts"
 
 /**
@@ -22,7 +25,8 @@ export interface Canonicaliser {
 
 /** A permutation of members, and what it does to components and their values. */
 interface Permutation {
-  readonly image: Image
+  /** By key of the state. */
+  readonly renamings: ReadonlyMap<string, KeyRenaming>
   /** By component: the component from which its value comes. */
   source: Int32Array
   /** By source component, then by number of the value: the number of its image, or -1 where it is not computed yet. */
@@ -39,7 +43,13 @@ export function newCanonicaliser<S extends object>(
   symmetries: readonly Symmetry<S>[],
 ): Canonicaliser {
   const { slots } = catalogue
-  const group = listImages(symmetries).map((image): Permutation => ({ image, source: new Int32Array(0), images: [] }))
+  const group = listImages(symmetries).map(
+    (image): Permutation => ({
+      renamings: new Map(Array.from(catalogue.top.keys(), (key) => [key, renamingOf(symmetries, key, image)])),
+      source: new Int32Array(0),
+      images: [],
+    }),
+  )
   let known = 0
   let order: Int32Array = new Int32Array(0)
   let best: Int32Array = new Int32Array(0)
@@ -48,12 +58,10 @@ export function newCanonicaliser<S extends object>(
   function prepare(): void {
     while (known !== slots.length) {
       known = slots.length
-      for (const permutation of group) permutation.source = sourceOf(permutation.image)
+      for (const permutation of group) permutation.source = sourceOf(permutation)
     }
     const isMoved = slots.map(
-      ({ place }, slot) =>
-        group.some(({ source }) => source[slot] !== slot) ||
-        symmetries.some(({ renaming }) => renames(renaming, place)),
+      ({ place }, slot) => group.some(({ source }) => source[slot] !== slot) || isRenamed(place),
     )
     order = Int32Array.from(
       slots
@@ -64,28 +72,29 @@ export function newCanonicaliser<S extends object>(
     best = new Int32Array(known)
   }
 
+  function isRenamed({ path: [key, below] }: StatePlace): boolean {
+    const { whole, entry, value } = group[0]?.renamings.get(key as string) ?? {}
+    return (whole ?? value ?? (below === undefined ? entry : undefined)) !== undefined
+  }
+
   const nameOf = (slot: number): string => (slots[slot] as ComponentCatalogue<S>["slots"][number]).place.name
 
-  function sourceOf(image: Image): Int32Array {
+  function sourceOf(permutation: Permutation): Int32Array {
     const source = new Int32Array(slots.length)
     for (const { place } of [...slots]) {
-      const target = targetOf(place, image)
+      const target = targetOf(place, permutation)
       if (target < source.length) source[target] = place.slot
     }
     return source
   }
 
   /** The component to which a permutation moves this one. */
-  function targetOf({ path }: StatePlace, image: Image): number {
+  function targetOf({ path }: StatePlace, { renamings }: Permutation): number {
     const [key, entry, ...rest] = path as [string, ...string[]]
-    let place = catalogue.top.get(key) as StatePlace
-    if (entry === undefined) return place.slot
-    const renamed = symmetries.reduce((name, { renaming }) => {
-      const how = renaming[key as keyof S]
-      return how !== undefined && "entry" in how && how.entry !== undefined ? how.entry(name, image) : name
-    }, entry)
-    for (const name of [renamed, ...rest]) place = catalogue.child(place, name)
-    return place.slot
+    const top = catalogue.top.get(key) as StatePlace
+    if (entry === undefined) return top.slot
+    const renamed = String(renamings.get(key)?.entry?.(entry) ?? entry)
+    return [renamed, ...rest].reduce((place, name) => catalogue.child(place, name), top).slot
   }
 
   function imageNumber(permutation: Permutation, source: number, number: number, target: number): number {
@@ -99,19 +108,19 @@ export function newCanonicaliser<S extends object>(
     const found = images[number] as number
     if (found >= 0) return found
     const place = (slots[source] as ComponentCatalogue<S>["slots"][number]).place
-    const image = catalogue.numberOf(target, imageValue(place, catalogue.valueOf(source, number), permutation.image))
+    const image = catalogue.numberOf(target, imageValue(place, catalogue.valueOf(source, number), permutation))
     images[number] = image
     return image
   }
 
-  function imageValue({ path }: StatePlace, value: unknown, image: Image): unknown {
+  function imageValue({ path: [key, ...below] }: StatePlace, value: unknown, { renamings }: Permutation): unknown {
     if (value === absent || value === splitUp) return value
-    const [key, entry, field] = path as [string, string?, string?]
-    return symmetries.reduce((part: unknown, { renaming }) => {
-      const how = renaming[key as keyof S] as UntypedRenaming | undefined
-      if (how?.whole !== undefined) return renameInside(how.whole, image, part, entry, field)
-      return how?.value === undefined ? part : renameInside(how.value, image, part, field)
-    }, value)
+    try {
+      return deepFreeze(renameComponent(renamings.get(key as string) as KeyRenaming, below, value))
+    } catch (cause) {
+      const message = `model ${catalogue.model.name}: the renaming of ${key} failed at ${JSON.stringify(value)}: ${String(cause)}`
+      throw new QuorateError("BAD_MODEL", message, { cause })
+    }
   }
 
   /** Compares two values of a component by their hashes. */
@@ -180,30 +189,4 @@ export function newCanonicaliser<S extends object>(
       return image
     },
   }
-}
-
-type Rename = (value: unknown, image: Image) => unknown
-
-/** A renaming without the type of what it renames. */
-interface UntypedRenaming {
-  readonly whole?: Rename
-  readonly value?: Rename
-}
-
-/** Renames a single component with a function that expects the whole record: passes it a record with only this part. */
-function renameInside(
-  rename: Rename,
-  image: Image,
-  part: unknown,
-  name?: string,
-  ...rest: (string | undefined)[]
-): unknown {
-  if (name === undefined) return rename(part, image)
-  const partial: Rename = (value, images) => (rename({ [name]: value }, images) as Record<string, unknown>)[name]
-  return renameInside(partial, image, part, ...rest)
-}
-
-function renames<S>(renaming: Symmetry<S>["renaming"], { path: [key] }: StatePlace): boolean {
-  const how = renaming[key as keyof S] as UntypedRenaming | undefined
-  return how?.whole !== undefined || how?.value !== undefined
 }

@@ -50,7 +50,7 @@ export class ThreadReport {
 
   /** Checks a state that was reached by this transition. */
   checkState<S extends object>({ stateChecker }: RowModel<S>, row: Int32Array, parent: number, ordinal: number): void {
-    const count = stateChecker.lookUp(row)
+    const count = (stateChecker.bypass ?? stateChecker).lookUp(row)
     for (let i = 0; i < count; i += 1) this.reportFinding((stateChecker.answers[i] as number) - 1, parent, ordinal)
   }
 

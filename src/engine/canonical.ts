@@ -1,0 +1,90 @@
+// Finds the canonical form of small values that come again and again, such as messages and choices.
+//
+// A trie leads from the names and values of a record, in the order in which it lists them, to its form. So a known value costs two
+// look-ups a field, and no text is built for it.
+
+import { isObject, toCanonicalJson } from "./data.ts"
+import { draftNodeOf } from "./draft/draft-node.ts"
+import { isPlainRecord } from "./intern.ts"
+
+export interface CanonicalForm {
+  /** An equal value, frozen and with sorted keys. */
+  readonly value: unknown
+  readonly text: string
+}
+
+interface TrieNode {
+  next: Map<unknown, TrieNode> | undefined
+  form: CanonicalForm | undefined
+}
+
+/** Beyond so many nodes, the tries begin again. No result depends on that. */
+const nodesMax = 200_000
+
+const newNode = (): TrieNode => ({ next: undefined, form: undefined })
+let roots = { records: newNode(), arrays: newNode(), others: newNode() }
+let nodes = 0
+/** By their own `value`. */
+const forms = new Map<unknown, CanonicalForm>()
+
+/** Also takes drafts and views. What is not plain data stays as it is, so that a state which gets it is still rejected. */
+export function canonicalFormOf(given: unknown): CanonicalForm {
+  const known = forms.get(given)
+  if (known !== undefined) return known
+  if (nodes > nodesMax) forgetAll()
+  const draft = isObject(given) ? draftNodeOf(given) : undefined
+  const value = draft?.isModified === false ? draft.base : given
+  let node: TrieNode
+  if (Array.isArray(value))
+    node = value.reduce((at: TrieNode, item) => follow(at, canonicalValueOf(item)), roots.arrays)
+  else if (isPlainRecord(value)) {
+    node = roots.records
+    for (const name in value) node = follow(follow(node, name), canonicalValueOf(value[name]))
+  } else node = follow(roots.others, value)
+  node.form ??= newForm(value)
+  return node.form
+}
+
+export const isCanonical = (value: object): boolean => forms.has(value)
+
+/** What orders values canonically: numbers come first and by size, and the rest by their text. */
+export const rankOf = (value: unknown): number | string =>
+  typeof value === "number" ? value : canonicalFormOf(value).text
+
+export function compareRanks(a: number | string, b: number | string): number {
+  if (typeof a === "number" && typeof b === "number") return a - b
+  if (typeof a === "number" || typeof b === "number") return typeof a === "number" ? -1 : 1
+  return a < b ? -1 : a > b ? 1 : 0
+}
+
+const canonicalValueOf = (value: unknown): unknown => (isObject(value) ? canonicalFormOf(value).value : value)
+
+function follow(node: TrieNode, key: unknown): TrieNode {
+  node.next ??= new Map()
+  const known = node.next.get(key)
+  if (known !== undefined) return known
+  const next = newNode()
+  node.next.set(key, next)
+  nodes += 1
+  return next
+}
+
+function newForm(given: unknown): CanonicalForm {
+  const value = copyCanonically(given)
+  const form = { value, text: toCanonicalJson(value) }
+  forms.set(value, form)
+  return form
+}
+
+function copyCanonically(value: unknown): unknown {
+  if (Array.isArray(value)) return Object.freeze(Array.from(value, canonicalValueOf))
+  if (!isPlainRecord(value)) return value
+  const names = Object.keys(value).sort()
+  return Object.freeze(Object.fromEntries(names.map((name) => [name, canonicalValueOf(value[name])])))
+}
+
+function forgetAll(): void {
+  roots = { records: newNode(), arrays: newNode(), others: newNode() }
+  nodes = 0
+  forms.clear()
+}

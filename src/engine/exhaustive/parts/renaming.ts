@@ -1,0 +1,77 @@
+import { isObject } from "../../data.ts"
+import type { Image, Symmetry } from "../../model.ts"
+import type { Parts, Split, Splits } from "../../splits/split.ts"
+import { listImages } from "./symmetry.ts"
+
+type Rename = (value: unknown, image: Image) => unknown
+type RenamingKind = "whole" | "entry" | "value"
+
+/** What a permutation does to one key of the state. A function is missing where no symmetry has one. */
+export type KeyRenaming = { readonly [K in RenamingKind]?: (value: unknown) => unknown }
+
+/**
+ * Combines the renamings that the symmetries give for a key. Where two give the same kind, neither renames the members of the
+ * other, or these would be renamed twice.
+ */
+export function renamingOf<S>(symmetries: readonly Symmetry<S>[], key: string, image: Image): KeyRenaming {
+  function combine(kind: RenamingKind): readonly (readonly [RenamingKind, (value: unknown) => unknown])[] {
+    const given = symmetries.flatMap(({ members, renaming }) => {
+      const rename = (renaming[key as keyof S] as Partial<Record<RenamingKind, Rename>> | undefined)?.[kind]
+      return rename === undefined ? [] : [{ members, rename }]
+    })
+    const steps = given.map((one) => {
+      const others = new Set<unknown>(given.flatMap((other) => (other === one ? [] : other.members)))
+      return (value: unknown) => one.rename(value, (part) => (others.has(part) ? part : image(part)))
+    })
+    return steps.length === 0 ? [] : [[kind, (value) => steps.reduce((renamed, step) => step(renamed), value)]]
+  }
+  return Object.fromEntries((["whole", "entry", "value"] as const).flatMap(combine))
+}
+
+/** The image of the component at a path below its key. A function that expects more gets a record with only this part. */
+export function renameComponent(renaming: KeyRenaming, [entry, field]: readonly string[], given: unknown): unknown {
+  const { whole, value } = renaming
+  const renamed = whole === undefined ? given : renameInside(whole, given, entry, field)
+  if (entry === undefined) return renameEntries(renaming, renamed)
+  return value === undefined ? renamed : renameInside(value, renamed, field)
+}
+
+function renameEntries({ entry, value }: KeyRenaming, record: unknown): unknown {
+  if (!isObject(record) || (entry ?? value) === undefined) return record
+  const renamed = (Array.isArray(record) ? [] : {}) as Parts
+  for (const [name, part] of Object.entries(record))
+    renamed[entry === undefined ? name : String(entry(name))] = value === undefined ? part : value(part)
+  return renamed
+}
+
+function renameInside(
+  rename: (value: unknown) => unknown,
+  part: unknown,
+  name?: string,
+  ...rest: (string | undefined)[]
+): unknown {
+  if (name === undefined) return rename(part)
+  return renameInside((value) => (rename({ [name]: value }) as Parts)[name], part, ...rest)
+}
+
+/**
+ * Undoes splits that the engine has chosen where the renamings could not follow them: each function must get the whole value that
+ * its author expects, and entries that swap places must split in the same way.
+ */
+export function fitSplitsTo<S>(symmetries: readonly Symmetry<S>[], splits: Splits): Splits {
+  const images = listImages(symmetries)
+  function fitSplit(key: string, split: Split): Split {
+    const { whole, entry, value } = renamingOf(symmetries, key, (part) => part)
+    if (whole !== undefined) return 0
+    if (typeof split === "number" || (entry ?? value) === undefined) return split
+    const names = Object.keys(split.parts)
+    const keepsNames = (image: Image): boolean => {
+      const { entry = String } = renamingOf(symmetries, key, image)
+      return names.every((name) => Object.hasOwn(split.parts, String(entry(name))))
+    }
+    if (!images.every(keepsNames)) return 0
+    const [first = 0] = value === undefined ? Object.values(split.parts) : []
+    return { ...split, parts: Object.fromEntries(names.map((name) => [name, first])) }
+  }
+  return Object.fromEntries(Object.entries(splits).map(([key, split]) => [key, fitSplit(key, split)]))
+}

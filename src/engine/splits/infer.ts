@@ -1,0 +1,153 @@
+// Chooses the splits of a model that has no `components`, from a few short runs.
+//
+// A split changes only how often the model's code runs. The exception is that the code sees a view in place of a value that splits,
+// which `===` can tell from the value. So a place stays whole if it is in a choice, or is a small record that is only ever
+// replaced, as a constant would be. The runs are seeded, so all threads and machines choose the same.
+
+import type { Draft } from "immer"
+import { isObject } from "../data.ts"
+import { draftNodeOf } from "../draft/draft-node.ts"
+import { applyEffect } from "../draft/index.ts"
+import { isRoot } from "../initial-states.ts"
+import { isPlainRecord } from "../intern.ts"
+import type { EnabledStep, Model } from "../model.ts"
+import { sortByName } from "../random/by-name.ts"
+import { newChance, newSeededRandom } from "../random/chance.ts"
+import { runEffect } from "../return-values.ts"
+import { initialState, listEnabledSteps } from "../walk.ts"
+import { declaredSplits, type Parts, partsOf, type Shape, type Split, type Splits } from "./split.ts"
+
+const trial = { steps: 400, depth: 50 } as const
+/** A place with more parts stays whole, since code that reads them all would be slow. */
+const partsMax = 64
+const levelsMax = 4
+
+const inferred = new WeakMap<object, Splits>()
+
+export function splitsOf<S extends object>(model: Model<S>): Splits {
+  if (model.components !== undefined) return declaredSplits(model)
+  const splits = inferred.get(model) ?? inferSplits(model)
+  inferred.set(model, splits)
+  return splits
+}
+
+function inferSplits<S extends object>(model: Model<S>): Splits {
+  const initial = initialState(model)
+  const root = new ObservedPlace(initial, 0)
+  const actions = sortByName(model.actions)
+  const chance = newChance(newSeededRandom(1))
+  let state = initial
+  for (let count = 1; count <= trial.steps; count += 1) {
+    try {
+      const enabled = listEnabledSteps(actions, state)
+      const isOver = enabled.length === 0 || count % trial.depth === 0
+      state = isOver ? initial : observeStep(root, state, chance.pick(enabled), enabled, count)
+    } catch {
+      // The check reports the error, if it gets this far.
+      state = initial
+    }
+  }
+  return Object.fromEntries(Object.keys(initial).map((key) => [key, root.parts.get(key)?.split() ?? 0]))
+}
+
+function observeStep<S extends object>(
+  root: ObservedPlace,
+  state: S,
+  { definition, choice }: EnabledStep<S>,
+  enabled: readonly EnabledStep<S>[],
+  count: number,
+): S {
+  const inChoices = new Set<unknown>()
+  for (const step of enabled) if (typeof step.definition.choices === "function") addObjects(inChoices, step.choice)
+  if (inChoices.size > 0 && !isRoot(state)) root.noteChoices(state, inChoices)
+  const after = applyEffect(state, (draft: Draft<S>) => {
+    runEffect(definition, draft, choice)
+    root.noteEdits(state, draft)
+  })
+  root.noteValue(state, after, count)
+  return after
+}
+
+function addObjects(objects: Set<unknown>, value: unknown): void {
+  if (!isObject(value)) return
+  objects.add(value)
+  for (const part of Object.values(value)) addObjects(objects, part)
+}
+
+const partOf = (value: unknown, name: string): unknown => (isObject(value) ? (value as Parts)[name] : undefined)
+
+/** What the runs have shown of a place that holds a record or an array in the initial state. */
+class ObservedPlace {
+  readonly parts = new Map<string, ObservedPlace>()
+  readonly #shape: Shape
+  #keepsShape = true
+  #isInChoice = false
+  /** Whether a step has changed a part of it, and not replaced all of it. */
+  #isEdited = false
+  /** Null once it was something other than a record. Otherwise all its names, and the step in which the last one appeared. */
+  #names: Set<string> | null
+  #grewAt = 0
+  /** By its sorted names: the order in which it first listed them. */
+  readonly #orders = new Map<string, string>()
+  #hasVaryingOrder = false
+
+  constructor(initial: object, level: number) {
+    const names = Object.keys(initial)
+    this.#shape = { isArray: Array.isArray(initial), parts: Object.fromEntries(names.map((name) => [name, 0])) }
+    this.#names = isPlainRecord(initial) ? new Set(names) : null
+    if (level === levelsMax || (level > 0 && names.length > partsMax)) return
+    for (const [name, part] of Object.entries(initial))
+      if (isObject(part)) this.parts.set(name, new ObservedPlace(part, level + 1))
+  }
+
+  noteChoices(value: unknown, inChoices: ReadonlySet<unknown>): void {
+    this.#isInChoice ||= inChoices.has(value)
+    for (const [name, part] of this.parts) part.noteChoices(partOf(value, name), inChoices)
+  }
+
+  /** `edited` is what an effect has left at this place of its draft. */
+  noteEdits(before: unknown, edited: unknown): void {
+    const node = isObject(edited) ? draftNodeOf(edited) : undefined
+    if (node?.isModified === false) return
+    this.#isEdited ||= node !== undefined && node.base === before
+    for (const [name, part] of this.parts) part.noteEdits(partOf(before, name), partOf(edited, name))
+  }
+
+  noteValue(before: unknown, value: unknown, count: number): void {
+    if (value === before) return
+    this.#keepsShape &&= partsOf(this.#shape, value) !== undefined
+    this.#noteNames(value, count)
+    for (const [name, part] of this.parts) {
+      this.#isEdited ||= isObject(partOf(value, name)) && partOf(before, name) === partOf(value, name)
+      part.noteValue(partOf(before, name), partOf(value, name), count)
+    }
+  }
+
+  #noteNames(value: unknown, count: number): void {
+    if (!isPlainRecord(value) || (this.#names?.size ?? 0) > partsMax) this.#names = null
+    if (this.#names === null) return
+    const names = Object.keys(value as Parts)
+    const known = this.#names.size
+    for (const name of names) this.#names.add(name)
+    if (this.#names.size > known) this.#grewAt = count
+    const sorted = names.toSorted().join()
+    this.#hasVaryingOrder ||= (this.#orders.get(sorted) ?? names.join()) !== names.join()
+    this.#orders.set(sorted, names.join())
+  }
+
+  split(): Split {
+    if (!this.#isEdited || this.#isInChoice) return 0
+    if (!this.#keepsShape) return this.#isSmallDictionary() ? 1 : 0
+    const names = Object.keys(this.#shape.parts)
+    if (names.length > partsMax) return 0
+    return {
+      ...this.#shape,
+      parts: Object.fromEntries(names.map((name) => [name, this.parts.get(name)?.split() ?? 0])),
+    }
+  }
+
+  /** A record that splits by name lists its names in an order of its own. So one that always had the same order stays whole. */
+  #isSmallDictionary(): boolean {
+    return this.#names !== null && this.#grewAt < trial.steps / 2 && this.#hasVaryingOrder
+  }
+}

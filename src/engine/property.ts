@@ -75,7 +75,7 @@ type Given<P extends { kind: string }> = Omit<P, "kind">
  * @example always<State>({ name: "bounded", says: "At most 3", broken: ({ count }) => (count > 3 ? { count } : null) })
  */
 export const always = <S>(given: Given<Always<S>>): Always<S> => ({ ...given, kind: "always" })
-/** Defines an invariant that is checked per item, such as per broker. `each` must list the same items in every state. */
+/** Defines an invariant that is checked for each item that `each` lists in a state, such as each broker. */
 export const alwaysForEach = <S, B>({
   each,
   broken,
@@ -83,18 +83,21 @@ export const alwaysForEach = <S, B>({
 }: Common & {
   readonly each: (state: S) => readonly B[]
   readonly broken: (state: S, one: B) => Where | null
-}): Always<S> => ({
-  ...common,
-  kind: "always",
-  broken(state) {
-    for (const one of each(state)) {
+}): Always<S> => {
+  const brokenAmong = (from: number, to?: number) => (state: S) => {
+    for (const one of each(state).slice(from, to)) {
       const where = broken(state, one)
       if (where !== null) return where
     }
     return null
-  },
-  parts: (initial) => each(initial).map((one) => (state) => broken(state, one)),
-})
+  }
+  // A part checks the item at its position in each state. The last part also checks all further items, since the list can grow.
+  function parts(initial: S): readonly ((state: S) => Where | null)[] {
+    const last = Math.max(0, each(initial).length - 1)
+    return [...Array.from({ length: last }, (_, at) => brokenAmong(at, at + 1)), brokenAmong(last)]
+  }
+  return { ...common, kind: "always", broken: brokenAmong(0), parts }
+}
 /**
  * Defines a safety property of every step. `broken` receives the states before and after the step.
  * @example alwaysNext<State>({ name: "grows", says: "Never decreases", broken: (a, b) => (b.count < a.count ? {} : null) })

@@ -6,8 +6,9 @@ import type { Property } from "./property.ts"
 import { describeValue } from "./return-values.ts"
 
 const kindsOfActions: readonly ActionKind[] = ["protocol", "workload", "fault", "healing"]
+const fairnesses = ["weak", "strong"]
 const splits: readonly Components<{ key: unknown }>["key"][] = ["one", "each", "eachField"]
-const keysOfActions = ["name", "kind", "cites", "spends", "choices", "guard", "effect"]
+const keysOfActions = ["name", "kind", "fairness", "fairnessGroup", "cites", "spends", "choices", "guard", "effect"]
 const keysOfProperties = [
   "name",
   "kind",
@@ -23,6 +24,8 @@ const keysOfProperties = [
   "isExempt",
   "isNotice",
   "partOf",
+  "whenever",
+  "eventually",
 ]
 
 /** The function that checks each kind of property. */
@@ -31,6 +34,7 @@ const checkFunctionNames: ReadonlyMap<unknown, string> = new Map<Property<never>
   ["alwaysNext", "broken"],
   ["sometimes", "reached"],
   ["afterHealing", "broken"],
+  ["leadsTo", "eventually"],
   ["noDeadlock", "isEnd"],
 ])
 
@@ -74,6 +78,10 @@ export function checkProperties(properties: readonly Property<never>[]): void {
     const judge = checkFunctionNames.get(property.kind)
     if (judge === undefined) throw badModelError(`${at}: ${oneOf("kind", property.kind, checkFunctionNames.keys())}`)
     checkDefinition(at, property, keysOfProperties, [judge])
+    if (property.kind === "leadsTo" && property.whenever !== "initially" && typeof property.whenever !== "function")
+      throw badModelError(
+        `${at}: whenever is ${describeValue(property.whenever)}; it must be a function, or "initially"`,
+      )
   }
   const twice = findDuplicateName(properties)
   if (twice !== undefined) throw badModelError(`two properties are called ${twice}; property names must be unique`)
@@ -94,7 +102,20 @@ function checkAction<S>(action: Action<S>): void {
     throw badModelError(
       `${at}: choices is ${describeValue(choices)}; write an array, or a function of the state that lists them`,
     )
+  checkFairness(at, action)
   checked.add(action)
+}
+
+function checkFairness<S>(at: string, { kind, fairness, fairnessGroup }: Action<S>): void {
+  if (fairness !== undefined && !fairnesses.includes(fairness))
+    throw badModelError(`${at}: ${oneOf("fairness", fairness, fairnesses)}`)
+  if (fairnessGroup === undefined) return
+  if (typeof fairnessGroup !== "string" && typeof fairnessGroup !== "function")
+    throw badModelError(
+      `${at}: fairnessGroup is ${describeValue(fairnessGroup)}; write a name, or a function of the choice that returns one`,
+    )
+  if (fairness === undefined && (kind === "workload" || kind === "fault"))
+    throw badModelError(`${at}: a ${kind} action is not fair by default, so fairnessGroup needs fairness too`)
 }
 
 /** Checks that a definition has a name, its required functions, and no misspelt key. */

@@ -1,7 +1,7 @@
 export { seedRange } from "./check-options.ts"
 export { applyEffect, current, original } from "./draft/index.ts"
 export { type Checkpoint, type KnownStates, readKnownStates } from "./exhaustive/checkpoint-header.ts"
-export { checkFairRun, isStuck } from "./exhaustive/confirm.ts"
+export { checkFairRun, checkLeadsToRun, isStuck } from "./exhaustive/confirm.ts"
 export { exhaustive } from "./exhaustive/exhaustive.ts"
 export type { Crew, ExhaustiveOptions } from "./exhaustive/options.ts"
 export type { SharedMemory } from "./exhaustive/shared-memory.ts"

@@ -19,6 +19,16 @@ export type ActionKind = "protocol" | "workload" | "fault" | "healing"
 /** Something that can happen: with which parameters (`choices`), when (`guard`), and what it does (`effect`). */
 export interface ActionDefinition<S, C> {
   readonly kind: ActionKind
+  /**
+   * When a step must happen: `strong` if it is enabled again and again, `weak` only if it stays enabled. Protocol and healing
+   * actions are strong by default. Workload and faults need never happen by default; their fairness matters only for `leadsTo`.
+   */
+  readonly fairness?: "weak" | "strong"
+  /**
+   * By default, fairness applies to each choice separately. Steps with the same group, also of several actions, count as one:
+   * any of them satisfies it. For example, name the process that takes the step.
+   */
+  readonly fairnessGroup?: string | ((choice: C) => string | number)
   /** Ids of the rules that the action follows. In the models of this package, these are rules in `spec/rules`. */
   readonly cites?: readonly string[]
   /**
@@ -59,7 +69,7 @@ const noChoice: NoChoice = {}
  */
 export function action<S, C>(name: string, definition: ActionDefinition<S, C>): Action<S>
 export function action<S>(name: string, definition: Omit<ActionDefinition<S, NoChoice>, "choices">): Action<S>
-export function action<S>(name: string, definition: Partial<ActionDefinition<S, unknown>>): Action<S> {
+export function action<S, C>(name: string, definition: Partial<ActionDefinition<S, C>>): Action<S> {
   const plain = { ...(definition as ActionDefinition<S, unknown>), choices: definition.choices ?? [noChoice], name }
   return plain.spends === undefined ? plain : withBudget(plain, plain.spends)
 }

@@ -132,12 +132,12 @@ export function locateViolation(property: Named, broken: () => Where | null): Wh
   }
 }
 
-/** Whether a goal is reached. Fails like `locateViolation`. */
-function isReached(goal: Named, reached: () => boolean): boolean {
+/** Runs the function `key` of a property, which must return a boolean. Fails like `locateViolation`. */
+export function askProperty(property: Named, key: string, ask: () => boolean): boolean {
   try {
-    return expectBoolean("reached", reached())
+    return expectBoolean(key, ask())
   } catch (cause) {
-    throw propertyError(goal, cause)
+    throw propertyError(property, cause)
   }
 }
 
@@ -150,17 +150,12 @@ export const isViolatedOrReached = <S>(
 ): boolean =>
   !isRoot(before) &&
   (property.kind === "sometimes"
-    ? isReached(property, () => property.reached(before, after, step))
+    ? askProperty(property, "reached", () => property.reached(before, after, step))
     : locateViolation(property, () => property.broken(before, after, step)) !== null)
 
 /** Whether nothing has to happen any more in a state. Fails like `locateViolation`. */
-export function isTerminal<S>(deadlock: NoDeadlock<S>, state: S): boolean {
-  try {
-    return expectBoolean("isEnd", deadlock.isEnd(state))
-  } catch (cause) {
-    throw propertyError(deadlock, cause)
-  }
-}
+export const isTerminal = <S>(deadlock: NoDeadlock<S>, state: S): boolean =>
+  askProperty(deadlock, "isEnd", () => deadlock.isEnd(state))
 
 function propertyError({ name }: Named, cause: unknown): Error {
   if (shouldPropagate(cause)) return cause

@@ -59,6 +59,15 @@ export interface AfterHealing<S> extends Common {
   broken(settled: S): Where | null
 }
 
+/** A liveness property of all fair runs, in which workload and faults continue: `whenever ~> eventually` in TLA+. */
+export interface LeadsTo<S> extends Common {
+  readonly kind: "leadsTo"
+  /** The states from which `eventually` must follow. `"initially"` means the initial states. */
+  readonly whenever: ((state: S) => boolean) | "initially"
+  /** Must be true in that state or a later one. */
+  readonly eventually: (state: S) => boolean
+}
+
 /** Deadlock freedom: in every non-terminal state, some enabled step must change the state. */
 export interface NoDeadlock<S> extends Common {
   readonly kind: "noDeadlock"
@@ -66,7 +75,7 @@ export interface NoDeadlock<S> extends Common {
   isEnd(state: S): boolean
 }
 
-export type Property<S> = Always<S> | AlwaysNext<S> | Sometimes<S> | AfterHealing<S> | NoDeadlock<S>
+export type Property<S> = Always<S> | AlwaysNext<S> | Sometimes<S> | AfterHealing<S> | LeadsTo<S> | NoDeadlock<S>
 
 type Given<P extends { kind: string }> = Omit<P, "kind">
 
@@ -116,6 +125,11 @@ export const afterHealing = <S>(given: Given<AfterHealing<S>>): AfterHealing<S> 
 /** Like `afterHealing`, but faults are never repaired. Use it for what must keep working during an outage. */
 export const whileFaultsStay = <S>(given: Omit<Given<AfterHealing<S>>, "faultsStay">): AfterHealing<S> =>
   afterHealing({ ...given, faultsStay: true })
+/**
+ * Defines a liveness property that is checked while workload and faults continue. Only an exhaustive search decides it.
+ * @example leadsTo<State>({ name: "served", says: "A waiter gets the lock", whenever: (s) => s.waits, eventually: (s) => s.holds })
+ */
+export const leadsTo = <S>(given: Given<LeadsTo<S>>): LeadsTo<S> => ({ ...given, kind: "leadsTo" })
 
 /** The property that a model never deadlocks. It is checked only if you list it among the properties. */
 export const noDeadlockIn = <S extends object>({ isEnd = () => false }: Pick<Model<S>, "isEnd">): NoDeadlock<S> => ({

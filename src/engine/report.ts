@@ -7,9 +7,9 @@ import type { Property, Where } from "./property.ts"
  * - `holds-to-bound`: the same for every state within a limit that you set;
  * - `passed`: no random run found a violation, which is not a proof;
  * - `violated`: a property is violated, and the report has a trace that replays;
- * - `undecided`: memory, time or a limit that you did not set ended the check too early;
- * - `unreached`: nothing is violated, but a goal was not reached, or nothing was checked: there were no properties, or random
- *   runs took no step.
+ * - `undecided`: memory, time or a limit that you did not set ended the check too early, or it cannot decide a `leadsTo`;
+ * - `unreached`: nothing is violated, but a goal or the `whenever` of a `leadsTo` was not reached, or nothing was checked: there
+ *   were no properties, or random runs took no step.
  */
 export type Verdict = "holds" | "holds-to-bound" | "passed" | "violated" | "undecided" | "unreached"
 
@@ -35,7 +35,7 @@ export interface Violation {
   readonly healing?: readonly Step[]
   /** For `afterHealing`: healing ended after this many steps, although more could happen. */
   readonly unsettledAfter?: number
-  /** For `afterHealing`: steps after `healing` that can repeat forever. */
+  /** Steps that then repeat forever. If a `leadsTo` property has none, the run stops after `steps`. */
   readonly loop?: readonly Step[]
   /** The number of `steps`, without healing. */
   readonly length: number
@@ -54,7 +54,7 @@ export interface Violation {
 /** A limit that ended a part of the check early. */
 export interface BoundHit {
   readonly bound: "depth" | "states" | "memory" | "stopped" | "statesSeen"
-  /** Set where only the checking of `afterHealing` ended early: every state was visited, but not every fair run was checked. */
+  /** Set where only the checking of liveness ended early: every state was visited, but not every fair run was checked. */
   readonly of?: "fairRuns"
   /** The limit, where it is a number. */
   readonly limit?: number

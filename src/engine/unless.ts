@@ -1,6 +1,6 @@
 import type { Property, Where } from "./property.ts"
 
-/** The same property, but it is not checked in some states. Goals stay as they are. */
+/** The same property, but it is not checked in some states. Such a state also ends the wait of a `leadsTo`. Goals stay as they are. */
 export function unless<S>(property: Property<S>, isExempt: (state: S) => boolean): Property<S> {
   const guarded = (broken: (state: S) => Where | null) => (state: S) => (isExempt(state) ? null : broken(state))
   switch (property.kind) {
@@ -15,6 +15,14 @@ export function unless<S>(property: Property<S>, isExempt: (state: S) => boolean
       }
     case "afterHealing":
       return { ...property, broken: guarded(property.broken) }
+    case "leadsTo": {
+      const { whenever, eventually } = property
+      return {
+        ...property,
+        whenever: whenever === "initially" ? whenever : (state) => !isExempt(state) && whenever(state),
+        eventually: (state) => isExempt(state) || eventually(state),
+      }
+    }
     default:
       return property
   }

@@ -1,6 +1,9 @@
 import { isNotice, type Property } from "./property.ts"
 import type { BoundHit, PropertyReport, PropertyVerdict, Verdict, Violation } from "./report.ts"
 
+/** By `leadsTo` property that was decided and is not violated: `unreached` if its `whenever` is true in no state. */
+export type LeadsToVerdicts = ReadonlyMap<string, "holds" | "unreached">
+
 /** The findings of a check from which its verdicts follow. */
 export interface VerdictInput {
   /** The verdict of a property that nothing violated; `not-judged` where no step was taken. */
@@ -11,6 +14,8 @@ export interface VerdictInput {
   readonly reached: ReadonlyMap<string, number>
   /** The verdict of an `afterHealing` property that nothing violated. */
   readonly healing: PropertyVerdict
+  /** A `leadsTo` property that is neither here nor violated is undecided. */
+  readonly leadsTo?: LeadsToVerdicts
   /** Whether the search went on after a violation, so that the other properties were checked to the end. */
   readonly wentOn: boolean
 }
@@ -18,11 +23,13 @@ export interface VerdictInput {
 /** One verdict for the whole check: the worst one. A goal that was not reached because time ran out is undecided. */
 export function decideOverallVerdict<S>(
   properties: readonly Property<S>[],
-  { clean, violations, reached, healing }: VerdictInput,
+  { clean, violations, reached, healing, leadsTo }: VerdictInput,
 ): Verdict {
   if (violations.length > 0) return "violated"
   const isHealingOpen = healing === "undecided" && properties.some(({ kind }) => kind === "afterHealing")
-  if (clean === "undecided" || isHealingOpen) return "undecided"
+  const ofLeadsTo = properties.filter(({ kind }) => kind === "leadsTo").map(({ name }) => leadsTo?.get(name))
+  if (clean === "undecided" || isHealingOpen || ofLeadsTo.includes(undefined)) return "undecided"
+  if (ofLeadsTo.includes("unreached")) return "unreached"
   const isJudged = ({ kind }: Property<S>): boolean => kind !== "afterHealing" || healing !== "not-judged"
   const isUnreached = properties.some((one) => one.kind === "sometimes" && !isNotice(one) && !reached.has(one.name))
   return isUnreached || clean === "not-judged" || (clean === "passed" && !properties.some(isJudged))
@@ -46,6 +53,7 @@ export function reportProperties<S>(
     const judged = {
       sometimes: outcome.reached.get(name) ?? 0,
       afterHealing: runs.healed,
+      leadsTo: 0,
       always: runs.all,
       alwaysNext: runs.all,
       noDeadlock: runs.all,
@@ -58,6 +66,7 @@ export function reportProperties<S>(
 function decidePropertyVerdict<S>({ name, kind }: Property<S>, outcome: VerdictInput): PropertyVerdict {
   const { clean, violations, reached, healing, wentOn } = outcome
   if (violations.some(({ property }) => property === name)) return "violated"
+  if (kind === "leadsTo") return outcome.leadsTo?.get(name) ?? "undecided"
   const wasCut = clean === "undecided" || (violations.length > 0 && !wentOn)
   if (kind === "sometimes" && reached.has(name)) return "reached"
   if (kind === "afterHealing" && healing === "not-judged") return "not-judged"

@@ -153,6 +153,10 @@ function assertDecided(scenario: Scenario, report: ScenarioReport, { properties 
   const defined = scenario.system.extension?.properties ?? []
   const own = [...defined, ...foreignProperties(scenario), ...properties]
   for (const { name, kind, verdict, runs } of report.properties) {
+    if (kind === "leadsTo" && report.engine === "random")
+      throw failure(`is undecided: random runs do not check the leadsTo property ${name}. Set run.engine to exhaustive`)
+    if (kind === "leadsTo" && verdict === "unreached")
+      throw failure(`checked nothing with ${name}: its whenever is true in no reachable state`)
     if (verdict === "unreached" && defined.some((one) => one.name === name))
       throw failure(`never reached your goal ${name}. Allow the faults that it needs, or make more runs`)
     if (kind !== "sometimes" && (verdict === "not-judged" || runs === 0) && own.some((one) => one.name === name))

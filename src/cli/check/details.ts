@@ -66,6 +66,7 @@ function describeResult({ kind, verdict, runs }: PropertyReport): string {
   if (kind === "sometimes")
     return verdict === "reached" && runs !== undefined ? ` (in ${formatCount(runs, "run")})` : ` (${verdict})`
   if (verdict === "violated" || verdict === "undecided") return ` (${verdict})`
+  if (verdict === "unreached") return " (its `whenever` is never true)"
   if (verdict === "not-judged") return " (not checked)"
   return kind === "afterHealing" && runs !== undefined ? ` (checked in ${formatCount(runs, "run")})` : ""
 }

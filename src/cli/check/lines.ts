@@ -13,7 +13,7 @@ import { formatTraceLines, type TraceDetail } from "../print/violation-lines.ts"
 import { formatUnusedLines } from "./coverage-lines.ts"
 import { formatDetails } from "./details.ts"
 import { formatAllowedLossLines, formatKnownBugs } from "./known-bug-lines.ts"
-import { explainVerdict } from "./meaning.ts"
+import { explainVerdict, listLeadsTo } from "./meaning.ts"
 import { describeCause } from "./module-lines.ts"
 import { formatNameList, type ReportDetail } from "./name-lines.ts"
 import { formatOverviewLines } from "./overview.ts"
@@ -129,7 +129,9 @@ function formatPassEnding(checked: CheckResult, request: ReportOptions, io: Io):
 /** The commands that search further. */
 function formatNextCommands(checked: CheckResult, request: RerunOptions, io: Io): readonly string[] {
   return [
-    ...(isSearchable(checked) ? [`Prove it:  ${formatSearchCommand(checked, request, io.program)}`] : []),
+    ...(isSearchable(checked) || needsSearch(checked)
+      ? [`Prove it:  ${formatSearchCommand(checked, request, io.program)}`]
+      : []),
     ...(canContinue(checked)
       ? [`Continue:  ${formatContinueCommand(checked, checked.checkpoint.file, request, io.program)}`]
       : []),
@@ -202,7 +204,9 @@ function formatKnownBugHint(
 }
 
 /** How many steps violate the property, and whether fewer can. */
-export function describeLength({ length, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 }: Violation): string {
+export function describeLength(violation: Violation): string {
+  const { length, loop, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 } = violation
+  const round = loop === undefined || violation.healing !== undefined ? "" : ` and a loop of ${loop.length}`
   const early = shrinkingStopped === true ? ", until the run was stopped" : ""
   const shrunk = shrunkFrom === undefined ? "" : ` (shrunk from ${shrunkFrom}${early})`
   let shorter = "A shorter trace may exist."
@@ -210,7 +214,7 @@ export function describeLength({ length, shortest, shrunkFrom, shrinkingStopped,
   else if (searchedTo > 0) shorter = `No trace of up to ${formatCount(searchedTo, "step")} exists.`
   const isLong = shortest !== true && shrunkFrom !== undefined && length > shortLength
   const limited = isLong ? " A limit ended the shrinking; replay --shrink continues on the saved trace." : ""
-  return `in ${formatCount(length, "step")}${shrunk}. ${shorter}${limited}`
+  return `in ${formatCount(length, "step")}${round}${shrunk}. ${shorter}${limited}`
 }
 
 /** Flags that show more of a trace, without those that were given. */
@@ -225,6 +229,9 @@ function formatFlagHints({ steps, changes }: TraceDetail, traceFiles: readonly s
 
 /** If a smaller share of the steps finds a new state, the state space is probably small enough to visit in full. */
 const newStateShareMax = 0.8
+
+const needsSearch = ({ verdict, report }: CheckResult): boolean =>
+  verdict === "undecided" && report.engine === "random" && listLeadsTo(report, "undecided").length > 0
 
 /** Whether to suggest an exhaustive search after random runs have passed. */
 const isSearchable = ({ verdict, report, scenario }: CheckResult): boolean =>

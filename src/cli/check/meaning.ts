@@ -1,7 +1,7 @@
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
-import { formatCount } from "../../support/text.ts"
+import { formatCount, formatList } from "../../support/text.ts"
 import { allowedLossesOf } from "./known-bug-lines.ts"
 import { describeInconclusive } from "./module-lines.ts"
 
@@ -56,17 +56,37 @@ function addCaveats(plain: string, checked: CheckResult): string {
   return [...sentences, ...(isPassingVerdict(verdict) && system.assumes ? [system.assumes] : [])].join(" ")
 }
 
+/** The names of the `leadsTo` properties with a verdict. */
+export const listLeadsTo = ({ properties }: Report, verdict: Verdict): readonly string[] =>
+  properties.filter((one) => one.kind === "leadsTo" && one.verdict === verdict).map(({ name }) => name)
+
+/** Why a check that found no violation says nothing about a `leadsTo` property, if more time would not change that. */
+function explainOpenLeadsTo({ report, verdict }: CheckResult): string | undefined {
+  const unreached = formatList(listLeadsTo(report, "unreached"))
+  if (verdict === "unreached" && unreached !== "")
+    return `Unreached: nothing was violated, but \`whenever\` of ${unreached} is true in no reachable state, so there was nothing to wait for. Check that condition, or try larger budgets.`
+  const open = formatList(listLeadsTo(report, "undecided"))
+  if (verdict !== "undecided" || open === "") return undefined
+  if (report.engine === "random")
+    return `Undecided: nothing was violated, but random runs do not check ${open}, because leadsTo needs every state. Use --engine exhaustive, or name the other properties with --property.`
+  if (report.bounds.length > 0 && report.bounds.every(({ bound }) => bound === "depth"))
+    return `Undecided: nothing was violated within the depth limit, but ${open} was not checked, because leadsTo needs every state. Search without --depth.`
+  return undefined
+}
+
 /** Explains a verdict, with the depth that an unfinished search has proved, and the probability of a hash collision. */
 export function explainVerdict(checked: CheckResult): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
-  const inconclusive = isGoalSearch ? undefined : describeInconclusive(checked)
+  const inconclusive = isGoalSearch ? undefined : (explainOpenLeadsTo(checked) ?? describeInconclusive(checked))
   if (inconclusive !== undefined) return inconclusive
   if (report.engine === "random")
     return hasCheckedAnything(verdict, report) ? addCaveats(meanings[verdict], checked) : nothingChecked
   const { provedDepth, properties } = report
-  const isHealingOpen = properties.some((one) => one.kind === "afterHealing" && one.verdict === "undecided")
+  const isHealingOpen = properties.some(
+    (one) => ["afterHealing", "leadsTo"].includes(one.kind) && one.verdict === "undecided",
+  )
   const proved =
     verdict === "undecided" && provedDepth !== undefined
       ? ` Proved so far: no violation on any path of up to ${formatCount(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`

@@ -16,6 +16,7 @@ const kinds = {
   always: "always (invariant)",
   alwaysNext: "alwaysNext (safety, of each step)",
   afterHealing: "afterHealing (liveness)",
+  leadsTo: "leadsTo (liveness)",
   whileFaultsStay: "whileFaultsStay (liveness)",
   noDeadlock: "noDeadlock (safety)",
 } as const

@@ -57,7 +57,11 @@ export function describeOutcome(trace: Trace, judgement: Judgement, recorded: ()
           ? ""
           : `, and ${formatCount(healing.length, "step")} after faults have stopped ${healing.length === 1 ? "does" : "do"} not repair it`
       const round = loop.length === 0 ? "" : `; ${formatCount(loop.length, "step")} repeat forever`
-      const at = `at step ${step} of ${data.steps.length - leftOut.length}${after}${round}`
+      const ending = loop.length === 0 ? "stops" : `repeats ${formatCount(loop.length, "step")} forever`
+      const at =
+        property.kind === "leadsTo"
+          ? `by a fair run that takes ${formatCount(step, "step")} and then ${ending}`
+          : `at step ${step} of ${data.steps.length - leftOut.length}${after}${round}`
       const sentences = [`${property.name} is violated ${at}`, ...describeSkippedSteps(leftOut, trace)]
       return { verdict: "violated", exitCode: exitCodes.violated, sentences }
     }

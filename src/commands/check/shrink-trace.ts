@@ -22,6 +22,8 @@ export function shrinkTrace(
       "USAGE",
       `--shrink: expected the violation of a property, but ${file} leads to a goal or a deadlock`,
     )
+  if (property.kind === "leadsTo")
+    throw new QuorateError("USAGE", `--shrink: ${file} violates a leadsTo property, and such a trace cannot be shrunk`)
   const start = retrace(model, [property], { property: property.name, steps, healing, loop })
   if (start === undefined)
     throw new QuorateError(

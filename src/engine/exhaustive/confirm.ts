@@ -1,8 +1,11 @@
 import { QuorateError } from "../../support/errors.ts"
 import { sameData } from "../data.ts"
+import { FairnessDebts, newConditionFinder } from "../fairness.ts"
 import { isFairIn } from "../healing.ts"
-import type { EnabledStep, Model, Step } from "../model.ts"
-import type { AfterHealing, NoDeadlock, Property, Sometimes, Where } from "../property.ts"
+import { countRoots } from "../initial-states.ts"
+import type { Action, EnabledStep, Model, Step } from "../model.ts"
+import type { AfterHealing, LeadsTo, NoDeadlock, Property, Sometimes, Where } from "../property.ts"
+import { askProperty } from "../property-checker.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { enabledSteps, listEnabledSteps, take } from "../walk.ts"
@@ -69,6 +72,8 @@ function recheck<S extends object>(
       return isStuck(model, property, last) ? {} : null
     case "afterHealing":
       return checkFairRun(model, property, last, { healing, loop })
+    case "leadsTo":
+      return checkLeadsToRun(model, property, { steps, loop })
   }
 }
 
@@ -82,8 +87,8 @@ export function isStuck<S extends object>(model: Model<S>, { isEnd }: Pick<NoDea
 /**
  * Checks that a fair run violates a property for good after faults and workload have stopped. The run takes the steps of
  * `healing`, then repeats the loop forever; without a loop, nothing must be left to do. Returns null where this is not
- * such a run: a step is not enabled, the loop does not return to its first state, a step that is enabled in the loop is
- * never taken, or the property holds in the whole loop.
+ * such a run: a step is not enabled, the loop does not return to its first state, the loop is not fair,
+ * or the property holds in the whole loop.
  */
 export function checkFairRun<S extends object>(
   model: Model<S>,
@@ -96,13 +101,52 @@ export function checkFairRun<S extends object>(
   const run = replay(alone, [...healing, ...loop])
   if (run.kind === "refused") return null
   const round = run.states.slice(healing.length)
-  const possible = round.flatMap((state) => listEnabledSteps(actions, state).filter((step) => changes(step, state)))
-  const isTaken = (step: EnabledStep<S>) =>
-    loop.some(({ action, choice }) => action === step.action && sameData(choice, step.choice))
-  if (!sameData(round[0], round.at(-1)) || !possible.every(isTaken)) return null
+  if (!isFairLoop(actions, round, loop)) return null
   for (const state of round) {
     const where = property.broken(state)
     if (where !== null) return where
   }
   return null
+}
+
+/**
+ * Checks that a fair run violates a `leadsTo` property. The run takes the steps, and then repeats the loop forever, or stops if there
+ * is none. Returns the number of the step since which it waits in vain, or null where this is not such a run.
+ */
+export function checkLeadsToRun<S extends object>(
+  model: Model<S>,
+  property: LeadsTo<S>,
+  { steps, loop }: { readonly steps: readonly Step[]; readonly loop: readonly Step[] },
+): Where | null {
+  const { whenever, eventually } = property
+  const run = replay(model, [...steps, ...loop])
+  if (run.kind === "refused" || !isFairLoop(model.actions, run.states.slice(steps.length), loop)) return null
+  const first = countRoots(model)
+  const lastDone = run.states.findLastIndex(
+    (state, at) => at < first || askProperty(property, "eventually", () => eventually(state)),
+  )
+  if (lastDone >= steps.length) return null
+  const isTrigger = (state: S, at: number): boolean =>
+    whenever === "initially" ? at === first : askProperty(property, "whenever", () => whenever(state))
+  const waitingSinceStep = run.states.findIndex((state, at) => at > lastDone && isTrigger(state, at))
+  return waitingSinceStep < 0 ? null : { waitingSinceStep }
+}
+
+/** Whether a loop returns to its first state, and may repeat forever. `round` has the states before, between and after its steps. */
+function isFairLoop<S extends object>(
+  actions: readonly Action<S>[],
+  round: readonly S[],
+  loop: readonly Step[],
+): boolean {
+  const conditionOf = newConditionFinder<S>()
+  const debts = new FairnessDebts()
+  for (const [at, state] of round.entries()) {
+    const possible = listEnabledSteps(actions, state).filter((step) => changes(step, state))
+    debts.visit(possible.map(conditionOf))
+    const taken = possible.find(
+      ({ action, choice }) => action === loop[at]?.action && sameData(choice, loop[at].choice),
+    )
+    if (taken !== undefined) debts.take(conditionOf(taken))
+  }
+  return sameData(round[0], round.at(-1)) && debts.unmet().length === 0
 }

@@ -6,10 +6,10 @@ import { findSafetyViolation } from "../first-unsafe.ts"
 import { isRoot, withoutRoot } from "../initial-states.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Model, Step } from "../model.ts"
-import type { AfterHealing, Property } from "../property.ts"
+import type { AfterHealing, LeadsTo, Property } from "../property.ts"
 import { newPropertyChecker } from "../property-checker.ts"
 import type { BoundHit, ExhaustiveReport, Violation } from "../report.ts"
-import { decideOverallVerdict, reportProperties, type VerdictInput } from "../verdict.ts"
+import { decideOverallVerdict, type LeadsToVerdicts, reportProperties, type VerdictInput } from "../verdict.ts"
 import { initialState } from "../walk.ts"
 import { type BreadthFirstLimits, type BreadthFirstResult, searchBreadthFirst, startPosition } from "./breadth-first.ts"
 import { encodeCheckpoint, resume, type SavedSearch } from "./checkpoint.ts"
@@ -17,7 +17,8 @@ import { identifySearch, parseSavedIdentity, readHeader } from "./checkpoint-hea
 import { sendCommand, tracePathToFinding } from "./commands.ts"
 import { confirmViolation, type UnconfirmedViolation } from "./confirm.ts"
 import { isGoal, type TransitionFinding } from "./findings.ts"
-import { newLivenessCheck } from "./liveness.ts"
+import { checkLeadsTo } from "./leads-to.ts"
+import { type HealingLimits, newLivenessCheck } from "./liveness.ts"
 import type { ExhaustiveOptions } from "./options.ts"
 import { EdgeLog } from "./parts/edge-log.ts"
 import { reconstructSteps } from "./parts/path.ts"
@@ -46,7 +47,8 @@ type ResolvedOptions = Required<Omit<ExhaustiveOptions, "crew" | "checkpoint">> 
 
 /**
  * Visits every reachable state, breadth first, so the first counterexample is a shortest one. Step properties are checked on
- * every step, including steps to known states. `afterHealing` is checked on every fair run from every state.
+ * every step, including steps to known states. `afterHealing` is checked on every fair run from every state, and
+ * `leadsTo` on every fair run from the initial state.
  * @example const { verdict, violation } = exhaustive(model, [invariant], { depth: 20 })
  */
 export function exhaustive<S extends object>(
@@ -113,13 +115,14 @@ function leadSearch<S extends object>(
   const { model, searchedModel, properties, judged, saved } = search
   const { all, checkpoint } = options
   const { rowModel, canon, board, thread } = setUpThread(searchedModel, judged, options, memory, 0)
-  const liveness = newLivenessCheck(rowModel, thread, board, judged, {
+  const fairLimits: HealingLimits = {
     ...options,
     onFairStates: (fairStates) => {
       const { distinct, generated, depth } = searched
       options.onProgress({ runs: 0, steps: 0, distinct, generated, depth, frontier: 0, fairStates })
     },
-  })
+  }
+  const liveness = newLivenessCheck(rowModel, thread, board, judged, fairLimits)
   const of = identifySearch(searchedModel, judged, options)
   const limits: BreadthFirstLimits = {
     ...options,
@@ -142,6 +145,9 @@ function leadSearch<S extends object>(
     isWhole && (all || (searched.findings.every((finding) => isGoal(rowModel, finding)) && liveness.found.length === 0))
   if (mayJudge) liveness.checkAll(searched.distinct)
   else liveness.certify()
+  const mayJudgeLeadsTo = mayJudge && searched.bounds.length === 0 && (all || liveness.found.length === 0)
+  const leadsTo = checkLeadsTo(rowModel, mayJudgeLeadsTo ? judged : [], fairLimits)
+  const cut = (mayJudge ? liveness.cut : null) ?? leadsTo.cut
   const broken = searched.findings.flatMap((finding) => {
     const property = propertyOf(rowModel, finding)
     if (property.kind === "sometimes") return []
@@ -152,7 +158,7 @@ function leadSearch<S extends object>(
     ]
   })
   const order = (candidate: UnconfirmedViolation<S>): number => properties.indexOf(candidate.property)
-  const violations = [...liveness.found, ...broken]
+  const violations = [...liveness.found, ...leadsTo.found, ...broken]
     .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
     .slice(0, all ? undefined : 1)
     .map((candidate) => confirmViolation(model, candidate))
@@ -164,13 +170,11 @@ function leadSearch<S extends object>(
   sendCommand(thread, board, "stop")
   const more = {
     ...options,
-    moreBytes: liveness.bytes(),
+    moreBytes: liveness.bytes() + leadsTo.bytes,
+    leadsTo: leadsTo.verdicts,
     workers: board.threads,
     isHealingJudged: mayJudge && liveness.cut === null,
-    bounds:
-      mayJudge && liveness.cut !== null
-        ? [...searched.bounds, { ...liveness.cut, of: "fairRuns" } as const]
-        : searched.bounds,
+    bounds: cut !== null ? [...searched.bounds, { ...cut, of: "fairRuns" } as const] : searched.bounds,
   }
   return buildReport(rowModel, search, searched, violations, more)
 }
@@ -183,7 +187,7 @@ function refuseAsymmetry<S extends object>(model: Model<S>, properties: readonly
 function propertyOf<S extends object>(
   { invariants, stepProperties, deadlock }: RowModel<S>,
   { property }: TransitionFinding,
-): Exclude<Property<S>, AfterHealing<S>> {
+): Exclude<Property<S>, AfterHealing<S> | LeadsTo<S>> {
   const all = [...invariants, ...stepProperties, ...(deadlock === undefined ? [] : [deadlock])]
   const found = all[property]
   invariant(found, `no property has the number ${property}`)
@@ -194,6 +198,7 @@ interface ReportExtras {
   readonly moreBytes: number
   readonly workers: number
   readonly isHealingJudged: boolean
+  readonly leadsTo: LeadsToVerdicts
   readonly bounds: readonly BoundHit[]
 }
 
@@ -202,7 +207,7 @@ function buildReport<S extends object>(
   { model, properties }: Search<S>,
   searched: BreadthFirstResult,
   violations: readonly Violation[],
-  { all, healing, symmetry, moreBytes, workers, isHealingJudged, bounds }: ResolvedOptions & ReportExtras,
+  { all, healing, symmetry, moreBytes, workers, isHealingJudged, leadsTo, bounds }: ResolvedOptions & ReportExtras,
 ): ExhaustiveReport {
   const { distinct, generated, expanded, taken, represented, ends, maxOutDegree, kilobytes } = searched
   const clean = verdictWithoutViolation(searched.bounds)
@@ -215,6 +220,7 @@ function buildReport<S extends object>(
     violations,
     reached: new Map(goals.map(({ name }) => [name, 1])),
     healing: healing ? livenessVerdict : "not-judged",
+    leadsTo,
     wentOn: all && searched.expanded === distinct,
   }
   const [violation] = violations

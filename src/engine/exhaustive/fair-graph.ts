@@ -4,14 +4,14 @@ import { MovingRow } from "./moving-row.ts"
 import { newLayout } from "./parts/row-layout.ts"
 import { StateStore } from "./parts/store.ts"
 
-/** A step of kind `protocol` or `healing` that changes the state, and the state after it. */
+/** A step that changes the state, and the state after it. */
 export interface FairEdge {
   readonly to: number
   /** The number of the step. */
   readonly step: number
 }
 
-/** The states and steps that are possible after faults and workload have stopped. */
+/** The states and steps of the runs that a liveness property is about. */
 export interface FairGraph {
   /** The edges from a state, in the order of actions and choices. */
   edges(index: number): readonly FairEdge[]

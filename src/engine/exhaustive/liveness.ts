@@ -7,8 +7,9 @@ import type { BoundHit } from "../report.ts"
 import { newBoundHit } from "../verdict.ts"
 import { readStates, sendCommand, tracePathToState } from "./commands.ts"
 import type { UnconfirmedViolation } from "./confirm.ts"
+import { newFairCycles } from "./fair-cycles.ts"
 import { type FairGraph, newFairGraph } from "./fair-graph.ts"
-import { newFairRuns } from "./fair-runs.ts"
+import { maskBits, newFairRuns } from "./fair-runs.ts"
 import { newRowHealer } from "./heal-row.ts"
 import { reconstructSteps } from "./parts/path.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
@@ -51,9 +52,21 @@ const triedStepsMax = 2_000
 /** How often the model's code may run before the other threads catch up. */
 const shareEvery = 5_000
 /** The limits are checked once in so many calls of `mayGoOn`. */
-const checkEvery = 256
+export const limitsCheckEvery = 256
 /** States of the graph that `certify` may visit. */
 const certifyMax = 200_000
+
+/** Reports progress, and returns the limit that the work on a graph has reached, if any. */
+export function findLimitHit(
+  graph: FairGraph,
+  { maxStates, shouldStop, memoryLeft, onFairStates }: HealingLimits,
+): BoundHit | null {
+  onFairStates(graph.count())
+  if (shouldStop()) return newBoundHit("stopped")
+  if (graph.count() > maxStates) return newBoundHit("states", maxStates)
+  const needed = graph.bytes() / 2
+  return memoryLeft(needed) < needed ? newBoundHit("memory") : null
+}
 
 /** Checks the fair runs after which everything heals, and those in which the faults stay. */
 export function newLivenessCheck<S extends object>(
@@ -63,12 +76,15 @@ export function newLivenessCheck<S extends object>(
   properties: readonly Property<S>[],
   limits: HealingLimits,
 ): LivenessCheck<S> {
-  const checks = [{}, { faultsStay: true } as const].map((ending) => {
+  const checks = [{}, { faultsStay: true } as const].flatMap((ending) => {
     const healing = properties.filter(
       (property): property is AfterHealing<S> =>
         property.kind === "afterHealing" && property.faultsStay === ending.faultsStay,
     )
-    return newEndingCheck(rowModel, thread, board, { ending, healing }, limits)
+    return Array.from({ length: Math.ceil(healing.length / maskBits) }, (_, at) => {
+      const some = healing.slice(at * maskBits, (at + 1) * maskBits)
+      return newEndingCheck(rowModel, thread, board, { ending, healing: some }, limits)
+    })
   })
   return {
     tryOneRunFromEach: (first, end) => checks.some((check) => check.tryOneRunFromEach(first, end)),
@@ -98,11 +114,10 @@ function newEndingCheck<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   { ending, healing }: { readonly ending: HealingMode; readonly healing: readonly AfterHealing<S>[] },
-  { all, maxStates, shouldStop, memoryLeft, onFairStates }: HealingLimits,
+  limits: HealingLimits,
 ): LivenessCheck<S> {
+  const { all, maxStates, shouldStop, memoryLeft } = limits
   const found: UnconfirmedViolation<S>[] = []
-  if (healing.length === 0)
-    return { tryOneRunFromEach: () => false, checkAll: () => {}, certify: () => {}, found, cut: null, bytes: () => 0 }
   const judge = newRowStateChecker(
     healing.map((property) => always<S>({ ...property, broken: (state) => property.broken(state) })),
     rowModel.catalogue,
@@ -122,19 +137,9 @@ function newEndingCheck<S extends object>(
   let tried: { readonly index: number; readonly levelStart: number } | undefined
 
   function mayGoOn(): boolean {
-    if (checks % checkEvery === 0 && cut === null) {
-      onFairStates(graph.count())
-      cut = limitHit()
-    }
+    if (checks % limitsCheckEvery === 0) cut ??= findLimitHit(graph, { ...limits, maxStates: statesMax })
     checks += 1
     return cut === null
-  }
-
-  function limitHit(): BoundHit | null {
-    if (shouldStop()) return newBoundHit("stopped")
-    if (graph.count() > statesMax) return newBoundHit("states", statesMax)
-    const needed = graph.bytes() / 2
-    return memoryLeft(needed) < needed ? newBoundHit("memory") : null
   }
 
   function tryOneRunFromEach(first: number, end: number): boolean {
@@ -179,7 +184,7 @@ function newEndingCheck<S extends object>(
     const { kernel } = thread
     if (kernel?.edgeLog?.stateCount === end && kernel.store.count === end)
       graph = newRecordedGraph(rowModel, kernel.edgeLog, (state) => kernel.rowOf(state), ending, fair)
-    const runs = newFairRuns(graph, judge, mayGoOn)
+    const runs = newFairRuns(graph, newFairCycles(rowModel.transitions.steps.list), judge, mayGoOn)
     let global = 0
     for (const root of graph === growing ? addStates(end) : countTo(end)) {
       const mask = open.length === 0 ? null : runs.brokenFrom(root)

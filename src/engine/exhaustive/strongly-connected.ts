@@ -1,5 +1,4 @@
 import { IntList } from "../memo/int-list.ts"
-import type { FairEdge } from "./fair-graph.ts"
 
 /** Finds the strongly connected components (SCCs) of a graph. Each is found after all components that can be reached from it. */
 export interface SccFinder {
@@ -8,19 +7,17 @@ export interface SccFinder {
 }
 
 /**
- * Tarjan's algorithm (1972) without recursion. `edges` is called once for each state. `onComponent` gets the states of a
- * component and their edges.
+ * Tarjan's algorithm (1972) without recursion. `successors` is called once for each state.
  */
 export function newSccFinder(
-  edges: (index: number) => readonly FairEdge[],
-  onComponent: (states: readonly number[], edgesOf: (state: number) => readonly FairEdge[]) => void,
+  successors: (state: number) => readonly number[],
+  onComponent: (states: readonly number[]) => void,
   mayGoOn: () => boolean = () => true,
 ): SccFinder {
   const order = new IntList()
   const lowLink = new IntList()
   const stack: number[] = []
-  const path: { readonly state: number; readonly edges: readonly FairEdge[]; at: number }[] = []
-  const edgesOnStack = new Map<number, readonly FairEdge[]>()
+  const path: { readonly state: number; readonly successors: readonly number[]; at: number }[] = []
   let clock = 0
 
   function enter(state: number): void {
@@ -32,9 +29,7 @@ export function newSccFinder(
     order.all[state] = clock
     lowLink.all[state] = clock
     stack.push(state)
-    const found = edges(state)
-    edgesOnStack.set(state, found)
-    path.push({ state, edges: found, at: 0 })
+    path.push({ state, successors: successors(state), at: 0 })
   }
 
   const lower = (state: number, to: number): void => {
@@ -44,11 +39,8 @@ export function newSccFinder(
   function leave(state: number): void {
     if (lowLink.all[state] !== order.all[state]) return
     const component = stack.splice(stack.lastIndexOf(state))
-    onComponent(component, (member) => edgesOnStack.get(member) ?? [])
-    for (const member of component) {
-      lowLink.all[member] = closed
-      edgesOnStack.delete(member)
-    }
+    onComponent(component)
+    for (const member of component) lowLink.all[member] = closed
   }
 
   function visit(root: number): boolean {
@@ -56,16 +48,16 @@ export function newSccFinder(
     enter(root)
     for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
       if (!mayGoOn()) return false
-      const edge = top.edges[top.at]
+      const next = top.successors[top.at]
       top.at += 1
-      if (edge === undefined) {
+      if (next === undefined) {
         path.pop()
         const above = path.at(-1)
         const reached = lowLink.all[top.state] as number
         leave(top.state)
         if (above !== undefined && lowLink.all[top.state] !== closed) lower(above.state, reached)
-      } else if (edge.to >= order.length || order.all[edge.to] === 0) enter(edge.to)
-      else if (lowLink.all[edge.to] !== closed) lower(top.state, order.all[edge.to] as number)
+      } else if (next >= order.length || order.all[next] === 0) enter(next)
+      else if (lowLink.all[next] !== closed) lower(top.state, order.all[next] as number)
     }
     return true
   }

@@ -21,7 +21,18 @@ export function modelRun<S extends object>(
   properties: readonly Property<S>[] = [],
   options: RunOptions = {},
 ): fc.Arbitrary<Run> {
-  return newRunArbitrary(newRunSetup(model, properties, options))
+  const setup = newRunSetup(model, properties, options)
+  refuseLeadsTo("modelRun", properties)
+  return newRunArbitrary(setup)
+}
+
+function refuseLeadsTo<S>(caller: string, properties: readonly Property<S>[]): void {
+  const found = properties.find(({ kind }) => kind === "leadsTo")
+  if (found !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `${caller} cannot decide ${found.name}, because random runs do not check leadsTo. Use exhaustive for it`,
+    )
 }
 
 /** Returns the lines that show a counterexample. */
@@ -47,6 +58,7 @@ export function assertModel<S extends object>(
   checkOptions({ runs: numRuns })
   const options = omitUndefined({ depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax })
   const setup = newRunSetup(model, properties, options)
+  refuseLeadsTo("assertModel", properties)
   if (properties.every(({ kind }) => kind === "sometimes"))
     throw new QuorateError(
       "USAGE",

@@ -1,4 +1,4 @@
-import { checkFairRun } from "../exhaustive/confirm.ts"
+import { checkFairRun, checkLeadsToRun } from "../exhaustive/confirm.ts"
 import { heal, runFairly } from "../healing.ts"
 import type { EnabledStep, Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
@@ -56,6 +56,12 @@ export function retrace<S extends object>(
     if (ended !== null) return createViolation(ended.broken, taken, { shortest: null, healed: ended.healed })
     // An exhaustive search heals in every fair order, and the fixed one may be harmless.
     const settled = properties.find(({ name }) => name === property)
+    const waiting = settled?.kind === "leadsTo" ? checkLeadsToRun(model, settled, { steps: taken, loop }) : null
+    if (waiting !== null)
+      return {
+        ...createViolation({ property, where: waiting }, taken, { shortest: null }),
+        ...(loop.length > 0 && { loop }),
+      }
     const where = settled?.kind === "afterHealing" ? checkFairRun(model, settled, state, { healing, loop }) : null
     if (where === null) return undefined
     return {

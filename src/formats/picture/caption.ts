@@ -17,9 +17,10 @@ export const healingText = "Faults stop here. The rest is automatic."
 
 /** The step that violates the property. No single step violates a liveness property. */
 export const findViolatingStep = (
-  { steps }: TraceDiagram<DrawnStep>,
+  { steps, endlessWait }: TraceDiagram<DrawnStep>,
   { isBroken }: DiagramCaption,
-): DrawnStep | undefined => (isBroken && steps.every(({ part }) => part !== "healing") ? steps.at(-1) : undefined)
+): DrawnStep | undefined =>
+  isBroken && endlessWait === undefined && steps.every(({ part }) => part !== "healing") ? steps.at(-1) : undefined
 
 /** Those of some columns that a step has changed. */
 export function listChangedColumns(

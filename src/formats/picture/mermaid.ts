@@ -62,6 +62,7 @@ export function formatMermaid(picture: TraceDiagram<MermaidStep>, caption: Diagr
       ...(healing.length === 0 ? [] : [note(all, healingText)]),
       ...healing.flatMap(drawn),
       ...(loop.length === 0 ? [] : ["loop forever", ...loop.flatMap(drawn).map(indent), "end"]),
+      ...(caption.isBroken && picture.endlessWait ? [note(all, picture.endlessWait)] : []),
       note(all, `${verdict}: ${says}`),
     ].map(indent),
     "```",

@@ -1,6 +1,7 @@
 import type { ActionKind, Model, Step, Summary, Where } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
 import { diffStates, inFull, type StateChanges } from "../trace/changes.ts"
+import { describeEndlessWait } from "../trace/endless-wait.ts"
 import { withLateMessages } from "../trace/late-messages.ts"
 import { findLateDeliveries } from "../trace/lateness.ts"
 import { findStart, formatPlainStep, isMajor, splitStep, splitTrace, type TraceMoment } from "../trace/moments.ts"
@@ -47,6 +48,8 @@ export interface TraceDiagram<S extends DrawnStep = DiagramStep> {
   readonly start: Summary
   readonly steps: readonly S[]
   readonly legend?: string
+  /** For a `leadsTo` property: why the run violates it. */
+  readonly endlessWait?: string
 }
 
 /** Steps of healing at most; a healing that never ends has thousands. */
@@ -74,11 +77,13 @@ export function drawDiagram<S extends object>(model: Model<S>, parts: TraceParts
   })
   const start = model.story?.summary(findStart(model, plain), where) ?? {}
   const { legend } = model.story ?? {}
+  const endlessWait = describeEndlessWait(where, loop.length > 0)
   return {
     ...findLanes([start, ...drawn.map(({ summary }) => summary)], drawn),
     start,
     steps: drawn,
     ...(legend && { legend }),
+    ...(endlessWait && { endlessWait }),
   }
 }
 

@@ -66,6 +66,9 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
           ]),
       drawStepRow(step, picture, step === breaking ? width : 0),
     ]),
+    ...(caption.isBroken && picture.endlessWait
+      ? [drawTextRow(picture.endlessWait, size.margin, width, "strong bad")]
+      : []),
     gap(8),
   ])
   const legend = drawTextRow(picture.legend ?? "", size.margin, width, "small soft")

@@ -14,8 +14,8 @@ export const testingTerms: readonly GlossaryEntry[] = [
   },
   {
     term: "liveness property",
-    also: ["afterHealing", "liveness"],
-    says: "A property that must eventually hold once faults stop, written with `afterHealing`. It assumes that the system keeps taking its own steps (fairness).",
+    also: ["afterHealing", "leadsTo", "liveness"],
+    says: "A property that must eventually hold once faults stop, written with `afterHealing`, or while they continue, written with `leadsTo`. It assumes that the system keeps taking its own steps (fairness).",
   },
   {
     term: "allowed outcome",

@@ -3,6 +3,7 @@ import { heal } from "../../engine/healing.ts"
 import {
   type AfterHealing,
   checkFairRun,
+  checkLeadsToRun,
   isStuck,
   type Model,
   type Property,
@@ -36,7 +37,7 @@ export type Judgement =
       readonly healing?: readonly Step[]
       /** If the system never settled after faults stopped: the number of steps after which the run ended. */
       readonly unsettledAfter?: number
-      /** Steps that repeat forever after the healing. */
+      /** Steps that repeat forever after the steps and the healing. */
       readonly loop?: readonly Step[]
       readonly leftOut: readonly Refusal[]
     }
@@ -67,6 +68,18 @@ export function judgeTrace({ model, property, data, system, config, overrides }:
   if (property.kind === "sometimes") return { kind: "unreached" }
   if (property.kind === "noDeadlock" && isStuck(model, property, run.last))
     return { kind: "violated", step: run.steps.length, where: {}, leftOut }
+  if (property.kind === "leadsTo") {
+    const round = follow(model, data.loop ?? [], isChanged, run.last)
+    const [inLoop] = round.leftOut
+    if (inLoop !== undefined && !isChanged)
+      return {
+        kind: "refused",
+        refusal: { ...inLoop, index: run.steps.length + inLoop.index },
+        enabled: inLoop.possible,
+      }
+    const where = checkLeadsToRun(model, property, { steps: run.steps, loop: round.steps })
+    if (where !== null) return { kind: "violated", step: run.steps.length, where, loop: round.steps, leftOut }
+  }
   const healed = property.kind === "afterHealing" ? checkHealing(model, property, run, data) : null
   return healed === null ? { kind: "fixed", leftOut } : { kind: "violated", step: run.steps.length, ...healed, leftOut }
 }
@@ -132,6 +145,7 @@ export function checkPropertyAt(
         ? {}
         : null
     case "afterHealing":
+    case "leadsTo":
     case "noDeadlock":
       return null
     default:

@@ -40,18 +40,18 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
   const hidden = omitted.filter((name) => !isServer(name)).join(", ")
   const footer = [constant && `Unchanged: ${constant}`, hidden && `No room for: ${hidden}`].filter(Boolean).join(". ")
   const hasLoop = timeline.loop.length > 0
-  const isAboutHealing = timeline.isHealed || hasLoop
+  const isLiveness = timeline.isHealed || hasLoop || timeline.isEndlessWait === true
   const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>
     some.flatMap((line, index) => table.line(line, isBreaking && index === some.length - 1))
-  const isBrokenAtStart = style.isBroken && timeline.steps.length === 0 && !isAboutHealing
+  const isBrokenAtStart = style.isBroken && timeline.steps.length === 0 && !isLiveness
   return [
     ...table.head,
     ...(table.head.length > 0 || isBrokenAtStart ? table.row("", "at the start", timeline.start, isBrokenAtStart) : []),
-    ...part(timeline.steps, style.isBroken && !isAboutHealing),
-    ...(isAboutHealing ? ["  Faults stop here. The system continues on its own:"] : []),
+    ...part(timeline.steps, style.isBroken && !isLiveness),
+    ...(isLiveness && !timeline.isEndlessWait ? ["  Faults stop here. The system continues on its own:"] : []),
     ...part(healing, false),
     ...(hasLoop ? ["  These steps repeat forever:", ...part(timeline.loop, style.isBroken)] : []),
-    ...(isAboutHealing && !hasLoop ? table.row("", describeEnding(style), timeline.end, style.isBroken) : []),
+    ...(isLiveness && !hasLoop ? table.row("", describeEnding(style), timeline.end, style.isBroken) : []),
     ...formatOtherServers(timeline, lines, rows, omitted.filter(isServer), style),
     ...(footer === "" ? [] : wrapText(footer, style.width, "  ").map(style.emphasis.faint)),
   ]

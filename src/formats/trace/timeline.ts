@@ -1,6 +1,7 @@
 import { type Happening, initialState, type Model, type Step, type Summary, type Where } from "../../engine/index.ts"
 import { isRoot } from "../../engine/initial-states.ts"
 import { groupBy } from "../../support/collections.ts"
+import { describeEndlessWait } from "./endless-wait.ts"
 import { withLateMessages } from "./late-messages.ts"
 import { findStart, formatPlainStep, isMajor, splitTrace, type TraceMoment } from "./moments.ts"
 import { describeRuleDifferences } from "./rule-differences.ts"
@@ -38,6 +39,8 @@ export interface TraceTimeline {
   readonly end: Summary
   /** Whether the timeline continues after faults have stopped, even if nothing more happens. */
   readonly isHealed: boolean
+  /** Whether it is about a `leadsTo` property, so that faults and workload never stop. */
+  readonly isEndlessWait?: boolean
   /** The processes that the property is about: `client 1`. */
   readonly subjects: readonly string[]
   /** Where the property is violated, and why. */
@@ -67,6 +70,7 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
     )
   }
   const isStall = parts.healing !== undefined || loop.length > 0
+  const wait = describeEndlessWait(where, loop.length > 0)
   const end = moments.at(-1)?.after ?? initialState(model)
   return {
     start: summary(findStart(model, moments)),
@@ -75,12 +79,14 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
     loop: lines(steps.length + healing.length, loop.length, () => true),
     end: summary(end),
     isHealed: parts.healing !== undefined,
+    isEndlessWait: wait !== undefined,
     subjects: Object.entries(where).map(([name, value]) => formatWhere({ [name]: value })),
-    place: story?.place?.(end, where, property) ?? formatWhere(where),
+    place: wait === undefined ? (story?.place?.(end, where, property) ?? formatWhere(where)) : "",
     reasons: [
+      ...(wait === undefined ? [] : [wait]),
       ...(isRoot(end) ? ["This is the first of the initial states."] : []),
       ...describeRuleDifferences(model, [...steps, ...healing, ...loop], isStall),
-      ...(story?.reasons?.(end, where, property, isStall) ?? []),
+      ...(wait === undefined ? (story?.reasons?.(end, where, property, isStall) ?? []) : []),
     ],
     legend: story?.legend,
   }

@@ -20,7 +20,7 @@ function tolerating<Args extends unknown[], T>(evaluate: (...args: Args) => T, o
 
 /** The property in a cluster without a quorum. Nothing if it reads the votes in the first state already, so that no run counts for it. */
 function skipVotes(property: Property<object>, { initial }: Model<object>): readonly Property<object>[] {
-  if (property.kind === "noDeadlock") return [property]
+  if (property.kind === "noDeadlock" || property.kind === "leadsTo") return [property]
   if (property.kind === "sometimes") return [{ ...property, reached: tolerating(property.reached, false) }]
   const broken = property.broken as (...args: unknown[]) => Where | null
   try {

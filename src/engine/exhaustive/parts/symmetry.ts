@@ -14,9 +14,9 @@ export function explainAsymmetry<S extends object>(
   if ("none" in symmetry) return symmetry.none
   const named = properties.find(({ individual }) => individual !== undefined)
   if (named !== undefined) return `property ${named.name} distinguishes members: ${named.individual}`
-  const healing = properties.find(({ kind }) => kind === "afterHealing")
-  if (healing !== undefined)
-    return `property ${healing.name} is about fair runs, and symmetry hides which member takes a step, so fairness cannot be checked`
+  const liveness = properties.find(({ kind }) => kind === "afterHealing" || kind === "leadsTo")
+  if (liveness !== undefined)
+    return `property ${liveness.name} is about fair runs, and symmetry hides which member takes a step, so fairness cannot be checked`
   const size = symmetry.reduce((product, { members }) => product * factorial(members.length), 1)
   if (size <= permutationsMax) return null
   return `there are ${size} permutations of ${symmetry.map(({ of }) => of).join(" and ")}, more than ${permutationsMax}`

@@ -40,7 +40,7 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
   const hidden = omitted.filter((name) => !isServer(name)).join(", ")
   const footer = [constant && `Unchanged: ${constant}`, hidden && `No room for: ${hidden}`].filter(Boolean).join(". ")
   const hasLoop = timeline.loop.length > 0
-  const isLiveness = timeline.isHealed || hasLoop || timeline.isEndlessWait === true
+  const isLiveness = timeline.isHealed || hasLoop || (timeline.isEndlessWait === true && style.isBroken)
   const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>
     some.flatMap((line, index) => table.line(line, isBreaking && index === some.length - 1))
   const isBrokenAtStart = style.isBroken && timeline.steps.length === 0 && !isLiveness

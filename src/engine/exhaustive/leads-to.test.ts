@@ -130,6 +130,20 @@ test("many properties keep their own verdicts", () => {
   ])
 })
 
+test("a resumed search decides it", () => {
+  const resumed = (model: Model<Place>) => {
+    let saved: number[] = []
+    const save = (parts: Iterable<Uint8Array>) => {
+      saved = [...parts].flatMap((part) => [...part])
+    }
+    const first = exhaustive(model, [gets(2)], { depth: 2, checkpoint: { isDue: () => false, save, load: undefined } })
+    const load = (count: number) => Uint8Array.from(saved.splice(0, count))
+    return [first.verdict, exhaustive(model, [gets(2)], { checkpoint: { isDue: () => false, save, load } }).verdict]
+  }
+  expect(resumed(strong)).toEqual(["undecided", "holds"])
+  expect(resumed(weak)).toEqual(["undecided", "violated"])
+})
+
 describe("a check that cannot decide leadsTo says so", () => {
   const undecided = { verdict: "undecided", properties: [{ verdict: "undecided" }] }
 

@@ -59,6 +59,15 @@ export interface AfterHealing<S> extends Common {
   broken(settled: S): Where | null
 }
 
+/** A liveness property of all fair runs, in which workload and faults continue: `whenever ~> eventually` in TLA+. */
+export interface LeadsTo<S> extends Common {
+  readonly kind: "leadsTo"
+  /** The states from which `eventually` must follow. `"initially"` means the initial states. */
+  readonly whenever: ((state: S) => boolean) | "initially"
+  /** Must be true in that state or a later one. */
+  readonly eventually: (state: S) => boolean
+}
+
 /** Deadlock freedom: in every non-terminal state, some enabled step must change the state. */
 export interface NoDeadlock<S> extends Common {
   readonly kind: "noDeadlock"
@@ -66,7 +75,7 @@ export interface NoDeadlock<S> extends Common {
   isEnd(state: S): boolean
 }
 
-export type Property<S> = Always<S> | AlwaysNext<S> | Sometimes<S> | AfterHealing<S> | NoDeadlock<S>
+export type Property<S> = Always<S> | AlwaysNext<S> | Sometimes<S> | AfterHealing<S> | LeadsTo<S> | NoDeadlock<S>
 
 type Given<P extends { kind: string }> = Omit<P, "kind">
 
@@ -75,7 +84,7 @@ type Given<P extends { kind: string }> = Omit<P, "kind">
  * @example always<State>({ name: "bounded", says: "At most 3", broken: ({ count }) => (count > 3 ? { count } : null) })
  */
 export const always = <S>(given: Given<Always<S>>): Always<S> => ({ ...given, kind: "always" })
-/** Defines an invariant that is checked per item, such as per broker. `each` must list the same items in every state. */
+/** Defines an invariant that is checked for each item that `each` lists in a state, such as each broker. */
 export const alwaysForEach = <S, B>({
   each,
   broken,
@@ -83,18 +92,21 @@ export const alwaysForEach = <S, B>({
 }: Common & {
   readonly each: (state: S) => readonly B[]
   readonly broken: (state: S, one: B) => Where | null
-}): Always<S> => ({
-  ...common,
-  kind: "always",
-  broken(state) {
-    for (const one of each(state)) {
+}): Always<S> => {
+  const brokenAmong = (from: number, to?: number) => (state: S) => {
+    for (const one of each(state).slice(from, to)) {
       const where = broken(state, one)
       if (where !== null) return where
     }
     return null
-  },
-  parts: (initial) => each(initial).map((one) => (state) => broken(state, one)),
-})
+  }
+  // A part checks the item at its position in each state. The last part also checks all further items, since the list can grow.
+  function parts(initial: S): readonly ((state: S) => Where | null)[] {
+    const last = Math.max(0, each(initial).length - 1)
+    return [...Array.from({ length: last }, (_, at) => brokenAmong(at, at + 1)), brokenAmong(last)]
+  }
+  return { ...common, kind: "always", broken: brokenAmong(0), parts }
+}
 /**
  * Defines a safety property of every step. `broken` receives the states before and after the step.
  * @example alwaysNext<State>({ name: "grows", says: "Never decreases", broken: (a, b) => (b.count < a.count ? {} : null) })
@@ -113,6 +125,11 @@ export const afterHealing = <S>(given: Given<AfterHealing<S>>): AfterHealing<S> 
 /** Like `afterHealing`, but faults are never repaired. Use it for what must keep working during an outage. */
 export const whileFaultsStay = <S>(given: Omit<Given<AfterHealing<S>>, "faultsStay">): AfterHealing<S> =>
   afterHealing({ ...given, faultsStay: true })
+/**
+ * Defines a liveness property that is checked while workload and faults continue. Only an exhaustive search decides it.
+ * @example leadsTo<State>({ name: "served", says: "A waiter gets the lock", whenever: (s) => s.waits, eventually: (s) => s.holds })
+ */
+export const leadsTo = <S>(given: Given<LeadsTo<S>>): LeadsTo<S> => ({ ...given, kind: "leadsTo" })
 
 /** The property that a model never deadlocks. It is checked only if you list it among the properties. */
 export const noDeadlockIn = <S extends object>({ isEnd = () => false }: Pick<Model<S>, "isEnd">): NoDeadlock<S> => ({

@@ -18,8 +18,6 @@ export interface Command {
   readonly searches?: true
   /** It ends with the program that started it, such as npm. */
   readonly followsLauncher?: true
-  /** It starts the user's application, which must inherit the user's own environment. */
-  readonly keepsEnvironment?: true
   /** An open connection or input, or the compiler, may outlast it. */
   readonly endsThread?: true
   /** Its input is no scenario or trace, so each error points to its help. */
@@ -61,7 +59,6 @@ const table: Readonly<Record<string, Command>> = {
     systems: "none",
     onStop: "clean up",
     followsLauncher: true,
-    keepsEnvironment: true,
     pointsToHelp: true,
   },
   judge: {

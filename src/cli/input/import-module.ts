@@ -7,6 +7,7 @@ import { isPlainRecord } from "../../engine/intern.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { hostModule } from "../process/module-host.ts"
+import { compileWithCommonJs, importHelper } from "./commonjs-imports.ts"
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -42,12 +43,20 @@ function newLoader(tsconfigPaths: string | false): Jiti.Jiti {
     quorate: join(packageRoot, "dist/src/index.js"),
   }
   // For require("quorate"), jiti would compile the whole library to CommonJS, which takes 20 seconds. Node can load it as it is.
-  const virtualModules = {}
+  const virtualModules = { ...importHelper }
   for (const [name, path] of "require_module" in process.features && process.features.require_module
     ? Object.entries(alias)
     : [])
     Object.defineProperty(virtualModules, name, { enumerable: true, get: () => require(path) })
-  return createJiti(import.meta.url, { alias, virtualModules, tsconfigPaths, fsCache: false, interopDefault: false })
+  const compiler = createJiti(import.meta.url, { fsCache: false })
+  return createJiti(import.meta.url, {
+    alias,
+    virtualModules,
+    tsconfigPaths,
+    fsCache: false,
+    interopDefault: false,
+    transform: (options) => compileWithCommonJs(compiler, options),
+  })
 }
 
 /** CommonJS exports arrive as the default export, and some of them by name too. */

@@ -62,7 +62,6 @@ export function supervise(argv: readonly string[], output: ProcessOutput): void 
   const worker = startThread("worker", {
     workerData: input,
     resourceLimits,
-    ...(command?.keepsEnvironment && { env: process.env }),
     stdin: command?.input === "console",
   })
   forwardInput(worker)

@@ -11,14 +11,10 @@ const codeRangeSizeMb = 128
  */
 export function startThread(name: string, given: WorkerOptions): Worker {
   const options = { ...given, resourceLimits: { ...given.resourceLimits, codeRangeSizeMb } }
-  // Libraries load their production form, which is faster.
-  const env = options.env ?? { NODE_ENV: "production", ...process.env }
-  if (import.meta.url.endsWith("/thread.js"))
-    return new Worker(new URL(`../${name}.js`, import.meta.url), { ...options, env })
-  if (!import.meta.url.endsWith(".ts"))
-    return new Worker(join(packageRoot, `dist/src/cli/${name}.js`), { ...options, env })
+  if (import.meta.url.endsWith("/thread.js")) return new Worker(new URL(`../${name}.js`, import.meta.url), options)
+  if (!import.meta.url.endsWith(".ts")) return new Worker(join(packageRoot, `dist/src/cli/${name}.js`), options)
   const url = new URL(`../${name}.ts`, import.meta.url)
   const tsx = import.meta.resolve("tsx/esm/api")
   const start = `import(${JSON.stringify(tsx)}).then(({ register }) => { register(); return import(${JSON.stringify(url.href)}) })`
-  return new Worker(start, { ...options, env, eval: true })
+  return new Worker(start, { ...options, eval: true })
 }

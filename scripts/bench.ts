@@ -5,6 +5,7 @@ await runSubcommand(
   "bench",
   {
     speed: ["Time and memory, beside other tools. This is the default", () => import("./bench/speed.ts")],
+    own: ["Untuned models, beside Stateright and a plain search", () => import("./bench/own/own.ts")],
     mutants: ["The mutation score of `check`", () => import("./bench/mutants/mutants.ts")],
     blind: ["Known bugs that `check` finds without their scenario", () => import("./bench/blind/blind.ts")],
     rules: ["Unsafe rules that seldom make a difference", () => import("./bench/blind/rules.ts")],

@@ -16,6 +16,8 @@ export function buildOurs(directory: string): string {
     "scripts/bench/sweeps.ts",
     "scripts/bench/adapters.ts",
     "scripts/bench/drafts.ts",
+    "scripts/bench/own/module.ts",
+    "scripts/bench/own/plain-search.ts",
   ]
   build(packageRoot, process.execPath, ["scripts/bundle.js", dist, ...measured])
   linkPackage(directory)

@@ -1,6 +1,6 @@
 import { QuorateError } from "../support/errors.ts"
 import { findIntendedName } from "../support/similar-names.ts"
-import { explainNotPlain, isPlainRecord } from "./intern.ts"
+import { explainNotState, isPlainRecord } from "./intern.ts"
 import { type Action, type ActionKind, type Components, componentsOf, type Model } from "./model.ts"
 import type { Property } from "./property.ts"
 import { describeValue } from "./return-values.ts"
@@ -154,7 +154,7 @@ function checkState<S extends object>(at: string, model: Model<S>): void {
 
 /** The error for a value of a state that is not plain data. `at` is its place in the state. */
 export const notDataError = (model: string, value: unknown, at: string): QuorateError =>
-  badModelError(`model ${model}: ${explainNotPlain(value, at)}, but a state must be plain JSON data`)
+  badModelError(`model ${model}: ${explainNotState(value, at)}`)
 
 /** The error for a state whose keys are not those of the initial state. */
 export function wrongKeysError(model: string, keys: readonly string[], state: object): QuorateError {

@@ -7,7 +7,7 @@
 
 import { QuorateError } from "../support/errors.ts"
 import { toCanonicalJson } from "./data.ts"
-import { explainNotPlain, isPlainRecord } from "./intern.ts"
+import { explainNotState, isPlainRecord } from "./intern.ts"
 import { type Action, action, isOutOfBudget, type Model } from "./model.ts"
 import type { ExhaustiveReport } from "./report.ts"
 
@@ -63,8 +63,10 @@ function listDistinct<S extends object>(states: Iterable<S>): readonly [S, ...S[
   const keysOf = (state: { readonly budgets?: object }): string =>
     [...Object.keys(state), ...Object.keys(state.budgets ?? {}).map((key) => `budgets.${key}`)].sort().join(", ")
   for (const [index, state] of all.entries()) {
-    const notPlain = isPlainRecord(state) ? explainNotPlain(state, `states[${index}]`) : `states[${index}] is no object`
-    if (notPlain !== null) throw fail(`${notPlain}, but a state must be plain JSON data`)
+    const notPlain = isPlainRecord(state)
+      ? explainNotState(state, `states[${index}]`)
+      : `states[${index}] is no object, but a state must be plain JSON data`
+    if (notPlain !== null) throw fail(notPlain)
     if (keysOf(state) !== keysOf(first))
       throw fail(`states[${index}] has the keys ${keysOf(state)}, but the first state has ${keysOf(first)}`)
   }

@@ -78,6 +78,19 @@ export function isPlainRecord(value: unknown): value is Readonly<Record<string, 
   return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null
 }
 
+const advice: Readonly<Record<string, string>> = {
+  "is a Set": ". Use an array with Quorate's set or bag: set.add(draft.messages, message)",
+  "is a Map": ". Use a plain object, or an array with Quorate's set or bag",
+}
+
+/** Why a value cannot be in a state, and what to use instead. Null where it can. */
+export function explainNotState(value: unknown, at: string): string | null {
+  const found = explainNotPlain(value, at)
+  if (found === null) return null
+  const instead = Object.entries(advice).find(([ending]) => found.endsWith(ending))?.[1] ?? ""
+  return `${found}, but a state must be plain JSON data${instead}`
+}
+
 /** Where and why a value is not plain JSON data (`brokers.1.log.0 is undefined`), or null where it is. */
 export function explainNotPlain(value: unknown, at: string): string | null {
   if (value === null || typeof value === "string" || typeof value === "boolean") return null

@@ -141,10 +141,22 @@ export interface ExhaustiveReport extends Common {
   readonly symmetry?: { readonly of: readonly string[]; readonly represented: number }
   /** Where memory ran out and states were compared by 64-bit hashes: the probability that a state was missed. */
   readonly fingerprints?: { readonly odds: number }
+  /** Where the code was compared with plain execution. */
+  readonly sample?: SampleReport
   readonly workers: number
   /** Together with `learned`, this measures the work of the search. With several threads, both vary a little from run to run. */
   readonly bytesPerState: number
   readonly learned: LearnedReport
+}
+
+/**
+ * A search assumes that code depends only on the values in a state, and that a declared symmetry is right. It tests this in a
+ * sample of states.
+ */
+export interface SampleReport {
+  readonly states: number
+  /** Whether these are all reachable states, with every order of keys that they can have. */
+  readonly isWhole: boolean
 }
 
 /** The graph of states, as far as it was expanded. */

@@ -14,6 +14,7 @@ import type {
 } from "../engine/index.ts"
 import * as engine from "../engine/index.ts"
 import { parentNameOf } from "../engine/named-properties.ts"
+import { checkChoicesOf } from "../engine/sampling/choice-identity.ts"
 import { customOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import { QuorateError } from "../support/errors.ts"
@@ -37,7 +38,9 @@ export function explore<S extends object, T extends Step = Step>(
 ): WithSteps<RandomReport, T> {
   const report = engine.explore(model, properties, checkOptionNames("explore", options, exploreOptions))
   const isShared = options.crew ?? options.shard ?? options.tallies
-  return (isShared ? report : undecidedIfIdle(model, report)) as WithSteps<RandomReport, T>
+  const judged = isShared ? report : undecidedIfIdle(model, report)
+  engine.compareSampleOfRuns(model, properties, report)
+  return judged as WithSteps<RandomReport, T>
 }
 
 /**
@@ -50,7 +53,8 @@ export function exhaustive<S extends object, T extends Step = Step>(
   properties: readonly Property<S>[],
   options: ExhaustiveOptions = {},
 ): WithSteps<ExhaustiveReport, T> {
-  const report = engine.exhaustive(model, properties, checkOptionNames("exhaustive", options, exhaustiveOptions))
+  const { sample = true } = checkOptionNames("exhaustive", options, exhaustiveOptions)
+  const report = engine.exhaustive(model, properties, { ...options, sample })
   return (options.crew ? report : undecidedIfIdle(model, report)) as WithSteps<ExhaustiveReport, T>
 }
 
@@ -110,11 +114,14 @@ export function assertModel<S extends object>(
       },
     }
   })
-  engine.assertModel(model, watched, parameters, (violation, seed) => [
-    `After ${formatCount(violation.steps.length, "step")}:`,
-    storyText(model, violation),
-    ...saveFailure(traceDir, () => createRunTrace(origin, violation, seed)),
-  ])
+  const counts = engine.assertModel(model, watched, parameters, (violation, seed) => {
+    checkChoicesOf(model, violation)
+    return [
+      `After ${formatCount(violation.steps.length, "step")}:`,
+      storyText(model, violation),
+      ...saveFailure(traceDir, () => createRunTrace(origin, violation, seed)),
+    ]
+  })
   // With a reporter, a run may have failed without an error.
   if (parameters.reporter !== undefined) return
   const [missed] = unevaluated
@@ -122,6 +129,7 @@ export function assertModel<S extends object>(
     throw new QuorateError("USAGE", `assertModel never evaluated ${missed.name}. Raise numRuns, or pass healEvery: 1`)
   const idleRules = findIdleRules(model)
   if (idleRules.length > 0) throw idleRulesError("assertModel", idleRules)
+  engine.compareSampleOfRuns(model, properties, counts)
 }
 
 /** The replaced rules that have always decided as the original does, in this thread. */

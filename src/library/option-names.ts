@@ -34,6 +34,7 @@ export const exhaustiveOptions: OptionNames<ExhaustiveOptions> = {
   symmetry: true,
   healing: true,
   verify: true,
+  sample: true,
   memoryLeft: true,
   kernelBytes: true,
   checkpoint: true,

@@ -50,6 +50,7 @@ export function checkToJson(
     provedDepth: isRandom ? null : (report.provedDepth ?? null),
     fingerprints: isRandom ? null : (report.fingerprints ?? null),
     symmetry: isRandom ? null : (report.symmetry ?? null),
+    sample: isRandom ? null : (report.sample ?? null),
     graph: isRandom ? null : report.graph,
     clusters: searched?.report.clusters ?? 1,
     sweep: searched?.report.sweep ?? null,

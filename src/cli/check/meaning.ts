@@ -91,13 +91,21 @@ export function explainVerdict(checked: CheckResult): string {
     verdict === "undecided" && provedDepth !== undefined
       ? ` Proved so far: no violation on any path of up to ${formatCount(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`
       : ""
-  return `${addCaveats(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${describeCollision(report)}`
+  return `${addCaveats(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${describeCollision(report)}${describeSample(report)}`
 }
 
 const describeCollision = (report: Report): string =>
   report.engine === "random" || report.fingerprints === undefined
     ? ""
     : ` Memory ran out, so states were compared by 64-bit hashes. The probability that a hash collision hid a state is ${report.fingerprints.odds.toExponential(1)}.`
+
+/** What only a sample of the states supports. */
+function describeSample(report: Report): string {
+  if (report.engine === "random" || report.sample?.isWhole !== false) return ""
+  const symmetry =
+    report.symmetry === undefined ? "" : `the ${formatList(report.symmetry.of)} are interchangeable, and that `
+  return ` It assumes that ${symmetry}your code depends only on a state's values, not on the order of keys or the identity of objects. That was checked in a sample of ${formatCount(report.sample.states, "state")}.`
+}
 
 /** How much a pass proves, for the short report. */
 export function explainPass({ verdict, report, scenario, met = [], changed = [] }: CheckResult): string {
@@ -107,5 +115,5 @@ export function explainPass({ verdict, report, scenario, met = [], changed = [] 
     report.engine === "random"
       ? `Random runs are no proof.${met.length === 0 && changed.length > 0 ? ` They ran ${fixed}.` : ""}`
       : `Proved ${scope}${met.length + changed.length > 0 ? `, but only ${fixed}` : ""}.`
-  return `${claim}${describeCollision(report)} ${scenario.system.assumes ?? ""}`.trimEnd()
+  return `${claim}${describeCollision(report)}${describeSample(report)} ${scenario.system.assumes ?? ""}`.trimEnd()
 }

@@ -1,5 +1,6 @@
-import type { Report, Verdict, Violation } from "../../engine/index.ts"
+import { compareSampleOfRuns, type Report, type Verdict, type Violation } from "../../engine/index.ts"
 import { listContradictedProperties, replacedRules } from "../../formats/spec/extension.ts"
+import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
 import { mapLazily } from "../../support/collections.ts"
 import { runBeyondKnownBugs } from "./beyond-known-bugs.ts"
@@ -62,7 +63,7 @@ export function check(
   const verdict = isInconclusive && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
   const hasRareRules = outcome.searched?.report.rareRules !== undefined
   const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasRareRules))
-  return {
+  const result: Omit<CheckResult, "seconds"> = {
     ...outcome,
     unused: namesUnused && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
     ownViolations: findOwnKnownViolations(outcome, own),
@@ -78,8 +79,11 @@ export function check(
     verdict,
     isGoalSearch,
     stopped,
-    seconds: watch.end(),
   }
+  // Last, because the sample must not count as a use of a replaced rule.
+  if (report.engine === "random" && hasOwnCode(scenario.system) && (stopped ?? "time") === "time")
+    compareSampleOfRuns(outcome.scenario.model, outcome.properties, report)
+  return { ...result, seconds: watch.end() }
 }
 
 /**

@@ -9,6 +9,7 @@ import {
   type Report,
 } from "../../engine/index.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
+import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { listConditional } from "../../formats/spec/property-names.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -108,6 +109,7 @@ function searchAll(
           maxStates,
           all,
           verify,
+          sample: hasOwnCode(scenario.system),
           symmetry,
           crew,
           checkpoint: place,

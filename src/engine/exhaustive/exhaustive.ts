@@ -9,6 +9,7 @@ import type { Model, Step } from "../model.ts"
 import type { AfterHealing, LeadsTo, Property } from "../property.ts"
 import { newPropertyChecker } from "../property-checker.ts"
 import type { BoundHit, ExhaustiveReport, Violation } from "../report.ts"
+import type { Splits } from "../splits/split.ts"
 import { decideOverallVerdict, type LeadsToVerdicts, reportProperties, type VerdictInput } from "../verdict.ts"
 import { initialState } from "../walk.ts"
 import { type BreadthFirstLimits, type BreadthFirstResult, searchBreadthFirst, startPosition } from "./breadth-first.ts"
@@ -24,9 +25,10 @@ import { EdgeLog } from "./parts/edge-log.ts"
 import { reconstructSteps } from "./parts/path.ts"
 import { readFailure, recordFailure, StoppedAtStart } from "./parts/shared-barrier.ts"
 import { explainAsymmetry, symmetriesOf } from "./parts/symmetry.ts"
+import { confirmWithSample } from "./sampled.ts"
 import { reorderActions } from "./saved-actions.ts"
 import { newSharedMemory, type SharedMemory } from "./shared-memory.ts"
-import { setUpThread, sizesOf } from "./thread-setup.ts"
+import { chooseSplits, setUpThread, sizesOf } from "./thread-setup.ts"
 
 const defaults = {
   depth: Number.POSITIVE_INFINITY,
@@ -35,6 +37,7 @@ const defaults = {
   symmetry: false,
   healing: true,
   verify: false,
+  sample: false,
   of: "",
   kernelBytes: Number.POSITIVE_INFINITY,
   memoryLeft: () => Number.POSITIVE_INFINITY,
@@ -79,9 +82,13 @@ function searchAll<S extends object>(
     withoutUnbudgetedActions(model),
     saved ? parseSavedIdentity(saved.header).actions : [],
   )
-  const search: Search<S> = { model, searchedModel, properties, judged, saved }
+  const splits = chooseSplits(withoutUnbudgetedActions(model), resolved.symmetry, saved?.header)
+  const search: Search<S> = { model, searchedModel, properties, judged, saved, splits }
   const names = searchedModel.actions.map(({ name }) => name)
-  const memory = crew && newSharedMemory(sizesOf(searchedModel, judged, crew.threads), resolved.kernelBytes, names)
+  const memory = crew && {
+    ...newSharedMemory(sizesOf(searchedModel, judged, crew.threads), resolved.kernelBytes, names),
+    splits,
+  }
   if (memory !== undefined)
     crew?.start(
       memory,
@@ -105,6 +112,7 @@ interface Search<S extends object> {
   readonly properties: readonly Property<S>[]
   readonly judged: readonly Property<S>[]
   readonly saved: SavedSearch | undefined
+  readonly splits: Splits
 }
 
 function leadSearch<S extends object>(
@@ -112,9 +120,9 @@ function leadSearch<S extends object>(
   options: ResolvedOptions,
   memory: SharedMemory | undefined,
 ): ExhaustiveReport {
-  const { model, searchedModel, properties, judged, saved } = search
+  const { model, searchedModel, properties, judged, saved, splits } = search
   const { all, checkpoint } = options
-  const { rowModel, canon, board, thread } = setUpThread(searchedModel, judged, options, memory, 0)
+  const { rowModel, canon, board, thread } = setUpThread(searchedModel, judged, { ...options, splits }, memory, 0)
   const fairLimits: HealingLimits = {
     ...options,
     onFairStates: (fairStates) => {
@@ -148,25 +156,30 @@ function leadSearch<S extends object>(
   const mayJudgeLeadsTo = mayJudge && searched.bounds.length === 0 && (all || liveness.found.length === 0)
   const leadsTo = checkLeadsTo(rowModel, mayJudgeLeadsTo ? judged : [], fairLimits)
   const cut = (mayJudge ? liveness.cut : null) ?? leadsTo.cut
-  const broken = searched.findings.flatMap((finding) => {
-    const property = propertyOf(rowModel, finding)
-    if (property.kind === "sometimes") return []
-    const isWanted = (before: S, after: S, step: Step) =>
-      property.kind !== "alwaysNext" || property.broken(before, after, step) !== null
-    return [
-      { property, steps: reconstructSteps(rowModel, canon, tracePathToFinding(thread, board, finding), isWanted) },
-    ]
-  })
-  const order = (candidate: UnconfirmedViolation<S>): number => properties.indexOf(candidate.property)
-  const violations = [...liveness.found, ...leadsTo.found, ...broken]
-    .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
-    .slice(0, all ? undefined : 1)
-    .map((candidate) => confirmViolation(model, candidate))
-    // Healing runs ahead of the search, through states that it has not checked yet.
-    .map((one) => {
-      if (all || one.healing === undefined) return one
-      return findSafetyViolation(model, newPropertyChecker(properties), [...one.steps, ...one.healing]) ?? one
+  function confirmAll(): readonly Violation[] {
+    const broken = searched.findings.flatMap((finding) => {
+      const property = propertyOf(rowModel, finding)
+      if (property.kind === "sometimes") return []
+      const isWanted = (before: S, after: S, step: Step) =>
+        property.kind !== "alwaysNext" || property.broken(before, after, step) !== null
+      return [
+        { property, steps: reconstructSteps(rowModel, canon, tracePathToFinding(thread, board, finding), isWanted) },
+      ]
     })
+    const order = (candidate: UnconfirmedViolation<S>): number => properties.indexOf(candidate.property)
+    return (
+      [...liveness.found, ...leadsTo.found, ...broken]
+        .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
+        .slice(0, all ? undefined : 1)
+        .map((candidate) => confirmViolation(model, candidate))
+        // Healing runs ahead of the search, through states that it has not checked yet.
+        .map((one) => {
+          if (all || one.healing === undefined) return one
+          return findSafetyViolation(model, newPropertyChecker(properties), [...one.steps, ...one.healing]) ?? one
+        })
+    )
+  }
+  const { violations, sample } = confirmWithSample(confirmAll, { rowModel, canon, judged, searched }, options)
   sendCommand(thread, board, "stop")
   const more = {
     ...options,
@@ -176,7 +189,7 @@ function leadSearch<S extends object>(
     isHealingJudged: mayJudge && liveness.cut === null,
     bounds: cut !== null ? [...searched.bounds, { ...cut, of: "fairRuns" } as const] : searched.bounds,
   }
-  return buildReport(rowModel, search, searched, violations, more)
+  return { ...buildReport(rowModel, search, searched, violations, more), ...(sample && { sample }) }
 }
 
 function refuseAsymmetry<S extends object>(model: Model<S>, properties: readonly Property<S>[]): void {

@@ -20,6 +20,11 @@ export interface ExhaustiveOptions extends Partial<Watch> {
    */
   readonly verify?: boolean
   /**
+   * Compare a sample of states with plain execution. Fails with BAD_MODEL where code depends on more than the values in a state,
+   * or a symmetry is wrong. True by default in the library.
+   */
+  readonly sample?: boolean
+  /**
    * Returns how many bytes are still free. Called often; no limit by default. If fewer than `needed` are free, it should collect
    * garbage first, because the search then drops full states or ends.
    */

@@ -52,7 +52,7 @@ export function assertModel<S extends object>(
   properties: readonly Property<S>[],
   parameters: fc.Parameters<[Run]> & RunOptions = {},
   describe: Describe = formatSteps,
-): void {
+): { readonly steps: number; readonly depth: number } {
   const { depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax, ...others } = parameters
   const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties, describe) } = others
   checkOptions({ runs: numRuns })
@@ -76,6 +76,7 @@ export function assertModel<S extends object>(
       "USAGE",
       `assertModel checked nothing: no run of ${model.name} took a step. Check its guards, or raise depth`,
     )
+  return { steps: taken, depth: setup.depth }
 }
 
 /** More than the 100 of fast-check, since bugs of protocols are rare. A number that was configured for all tests wins. */

@@ -1,6 +1,6 @@
 import { checkActions, checkProperties } from "../../engine/check-model.ts"
 import type { Action } from "../../engine/index.ts"
-import { explainNotPlain, isPlainRecord } from "../../engine/intern.ts"
+import { explainNotState, isPlainRecord } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { type AppliedExtension, propertiesByName, type SystemExtension } from "./system.ts"
@@ -31,8 +31,8 @@ export function checkExtension({ properties = [], rules = {}, state = {}, action
 function checkAdded(state: object, actions: readonly object[]): void {
   if (!isPlainRecord(state))
     throw new QuorateError("BAD_MODEL", `state is ${describeValue(state)}; it must be a plain object, { … }`)
-  const notPlain = explainNotPlain(state, "state")
-  if (notPlain !== null) throw new QuorateError("BAD_MODEL", `${notPlain}, but a state must be plain JSON data`)
+  const notPlain = explainNotState(state, "state")
+  if (notPlain !== null) throw new QuorateError("BAD_MODEL", notPlain)
   checkActions("your extension", actions as readonly Action<object>[])
   const budgets = isPlainRecord(state.budgets) ? state.budgets : {}
   for (const { name, spends } of actions as readonly Action<object>[])

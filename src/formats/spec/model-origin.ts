@@ -36,6 +36,9 @@ export const customOrigin = <S extends object>(model: Model<S>): ModelOrigin => 
 
 export const isCustom = ({ name }: Pick<System, "name">): boolean => name.startsWith(customModelPrefix)
 
+/** Whether a user has written its model, or added properties, rules or actions to it. */
+export const hasOwnCode = (one: System): boolean => isCustom(one) || one.extension !== undefined
+
 /** A user's model can be named without its prefix. It is listed last, so a built-in name keeps its meaning. */
 export const lookUpSystem = (systems: readonly System[], wanted: unknown): System | undefined =>
   typeof wanted === "string"

@@ -1,4 +1,4 @@
-import { invariant } from "../../../support/errors.ts"
+import { invariant, QuorateError } from "../../../support/errors.ts"
 import { withCapacity } from "../../memo/row-capacity.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import type { Transitions } from "../../memo/transitions.ts"
@@ -62,7 +62,11 @@ export function reconstructSteps<S extends object>(
       return !isLast || isWanted(stateOf(row), stateOf(next), transitions.stepOf(other))
     }
     const taken = canon === undefined ? transition : listTransitions(rowModel, row).find(isRight)
-    invariant(taken !== undefined, "no run follows a path of canonical rows")
+    if (taken === undefined)
+      throw new QuorateError(
+        "BAD_MODEL",
+        `model ${rowModel.model.name}: no run follows the counterexample, so the declared symmetry is wrong. Find the cause with --verify`,
+      )
     steps.push(transitions.stepOf(taken))
     row = rowAfter(rowModel, row, taken)
   }

@@ -1,0 +1,44 @@
+import { QuorateError } from "../../support/errors.ts"
+import type { RowModel } from "../memo/row-model.ts"
+import type { Property } from "../property.ts"
+import type { SampleReport, Violation } from "../report.ts"
+import { checkChoicesOf } from "../sampling/choice-identity.ts"
+import { compareSample, sampleStepsFor } from "../sampling/sample.ts"
+import type { BreadthFirstResult } from "./breadth-first.ts"
+import type { ExhaustiveOptions } from "./options.ts"
+import type { Canonicaliser } from "./parts/canon.ts"
+
+/** With `verify`, the sample has at most so many steps. It keeps the text of each state. */
+const verifiedStepsMax = 200_000
+
+interface FinishedSearch<S extends object> {
+  readonly rowModel: RowModel<S>
+  readonly canon: Canonicaliser | undefined
+  readonly judged: readonly Property<S>[]
+  readonly searched: BreadthFirstResult
+}
+
+/**
+ * Confirms the violations of a search and, with the option `sample`, what its other verdicts assume. A violation that replays
+ * needs no sample. Where one does not replay, the sample may name the cause.
+ */
+export function confirmWithSample<S extends object>(
+  confirmAll: () => readonly Violation[],
+  { rowModel, canon, judged, searched }: FinishedSearch<S>,
+  options: Required<Pick<ExhaustiveOptions, "sample" | "all" | "verify" | "depth" | "shouldStop">>,
+): { readonly violations: readonly Violation[]; readonly sample?: SampleReport } {
+  if (!options.sample) return { violations: confirmAll() }
+  const { all, verify, shouldStop } = options
+  const depth = searched.expanded < searched.distinct ? searched.depth : options.depth
+  const size = verify ? { steps: verifiedStepsMax, shouldStop } : { steps: sampleStepsFor(searched.generated) }
+  const compare = (): SampleReport => compareSample(rowModel, judged, canon, { ...size, depth })
+  let violations: readonly Violation[]
+  try {
+    violations = confirmAll()
+  } catch (error) {
+    if (error instanceof QuorateError && error.code === "BAD_MODEL") compare()
+    throw error
+  }
+  for (const violation of violations) checkChoicesOf(rowModel.model, violation)
+  return violations.length > 0 && !all ? { violations } : { violations, sample: compare() }
+}

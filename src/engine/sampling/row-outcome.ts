@@ -1,0 +1,85 @@
+import { listTransitions, rowAfter } from "../exhaustive/parts/path.ts"
+import { afterAt, beforeAt, newRowStateChecker, newRowStepChecker, stepAt } from "../memo/checkers.ts"
+import type { QueryMemo } from "../memo/query-memo.ts"
+import type { RowModel } from "../memo/row-model.ts"
+import type { EnabledStep } from "../model.ts"
+import { type Always, always, type Property } from "../property.ts"
+
+/** Everything that an engine finds in one row. Properties are given by their index. */
+export interface RowOutcome<S> {
+  readonly findings: readonly number[]
+  readonly transitions: readonly RowTransition<S>[]
+}
+
+export interface RowTransition<S> {
+  readonly step: EnabledStep<S>
+  readonly row: Int32Array
+  /** Among the row model's `stepProperties`. */
+  readonly findings: readonly number[]
+}
+
+/** Each function of a property that takes one state, as an invariant. */
+export function listStateTests<S>(properties: readonly Property<S>[]): readonly Always<S>[] {
+  return properties.flatMap((property): readonly Always<S>[] => {
+    const { name, says } = property
+    const test = (isTrue: (state: S) => unknown) =>
+      always<S>({ name, says, broken: (one) => (isTrue(one) ? {} : null) })
+    switch (property.kind) {
+      case "always":
+        return [property]
+      case "leadsTo":
+        return [property.whenever, property.eventually].filter((one) => typeof one === "function").map(test)
+      case "afterHealing":
+        return [test(whereDefined((state) => property.broken(state)))]
+      case "noDeadlock":
+        return [test(whereDefined((state) => property.isEnd(state)))]
+      default:
+        return []
+    }
+  })
+}
+
+/** For a function that is meant only for states at rest, and may fail in others. */
+const whereDefined =
+  <S>(test: (state: S) => unknown) =>
+  (state: S): unknown => {
+    try {
+      return test(state)
+    } catch {
+      return false
+    }
+  }
+
+export function newOutcomeFinder<S extends object>(
+  rowModel: RowModel<S>,
+  stateTests: readonly Always<S>[],
+): (row: Int32Array) => RowOutcome<S> {
+  const { catalogue, recorder, transitions, stepProperties } = rowModel
+  const ofStates = newRowStateChecker(stateTests, catalogue, recorder)
+  // The row model's own has stopped checking the goals that were reached.
+  const ofSteps = newRowStepChecker(stepProperties, catalogue, recorder, transitions.steps).memo
+
+  function checkStep(before: Int32Array, after: Int32Array, transition: number): readonly number[] {
+    if (stepProperties.length === 0) return []
+    const both = new Int32Array(after.length * afterAt.times + 1)
+    both[stepAt] = transitions.stepNumbers.all[transition] as number
+    for (const [slot, number] of after.entries()) {
+      both[slot * beforeAt.times + beforeAt.plus] = before[slot] ?? 0
+      both[slot * afterAt.times + afterAt.plus] = number
+    }
+    return listFindings(ofSteps, both)
+  }
+
+  return (row) => ({
+    findings: listFindings(ofStates, row),
+    transitions: listTransitions(rowModel, row).map((transition) => {
+      const after = rowAfter(rowModel, row, transition)
+      return { step: transitions.stepOf(transition), row: after, findings: checkStep(row, after, transition) }
+    }),
+  })
+}
+
+function listFindings(memo: QueryMemo, row: Int32Array): readonly number[] {
+  const count = memo.lookUp(row)
+  return count === 0 ? [] : [...new Set(memo.answers.slice(0, count).sort())].map((answer) => answer - 1)
+}

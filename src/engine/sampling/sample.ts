@@ -1,0 +1,92 @@
+// Compares a sample of states with plain execution, to find a user's code that breaks what the engines assume about it.
+//
+// 1. Each state of the sample comes from plain execution alone, so its keys are in an order that a real run gives them.
+// 2. States that differ only in that order count as different. If no state is left out, the rows were right for every run.
+// 3. The sample is seeded, and its size follows from the counts of the check. So a report does not depend on time or threads.
+
+import { withoutUnbudgetedActions } from "../budgets.ts"
+import type { Canonicaliser } from "../exhaustive/parts/canon.ts"
+import { countRoots } from "../initial-states.ts"
+import { newRowModel, type RowModel } from "../memo/row-model.ts"
+import type { Model } from "../model.ts"
+import type { Property } from "../property.ts"
+import { newChance, newSeededRandom } from "../random/chance.ts"
+import type { SampleReport, Violation } from "../report.ts"
+import { initialState } from "../walk.ts"
+import { checkChoiceIdentity, checkChoicesOf } from "./choice-identity.ts"
+import { newImageComparer } from "./compare-image.ts"
+import { compareRow, type StateWithRow } from "./compare-row.ts"
+import { listStateTests, newOutcomeFinder } from "./row-outcome.ts"
+
+/** The sample has one step for so many of the check. Such a step costs about a hundred times as much. */
+const share = 4_000
+/** Takes some hundredths of a second, and covers a small model completely. */
+const stepsMin = 1_000
+/** So many guards cost as much as a step. */
+const guardsPerStep = 16
+/** The sample follows a run for so many steps, and then continues from any state that it has passed by. */
+const runLength = 30
+
+export interface SampleLimits {
+  /** The number of steps to compare. */
+  readonly steps: number
+  /** The states on a path, including the initial one. */
+  readonly depth: number
+  readonly shouldStop?: () => boolean
+}
+
+/** The size of the sample for a check that took so many steps. */
+export const sampleStepsFor = (steps: number): number => Math.max(stepsMin, steps / share)
+
+/** Fails with BAD_MODEL, naming the action or the property, where rows and plain states differ, or the symmetry is wrong. */
+export function compareSample<S extends object>(
+  rowModel: RowModel<S>,
+  properties: readonly Property<S>[],
+  canon: Canonicaliser | undefined,
+  limits: SampleLimits,
+): SampleReport {
+  const { model, transitions } = rowModel
+  const stateTests = listStateTests(properties)
+  const outcomeOf = newOutcomeFinder(rowModel, stateTests)
+  const compareImages = canon && newImageComparer(rowModel, canon, stateTests, outcomeOf)
+  const chance = newChance(newSeededRandom(1))
+  const initial = initialState(model)
+  const seen = new Set([JSON.stringify(initial)])
+  const open: (StateWithRow<S> & { readonly depth: number })[] = [{ state: initial, row: new Int32Array(0), depth: 1 }]
+  let compared = 0
+  /** The successors of the last state are the last in `open`. */
+  let successors = 0
+  let steps = 0
+  while (open.length > 0 && steps < limits.steps && limits.shouldStop?.() !== true) {
+    const among = successors === 0 || compared % runLength === 0 ? open.length : successors
+    const [one] = open.splice(open.length - 1 - chance.below(among), 1) as [(typeof open)[number]]
+    successors = 0
+    if (one.depth >= limits.depth) continue
+    const outcome = outcomeOf(one.row)
+    for (const { state, row, step } of compareRow(rowModel, stateTests, one, outcome)) {
+      checkChoiceIdentity(one.state, step, state)
+      const text = JSON.stringify(state)
+      if (seen.has(text)) continue
+      seen.add(text)
+      open.push({ state, row, depth: one.depth + 1 })
+      successors += 1
+    }
+    compareImages?.(one.row, outcome)
+    compared += 1
+    steps += outcome.transitions.length + transitions.queryCount / guardsPerStep
+  }
+  return { states: Math.max(0, compared - countRoots(model)), isWhole: compared === seen.size }
+}
+
+/** The same after random runs. If they found a violation, which replays anyway, only its choices are checked. */
+export function compareSampleOfRuns<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  { steps, depth, violation }: { readonly steps: number; readonly depth: number; readonly violation?: Violation },
+): void {
+  if (violation !== undefined) checkChoicesOf(model, violation)
+  else if (steps > 0) {
+    const rowModel = newRowModel(withoutUnbudgetedActions(model), properties)
+    compareSample(rowModel, properties, undefined, { steps: sampleStepsFor(steps), depth })
+  }
+}

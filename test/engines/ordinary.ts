@@ -1,0 +1,175 @@
+// Compares the library's checks with a plain search, on generated models in ordinary JavaScript.
+// To try other models: SEED=7 MODELS=500 npx vitest run test/engines/ordinary.test.ts
+
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import {
+  action,
+  always,
+  alwaysForEach,
+  alwaysNext,
+  current,
+  type ExhaustiveOptions,
+  exhaustive,
+  explore,
+  type Model,
+  original,
+  type Property,
+  QuorateError,
+  type Report,
+} from "../../src/index.ts"
+import { type Family, families } from "../generated/ordinary/families.ts"
+import { countClasses, isCounterexample, type PlainResult, plainSearch } from "../generated/ordinary/plain-search.ts"
+import { type Claim, describeSketch, type Sketch } from "../generated/ordinary/sketch.ts"
+
+/** Only a small model is certain to be rejected for a flaw, because a large one is compared with plain execution in part. */
+const flawedStatesMax = 150
+
+/** Random runs must find a counterexample that is at least this likely, within `manyRuns`. */
+const likely = 1 / 50
+const fewRuns = 10
+const manyRuns = 3_000
+
+function modelOf({ initial, moves, components, symmetry }: Sketch<object>): Model<object> {
+  const actions = moves.map(({ choices, guard, effects, returnsState }, at) =>
+    action<object, never>(`Move${at}`, {
+      kind: "protocol",
+      choices: choices as never[],
+      guard,
+      effect(draft, choice) {
+        const results = effects.map((effect) => effect(draft, choice, { original, current }))
+        return returnsState ? results[0] : undefined
+      },
+    }),
+  )
+  return {
+    name: "generated",
+    initial: structuredClone(initial),
+    actions,
+    ...(components && { components }),
+    ...(symmetry && { symmetry: [{ of: "members", members: symmetry.members, renaming: symmetry.renaming }] }),
+  }
+}
+
+function propertyOf(claim: Claim<object>): Property<object> {
+  const common = { name: "claim", says: "The generated condition is never true" }
+  const where = (state: object, isBad: boolean) => (isBad && claim.when(state) ? {} : null)
+  switch (claim.kind) {
+    case "always":
+      return always({ ...common, broken: (state) => where(state, claim.bad(state)) })
+    case "alwaysNext":
+      return alwaysNext({ ...common, broken: (before, after) => where(after, claim.bad(before, after)) })
+    case "alwaysForEach":
+      return alwaysForEach({
+        ...common,
+        each: claim.each,
+        broken: (state, item) => where(state, claim.bad(state, item as never)),
+      })
+  }
+}
+
+interface Case {
+  readonly sketch: Sketch<object>
+  readonly plain: PlainResult<object>
+}
+
+/** A model in which nothing happens does not count. */
+const isPass = ({ violation, states }: PlainResult<object>): boolean => violation === undefined && states.length > 1
+
+/** Drops the last moves of a sketch until it has few enough states. */
+function cutDown(sketch: Sketch<object>, statesMax: number): Case {
+  const plain = plainSearch(sketch, statesMax)
+  return plain ? { sketch, plain } : cutDown({ ...sketch, moves: sketch.moves.slice(0, -1) }, statesMax)
+}
+
+/** Runs a check. Returns undefined if it rejects a model that it may reject. */
+function unlessRejected<R>(mayReject: boolean, check: () => R): R | undefined {
+  try {
+    return check()
+  } catch (error) {
+    if (mayReject && error instanceof QuorateError && error.code === "BAD_MODEL") return undefined
+    throw error
+  }
+}
+
+function expectRealViolation(sketch: Sketch<object>, { violation }: Report, check: string): void {
+  if (violation === undefined) return
+  const steps = JSON.stringify(violation.steps)
+  expect(isCounterexample(sketch, violation.steps), `${check}: ${steps} is a counterexample`).toBe(true)
+}
+
+function compareSearch({ sketch, plain }: Case, options: ExhaustiveOptions, mayReject: boolean): void {
+  const check = `exhaustive ${JSON.stringify(options)}`
+  const report = unlessRejected(mayReject, () => exhaustive(modelOf(sketch), [propertyOf(sketch.claim)], options))
+  if (report === undefined) return
+  expect(report.verdict, `${check}: verdict`).toBe(plain.violation ? "violated" : "holds")
+  expectRealViolation(sketch, report, check)
+  if (mayReject) return
+  expect(report.violation?.length, `${check}: length of the counterexample`).toBe(plain.violation?.length)
+  const { states } = plain.violation ? exhaustive(modelOf(sketch), [], options) : report
+  const symmetry = options.symmetry ? sketch.symmetry : undefined
+  expect(states.distinct, `${check}: states`).toBe(countClasses(plain.states, symmetry))
+}
+
+function compareRuns({ sketch, plain }: Case, mayReject: boolean): void {
+  const runs = (plain.violation?.chance ?? 0) >= likely ? manyRuns : fewRuns
+  const options = { runs, extraRuns: 0, depth: 50 }
+  const report = unlessRejected(mayReject, () => explore(modelOf(sketch), [propertyOf(sketch.claim)], options))
+  if (report === undefined) return
+  expectRealViolation(sketch, report, "explore")
+  if (runs === manyRuns) expect(report.verdict, "explore: verdict").toBe("violated")
+  if (isPass(plain)) expect(report.verdict, "explore: verdict").toBe("passed")
+}
+
+function compare(one: Case, { flaw }: Family): void {
+  const isCodeFlawed = flaw === "code"
+  compareSearch(one, {}, isCodeFlawed)
+  compareSearch(one, { kernelBytes: 0 }, isCodeFlawed)
+  if (one.sketch.symmetry) {
+    compareSearch(one, { symmetry: true }, flaw !== undefined)
+    compareSearch(one, { symmetry: true, kernelBytes: 0 }, flaw !== undefined)
+  }
+  compareRuns(one, isCodeFlawed)
+}
+
+/** Fails if the models of a family were too simple to show anything. */
+function expectVariety(cases: readonly Case[]): void {
+  const kinds: Record<string, (one: Case) => boolean> = {
+    "a pass": ({ plain }) => isPass(plain),
+    "a violation after several steps": ({ plain }) => (plain.violation?.length ?? 0) > 1,
+    "more than 20 states": ({ plain }) => plain.states.length > 20,
+    components: ({ sketch }) => sketch.components !== undefined,
+    "no components": ({ sketch }) => sketch.components === undefined,
+  }
+  const missing = Object.entries(kinds).flatMap(([name, isOfKind]) => (cases.some(isOfKind) ? [] : [name]))
+  expect(missing, "kinds of model that were not generated").toEqual([])
+}
+
+interface Effort {
+  readonly seed: number
+  /** For each family. */
+  readonly models: number
+  readonly statesMax: number
+}
+
+/** Defines a test for each family of models. */
+export function testOrdinaryModels({ seed, models, statesMax }: Effort): void {
+  const firstSeed = Number(process.env.SEED ?? seed) * families.length
+  const numRuns = Number(process.env.MODELS ?? models)
+  test.each(families.map((family) => [family.name, family] as const))(
+    "the engines agree with a plain search: %s",
+    (_, family) => {
+      const cases: Case[] = []
+      const generated = family.sketches.map((sketch) => {
+        const one = cutDown(sketch, family.flaw ? flawedStatesMax : statesMax)
+        return { ...one, [fc.toStringMethod]: () => describeSketch(one.sketch) }
+      })
+      const agrees = fc.property(generated, (one) => {
+        cases.push(one)
+        compare(one, family)
+      })
+      fc.assert(agrees, { seed: firstSeed + families.indexOf(family), numRuns, includeErrorInReport: true })
+      expectVariety(cases)
+    },
+  )
+}

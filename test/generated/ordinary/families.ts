@@ -1,0 +1,135 @@
+// Composes sketches from idioms. Each family adds one risk to the first, so the family that fails points to the cause.
+
+import fc from "fast-check"
+import * as data from "./data-idioms.ts"
+import * as member from "./member-idioms.ts"
+import { isViolated } from "./plain-search.ts"
+import {
+  anyTime,
+  type Claim,
+  type Condition,
+  type Effect,
+  type Flaw,
+  type Guard,
+  type Move,
+  type Sketch,
+} from "./sketch.ts"
+
+type Any<T> = fc.Arbitrary<T>
+type Split = Record<string, "one" | "each" | "eachField">
+
+/** Picks evenly. Without `noBias`, fast-check prefers both ends of a table. */
+const oneOf = <T>(table: readonly T[]): Any<T> => fc.noBias(fc.constantFrom(...table))
+const some = <T>(one: Any<T>, minLength: number, maxLength: number): Any<T[]> =>
+  fc.noBias(fc.array(one, { minLength, maxLength, size: "max" }))
+
+interface Idioms<S, C> {
+  readonly choices: readonly Move<S>["choices"][]
+  readonly guards: readonly Guard<S, C>[]
+  readonly effects: readonly Effect<S, C>[]
+  readonly conditions: readonly Condition<S>[]
+  readonly stepConditions: readonly ((before: S, after: S) => boolean)[]
+  readonly itemClaims: readonly Claim<S>[]
+  readonly splits: { readonly each: readonly string[]; readonly eachField: readonly string[] }
+}
+
+const moveOf = <S, C>({ choices, guards }: Idioms<S, C>, effects: Any<Effect<S, C>[]>): Any<Move<S>> =>
+  fc.record({ choices: oneOf(choices), guard: fc.oneof(fc.constant(anyTime), oneOf(guards)), effects })
+
+const whenOf = <S, C>({ conditions }: Idioms<S, C>): Any<Condition<S>> =>
+  fc.oneof({ weight: 2, arbitrary: fc.constant(anyTime) }, { weight: 1, arbitrary: oneOf(conditions) })
+
+const claimOf = <S, C>(idioms: Idioms<S, C>): Any<Claim<S>> =>
+  fc.oneof(
+    fc.record({ kind: fc.constant("always" as const), when: whenOf(idioms), bad: oneOf(idioms.conditions) }),
+    fc.record({ kind: fc.constant("alwaysNext" as const), when: whenOf(idioms), bad: oneOf(idioms.stepConditions) }),
+  )
+
+/** No `components` in half of the models. */
+function componentsOf<S, C>({ splits }: Idioms<S, C>): Any<Split | undefined> {
+  const byKey = Object.fromEntries([
+    ...splits.each.map((key) => [key, oneOf(["one", "each"])]),
+    ...splits.eachField.map((key) => [key, oneOf(["one", "each", "eachField"])]),
+  ])
+  return fc.oneof(fc.constant(undefined), fc.record(byKey, { requiredKeys: [] }) as Any<Split>)
+}
+
+const dataMove: Any<Move<data.Data>> = fc.oneof(
+  { weight: 12, arbitrary: moveOf(data, some(oneOf(data.effects), 1, 2)) },
+  {
+    weight: 2,
+    arbitrary: moveOf(data, some(oneOf(data.returns), 1, 1)).map((one) => ({ ...one, returnsState: true as const })),
+  },
+)
+
+const dataSketch = (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
+  fc
+    .record({ initial: oneOf(data.starts), moves: some(dataMove, 1, 6), claim, components: componentsOf(data) })
+    .map(({ components, ...rest }) => ({ ...rest, ...(components && { components }) }))
+
+const lateSketch: Any<Sketch<data.Data>> = fc
+  .tuple(dataSketch(claimOf(data)), oneOf([2, 9, 40]), oneOf(data.reshapes))
+  .map(([sketch, ticks, reshape]) => ({
+    ...sketch,
+    moves: [data.tick(ticks), data.afterTicks(ticks, reshape), ...sketch.moves],
+  }))
+
+const withOneOf = (moves: readonly Move<data.Data>[]): Any<Sketch<data.Data>> =>
+  fc
+    .tuple(dataSketch(claimOf(data)), oneOf(moves))
+    .map(([sketch, first]) => ({ ...sketch, moves: [first, ...sketch.moves] }))
+
+/** A split key is renamed by `entry` and `value`, and any other by `whole`. But some keys get `form`, however they split. */
+function groupSketch(claim: Any<Claim<member.Group>>, form?: "entry" | "whole"): Any<Sketch<member.Group>> {
+  const keys = [...member.splits.each, ...member.splits.eachField]
+  const parts = fc.record({
+    members: oneOf(member.memberLists),
+    owner: oneOf([null, null, null, "bob" as const]),
+    moves: some(moveOf(member, some(oneOf(member.effects), 1, 2)), 1, 4),
+    claim,
+    components: componentsOf(member),
+    chosen: fc.subarray(keys, { minLength: 1 }),
+  })
+  return parts.map(({ members, owner, components, chosen, ...rest }) => {
+    const isSplit = (key: string): boolean => (components?.[key] ?? "one") !== "one"
+    const byEntry = keys.filter((key) => (form && chosen.includes(key) ? form === "entry" : isSplit(key)))
+    const symmetry = { members, renaming: member.renamingOf(byEntry, components), sets: member.sets }
+    return { initial: member.start(members, owner), ...rest, symmetry, ...(components && { components }) }
+  })
+}
+
+/** The moves of the flaw come first, so that they stay when a sketch is cut down. */
+const withFlaw = <S extends object>(sketches: Any<Sketch<S>>, flaws: readonly Flaw<S>[]): Any<Sketch<S>> =>
+  fc.tuple(sketches, oneOf(flaws)).map(([sketch, { moves, bad }]) => ({
+    ...sketch,
+    moves: [...moves, ...sketch.moves.slice(1, 3)],
+    claim: { kind: "always", when: sketch.claim.when, bad },
+  }))
+
+export interface Family {
+  readonly name: string
+  readonly sketches: Any<Sketch<object>>
+  /** What is wrong with its models. A check that relies on it may reject them. */
+  readonly flaw?: "code" | "symmetry"
+}
+
+const family = <S extends object>(name: string, sketches: Any<Sketch<S>>, flaw?: Family["flaw"]): Family => ({
+  name,
+  sketches: sketches.filter(({ claim, initial }) => !isViolated(claim, initial)) as unknown as Any<Sketch<object>>,
+  ...(flaw && { flaw }),
+})
+
+export const families: readonly Family[] = [
+  family("records, arrays and dictionaries", dataSketch(claimOf(data))),
+  family("a shape that changes late", lateSketch),
+  family("choices that are parts of the state", withOneOf(data.partsAsChoices)),
+  family("a key that every object inherits", withOneOf(data.inheritedKeyMoves)),
+  family("alwaysForEach with changing items", dataSketch(oneOf(data.itemClaims))),
+  family("symmetry", groupSketch(claimOf(member))),
+  family("symmetry by entry and value, also of keys that are not split", groupSketch(claimOf(member), "entry")),
+  family("symmetry by whole, also of keys that are split", groupSketch(claimOf(member), "whole")),
+  family("symmetry and alwaysForEach", groupSketch(oneOf(member.itemClaims))),
+  family("a wrong symmetry", withFlaw(groupSketch(claimOf(member)), member.symmetryFlaws), "symmetry"),
+  family("code that reads the order of keys", withFlaw(dataSketch(claimOf(data)), data.orderFlaws), "code"),
+  family("code that compares objects by identity", withFlaw(dataSketch(claimOf(data)), data.identityFlaws), "code"),
+]

@@ -1,3 +1,3 @@
 import { testOrdinaryModels } from "./ordinary.ts"
 
-testOrdinaryModels({ seed: 2, models: 200, statesMax: 3_000 })
+testOrdinaryModels({ seed: 2, models: 100, statesMax: 2_000 })

@@ -1,3 +1,3 @@
 import { testOrdinaryModels } from "./ordinary.ts"
 
-testOrdinaryModels({ seed: 1, models: 20, statesMax: 150 })
+testOrdinaryModels({ seed: 3, models: 10, statesMax: 60 })

@@ -19,7 +19,14 @@ import {
   type Report,
 } from "../../src/index.ts"
 import { type Family, families } from "../generated/ordinary/families.ts"
-import { countClasses, isCounterexample, type PlainResult, plainSearch } from "../generated/ordinary/plain-search.ts"
+import {
+  countClasses,
+  findViolation,
+  isCounterexample,
+  isViolated,
+  type Path,
+  plainSearch,
+} from "../generated/ordinary/plain-search.ts"
 import { type Claim, describeSketch, type Sketch } from "../generated/ordinary/sketch.ts"
 
 /** Only a small model is certain to be rejected for a flaw, because a large one is compared with plain execution in part. */
@@ -70,16 +77,23 @@ function propertyOf(claim: Claim<object>): Property<object> {
 
 interface Case {
   readonly sketch: Sketch<object>
-  readonly plain: PlainResult<object>
+  readonly plain: { readonly states: readonly object[]; readonly violation: Path | undefined }
 }
 
 /** A model in which nothing happens does not count. */
-const isPass = ({ violation, states }: PlainResult<object>): boolean => violation === undefined && states.length > 1
+const isPass = ({ violation, states }: Case["plain"]): boolean => violation === undefined && states.length > 1
 
-/** Drops the last moves of a sketch until it has few enough states. */
-function cutDown(sketch: Sketch<object>, statesMax: number): Case {
-  const plain = plainSearch(sketch, statesMax)
-  return plain ? { sketch, plain } : cutDown({ ...sketch, moves: sketch.moves.slice(0, -1) }, statesMax)
+/** Drops the last moves of a sketch until it has few enough states, and gives it the claim that is violated latest. */
+function caseOf(sketch: Sketch<object>, spareClaims: readonly Claim<object>[], statesMax: number): Case {
+  const graph = plainSearch(sketch, statesMax)
+  if (graph === undefined) return caseOf({ ...sketch, moves: sketch.moves.slice(0, -1) }, spareClaims, statesMax)
+  const claims = [sketch.claim, ...spareClaims.filter((claim) => !isViolated(claim, sketch.initial))]
+  const cases = claims.map((claim) => ({
+    sketch: { ...sketch, claim },
+    plain: { states: graph.states, violation: findViolation(graph, claim) },
+  }))
+  const lengthOf = ({ plain }: Case): number => plain.violation?.length ?? 0
+  return cases.reduce((latest, one) => (lengthOf(one) > lengthOf(latest) ? one : latest))
 }
 
 /** Runs a check. Returns undefined if it rejects a model that it may reject. */
@@ -147,7 +161,7 @@ function expectVariety(cases: readonly Case[]): void {
 
 interface Effort {
   readonly seed: number
-  /** For each family. */
+  /** For each family. One with a flaw gets twice as many, because the flaw changes the verdict of only some. */
   readonly models: number
   readonly statesMax: number
 }
@@ -155,19 +169,20 @@ interface Effort {
 /** Defines a test for each family of models. */
 export function testOrdinaryModels({ seed, models, statesMax }: Effort): void {
   const firstSeed = Number(process.env.SEED ?? seed) * families.length
-  const numRuns = Number(process.env.MODELS ?? models)
+  const modelCount = Number(process.env.MODELS ?? models)
   test.each(families.map((family) => [family.name, family] as const))(
     "the engines agree with a plain search: %s",
     (_, family) => {
       const cases: Case[] = []
-      const generated = family.sketches.map((sketch) => {
-        const one = cutDown(sketch, family.flaw ? flawedStatesMax : statesMax)
+      const generated = fc.tuple(family.sketches, family.spareClaims).map(([sketch, spareClaims]) => {
+        const one = caseOf(sketch, spareClaims, family.flaw ? flawedStatesMax : statesMax)
         return { ...one, [fc.toStringMethod]: () => describeSketch(one.sketch) }
       })
       const agrees = fc.property(generated, (one) => {
         cases.push(one)
         compare(one, family)
       })
+      const numRuns = family.flaw ? 2 * modelCount : modelCount
       fc.assert(agrees, { seed: firstSeed + families.indexOf(family), numRuns, includeErrorInReport: true })
       expectVariety(cases)
     },

@@ -67,17 +67,16 @@ const dataSketch = (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
     .record({ initial: oneOf(data.starts), moves: some(dataMove, 1, 6), claim, components: componentsOf(data) })
     .map(({ components, ...rest }) => ({ ...rest, ...(components && { components }) }))
 
-const lateSketch: Any<Sketch<data.Data>> = fc
-  .tuple(dataSketch(claimOf(data)), oneOf([2, 9, 40]), oneOf(data.reshapes))
-  .map(([sketch, ticks, reshape]) => ({
+const lateSketch = (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
+  fc.tuple(dataSketch(claim), oneOf([2, 9, 40]), oneOf(data.reshapes)).map(([sketch, ticks, reshape]) => ({
     ...sketch,
     moves: [data.tick(ticks), data.afterTicks(ticks, reshape), ...sketch.moves],
   }))
 
-const withOneOf = (moves: readonly Move<data.Data>[]): Any<Sketch<data.Data>> =>
-  fc
-    .tuple(dataSketch(claimOf(data)), oneOf(moves))
-    .map(([sketch, first]) => ({ ...sketch, moves: [first, ...sketch.moves] }))
+const withOneOf =
+  (moves: readonly Move<data.Data>[]) =>
+  (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
+    fc.tuple(dataSketch(claim), oneOf(moves)).map(([sketch, first]) => ({ ...sketch, moves: [first, ...sketch.moves] }))
 
 /** A split key is renamed by `entry` and `value`, and any other by `whole`. But some keys get `form`, however they split. */
 function groupSketch(claim: Any<Claim<member.Group>>, form?: "entry" | "whole"): Any<Sketch<member.Group>> {
@@ -88,7 +87,7 @@ function groupSketch(claim: Any<Claim<member.Group>>, form?: "entry" | "whole"):
     moves: some(moveOf(member, some(oneOf(member.effects), 1, 2)), 1, 4),
     claim,
     components: componentsOf(member),
-    chosen: fc.subarray(keys, { minLength: 1 }),
+    chosen: fc.subarray(keys, { minLength: 1, maxLength: 2 }),
   })
   return parts.map(({ members, owner, components, chosen, ...rest }) => {
     const isSplit = (key: string): boolean => (components?.[key] ?? "one") !== "one"
@@ -109,27 +108,51 @@ const withFlaw = <S extends object>(sketches: Any<Sketch<S>>, flaws: readonly Fl
 export interface Family {
   readonly name: string
   readonly sketches: Any<Sketch<object>>
+  /** Other claims for the same models. Most claims hold, so a test that wants a violation needs several. */
+  readonly spareClaims: Any<readonly Claim<object>[]>
   /** What is wrong with its models. A check that relies on it may reject them. */
   readonly flaw?: "code" | "symmetry"
 }
 
-const family = <S extends object>(name: string, sketches: Any<Sketch<S>>, flaw?: Family["flaw"]): Family => ({
+const holdsInitially = <S extends object>(sketches: Any<Sketch<S>>): Any<Sketch<object>> =>
+  sketches.filter(({ claim, initial }) => !isViolated(claim, initial)) as unknown as Any<Sketch<object>>
+
+function family<S extends object>(
+  name: string,
+  sketchesOf: (claim: Any<Claim<S>>) => Any<Sketch<S>>,
+  claim: Any<Claim<S>>,
+): Family {
+  const sketches = holdsInitially(sketchesOf(claim))
+  const claims = some(claim, 12, 12) as unknown as Any<Claim<object>[]>
+  return {
+    name,
+    sketches,
+    spareClaims: fc.oneof({ weight: 1, arbitrary: fc.constant([]) }, { weight: 3, arbitrary: claims }),
+  }
+}
+
+const flawedFamily = <S extends object>(name: string, all: Any<Sketch<S>>, flaw: "code" | "symmetry"): Family => ({
   name,
-  sketches: sketches.filter(({ claim, initial }) => !isViolated(claim, initial)) as unknown as Any<Sketch<object>>,
-  ...(flaw && { flaw }),
+  sketches: holdsInitially(all),
+  spareClaims: fc.constant([]),
+  flaw,
 })
 
 export const families: readonly Family[] = [
-  family("records, arrays and dictionaries", dataSketch(claimOf(data))),
-  family("a shape that changes late", lateSketch),
-  family("choices that are parts of the state", withOneOf(data.partsAsChoices)),
-  family("a key that every object inherits", withOneOf(data.inheritedKeyMoves)),
-  family("alwaysForEach with changing items", dataSketch(oneOf(data.itemClaims))),
-  family("symmetry", groupSketch(claimOf(member))),
-  family("symmetry by entry and value, also of keys that are not split", groupSketch(claimOf(member), "entry")),
-  family("symmetry by whole, also of keys that are split", groupSketch(claimOf(member), "whole")),
-  family("symmetry and alwaysForEach", groupSketch(oneOf(member.itemClaims))),
-  family("a wrong symmetry", withFlaw(groupSketch(claimOf(member)), member.symmetryFlaws), "symmetry"),
-  family("code that reads the order of keys", withFlaw(dataSketch(claimOf(data)), data.orderFlaws), "code"),
-  family("code that compares objects by identity", withFlaw(dataSketch(claimOf(data)), data.identityFlaws), "code"),
+  family("records, arrays and dictionaries", dataSketch, claimOf(data)),
+  family("a shape that changes late", lateSketch, claimOf(data)),
+  family("choices that are parts of the state", withOneOf(data.partsAsChoices), claimOf(data)),
+  family("a key that every object inherits", withOneOf(data.inheritedKeyMoves), claimOf(data)),
+  family("alwaysForEach with changing items", dataSketch, oneOf(data.itemClaims)),
+  family("symmetry", groupSketch, claimOf(member)),
+  family("symmetry by entry, of keys that are not split", (claim) => groupSketch(claim, "entry"), claimOf(member)),
+  family("symmetry by whole, of keys that are split", (claim) => groupSketch(claim, "whole"), claimOf(member)),
+  family("symmetry and alwaysForEach", groupSketch, oneOf(member.itemClaims)),
+  flawedFamily("a wrong symmetry", withFlaw(groupSketch(claimOf(member)), member.symmetryFlaws), "symmetry"),
+  flawedFamily("code that reads the order of keys", withFlaw(dataSketch(claimOf(data)), data.orderFlaws), "code"),
+  flawedFamily(
+    "code that compares objects by identity",
+    withFlaw(dataSketch(claimOf(data)), data.identityFlaws),
+    "code",
+  ),
 ]

@@ -67,38 +67,41 @@ export function isViolated<S>(claim: Claim<S>, state: S, before?: S): boolean {
   return claim.each(state).some((item) => claim.bad(state, item as never))
 }
 
-interface Path {
+export interface Path {
   readonly length: number
   /** How likely a walk is to take this path, if it picks each enabled step equally often. */
   readonly chance: number
 }
 
-export interface PlainResult<S> {
-  /** All reachable states, also those beyond a violation. */
+export interface PlainGraph<S> {
   readonly states: readonly S[]
-  /** A shortest counterexample. */
-  readonly violation: Path | undefined
+  /** Every step, as the end of a shortest path, in the order of their lengths. */
+  readonly steps: readonly (Path & { readonly before: S; readonly after: S })[]
 }
 
-/** Searches a sketch whose claim holds initially. Returns undefined if it has more than `statesMax` states. */
+/** Visits all reachable states. Returns undefined if there are more than `statesMax`. */
 export function plainSearch<S extends object>(
-  { initial, moves, claim }: Sketch<S>,
+  { initial, moves }: Sketch<S>,
   statesMax: number,
-): PlainResult<S> | undefined {
+): PlainGraph<S> | undefined {
   const seen = new Map([[exactText(initial), { state: initial, length: 0, chance: 1 }]])
-  let violation: Path | undefined
+  const steps: PlainGraph<S>["steps"][number][] = []
   for (const { state, length, chance } of seen.values()) {
     const successors = moves.flatMap((one) => enabledChoices(one, state).map((choice) => take(one, state, choice)))
     const path = { length: length + 1, chance: chance / successors.length }
-    for (const next of successors) {
-      if (violation === undefined && isViolated(claim, next, state)) violation = path
-      const text = exactText(next)
-      if (!seen.has(text)) seen.set(text, { state: next, ...path })
+    for (const after of successors) {
+      steps.push({ before: state, after, ...path })
+      const text = exactText(after)
+      if (!seen.has(text)) seen.set(text, { state: after, ...path })
     }
     if (seen.size > statesMax) return undefined
   }
-  return { states: Array.from(seen.values(), ({ state }) => state), violation }
+  return { states: Array.from(seen.values(), ({ state }) => state), steps }
 }
+
+/** A shortest counterexample to a claim that holds initially. */
+export const findViolation = <S>({ steps }: PlainGraph<S>, claim: Claim<S>): Path | undefined =>
+  steps.find(({ before, after }) => isViolated(claim, after, before))
 
 /** Whether each of the steps is possible in turn, and the last one violates the claim. */
 export function isCounterexample<S extends object>(

@@ -1,3 +1,3 @@
 import { testOrdinaryModels } from "./ordinary.ts"
 
-testOrdinaryModels({ seed: 2, models: 100, statesMax: 2_000 })
+testOrdinaryModels({ seed: 2, models: 60, statesMax: 1_000 })

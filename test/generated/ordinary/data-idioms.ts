@@ -10,6 +10,7 @@ import {
   type Flaw,
   forEach,
   type Guard,
+  type Idioms,
   type Move,
   move,
 } from "./sketch.ts"
@@ -70,7 +71,7 @@ const filled: Data = {
 export const starts: readonly Data[] = [empty, filled]
 
 /** The keys that `components` may split by entry, and those that it may also split by field. */
-export const splits = { each: ["q", "r", "deep", "dict"], eachField: ["table"] } as const
+const splits = { each: ["q", "r", "deep", "dict"], eachField: ["table"] } as const
 
 const keys = ["x", "constructor", "y"] as const
 const fields = ["a", "b", "a"] as const
@@ -79,7 +80,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 const digit = (value: number): Digit => (value % 3) as Digit
 const digits = (values: readonly number[]): Digit[] => [...new Set(values.map(digit))]
 
-export const choices: readonly (readonly Digit[] | ((s: Data) => readonly Digit[]))[] = [
+const choices: readonly (readonly Digit[] | ((s: Data) => readonly Digit[]))[] = [
   [1],
   [0, 1],
   [0, 1, 2],
@@ -90,7 +91,7 @@ export const choices: readonly (readonly Digit[] | ((s: Data) => readonly Digit[
   (s) => digits(s.peers.map(({ term }) => term + 1)),
 ]
 
-export const guards: readonly Guard<Data, Digit>[] = [
+const guards: readonly Guard<Data, Digit>[] = [
   (s, c) => s.n !== c,
   (s, c) => s.q[fields[c]] < 2,
   (s, c) => s.peers[c].term <= s.peers[0].term,
@@ -301,7 +302,7 @@ export const tick = (ticks: number): Move<Data> =>
 export const afterTicks = (ticks: number, reshape: Effect<Data, Digit>): Move<Data> =>
   move((s: Data): Digit[] => (s.clock === ticks ? [2] : []), anyTime, reshape)
 
-export const conditions: readonly Condition<Data>[] = [
+const conditions: readonly Condition<Data>[] = [
   (s) => s.n === 2,
   (s) => s.q.a + s.q.b >= 2,
   (s) => s.r.a !== 0 || s.r.b !== 1,
@@ -318,7 +319,7 @@ export const conditions: readonly Condition<Data>[] = [
   (s) => s.peers.length + s.row.length !== 6 || [s.q, s.r, s.deep.inner.pair].some((pair) => "extra" in pair),
 ]
 
-export const stepConditions: readonly ((before: Data, after: Data) => boolean)[] = [
+const stepConditions: readonly ((before: Data, after: Data) => boolean)[] = [
   (before, after) => after.n < before.n,
   (before, after) => after.q.a < before.q.a || after.r.b < before.r.b,
   (before, after) => before.peers.some(({ term }, at) => after.peers[at]?.term !== term && term === 2),
@@ -326,6 +327,8 @@ export const stepConditions: readonly ((before: Data, after: Data) => boolean)[]
   (before, after) => Object.keys(before.dict).some((key) => after.dict[key] !== before.dict[key]),
   (before, after) => JSON.stringify(before.row) !== JSON.stringify(after.row),
 ]
+
+export const idioms: Idioms<Data, Digit> = { choices, guards, conditions, stepConditions, splits }
 
 export const itemClaims: readonly Claim<Data>[] = [
   forEach(

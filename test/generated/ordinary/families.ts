@@ -10,7 +10,7 @@ import {
   type Condition,
   type Effect,
   type Flaw,
-  type Guard,
+  type Idioms,
   type Move,
   type Sketch,
 } from "./sketch.ts"
@@ -22,16 +22,6 @@ type Split = Record<string, "one" | "each" | "eachField">
 const oneOf = <T>(table: readonly T[]): Any<T> => fc.noBias(fc.constantFrom(...table))
 const some = <T>(one: Any<T>, minLength: number, maxLength: number): Any<T[]> =>
   fc.noBias(fc.array(one, { minLength, maxLength, size: "max" }))
-
-interface Idioms<S, C> {
-  readonly choices: readonly Move<S>["choices"][]
-  readonly guards: readonly Guard<S, C>[]
-  readonly effects: readonly Effect<S, C>[]
-  readonly conditions: readonly Condition<S>[]
-  readonly stepConditions: readonly ((before: S, after: S) => boolean)[]
-  readonly itemClaims: readonly Claim<S>[]
-  readonly splits: { readonly each: readonly string[]; readonly eachField: readonly string[] }
-}
 
 const moveOf = <S, C>({ choices, guards }: Idioms<S, C>, effects: Any<Effect<S, C>[]>): Any<Move<S>> =>
   fc.record({ choices: oneOf(choices), guard: fc.oneof(fc.constant(anyTime), oneOf(guards)), effects })
@@ -55,16 +45,19 @@ function componentsOf<S, C>({ splits }: Idioms<S, C>): Any<Split | undefined> {
 }
 
 const dataMove: Any<Move<data.Data>> = fc.oneof(
-  { weight: 12, arbitrary: moveOf(data, some(oneOf(data.effects), 1, 2)) },
+  { weight: 12, arbitrary: moveOf(data.idioms, some(oneOf(data.effects), 1, 2)) },
   {
     weight: 2,
-    arbitrary: moveOf(data, some(oneOf(data.returns), 1, 1)).map((one) => ({ ...one, returnsState: true as const })),
+    arbitrary: moveOf(data.idioms, some(oneOf(data.returns), 1, 1)).map((one) => ({
+      ...one,
+      returnsState: true as const,
+    })),
   },
 )
 
 const dataSketch = (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
   fc
-    .record({ initial: oneOf(data.starts), moves: some(dataMove, 1, 6), claim, components: componentsOf(data) })
+    .record({ initial: oneOf(data.starts), moves: some(dataMove, 1, 6), claim, components: componentsOf(data.idioms) })
     .map(({ components, ...rest }) => ({ ...rest, ...(components && { components }) }))
 
 const lateSketch = (claim: Any<Claim<data.Data>>): Any<Sketch<data.Data>> =>
@@ -84,9 +77,9 @@ function groupSketch(claim: Any<Claim<member.Group>>, form?: "entry" | "whole"):
   const parts = fc.record({
     members: oneOf(member.memberLists),
     owner: oneOf([null, null, null, "bob" as const]),
-    moves: some(moveOf(member, some(oneOf(member.effects), 1, 2)), 1, 4),
+    moves: some(moveOf(member.idioms, some(oneOf(member.effects), 1, 2)), 1, 4),
     claim,
-    components: componentsOf(member),
+    components: componentsOf(member.idioms),
     chosen: fc.subarray(keys, { minLength: 1, maxLength: 2 }),
   })
   return parts.map(({ members, owner, components, chosen, ...rest }) => {
@@ -139,20 +132,28 @@ const flawedFamily = <S extends object>(name: string, all: Any<Sketch<S>>, flaw:
 })
 
 export const families: readonly Family[] = [
-  family("records, arrays and dictionaries", dataSketch, claimOf(data)),
-  family("a shape that changes late", lateSketch, claimOf(data)),
-  family("choices that are parts of the state", withOneOf(data.partsAsChoices), claimOf(data)),
-  family("a key that every object inherits", withOneOf(data.inheritedKeyMoves), claimOf(data)),
+  family("records, arrays and dictionaries", dataSketch, claimOf(data.idioms)),
+  family("a shape that changes late", lateSketch, claimOf(data.idioms)),
+  family("choices that are parts of the state", withOneOf(data.partsAsChoices), claimOf(data.idioms)),
+  family("a key that every object inherits", withOneOf(data.inheritedKeyMoves), claimOf(data.idioms)),
   family("alwaysForEach with changing items", dataSketch, oneOf(data.itemClaims)),
-  family("symmetry", groupSketch, claimOf(member)),
-  family("symmetry by entry, of keys that are not split", (claim) => groupSketch(claim, "entry"), claimOf(member)),
-  family("symmetry by whole, of keys that are split", (claim) => groupSketch(claim, "whole"), claimOf(member)),
+  family("symmetry", groupSketch, claimOf(member.idioms)),
+  family(
+    "symmetry by entry, of keys that are not split",
+    (claim) => groupSketch(claim, "entry"),
+    claimOf(member.idioms),
+  ),
+  family("symmetry by whole, of keys that are split", (claim) => groupSketch(claim, "whole"), claimOf(member.idioms)),
   family("symmetry and alwaysForEach", groupSketch, oneOf(member.itemClaims)),
-  flawedFamily("a wrong symmetry", withFlaw(groupSketch(claimOf(member)), member.symmetryFlaws), "symmetry"),
-  flawedFamily("code that reads the order of keys", withFlaw(dataSketch(claimOf(data)), data.orderFlaws), "code"),
+  flawedFamily("a wrong symmetry", withFlaw(groupSketch(claimOf(member.idioms)), member.symmetryFlaws), "symmetry"),
+  flawedFamily(
+    "code that reads the order of keys",
+    withFlaw(dataSketch(claimOf(data.idioms)), data.orderFlaws),
+    "code",
+  ),
   flawedFamily(
     "code that compares objects by identity",
-    withFlaw(dataSketch(claimOf(data)), data.identityFlaws),
+    withFlaw(dataSketch(claimOf(data.idioms)), data.identityFlaws),
     "code",
   ),
 ]

@@ -1,7 +1,17 @@
 // Idioms over interchangeable members, and the ways to declare their symmetry. Only `symmetryFlaws` treat members differently.
 
 import type { Image } from "../../../src/index.ts"
-import { anyTime, type Claim, type Condition, type Effect, type Flaw, forEach, type Guard, move } from "./sketch.ts"
+import {
+  anyTime,
+  type Claim,
+  type Condition,
+  type Effect,
+  type Flaw,
+  forEach,
+  type Guard,
+  type Idioms,
+  move,
+} from "./sketch.ts"
 
 type Name = "ann" | "bob" | "cy"
 type Voter = { term: number; votedFor: Name | null }
@@ -41,13 +51,13 @@ export const splits = { each: ["phase", "trusts", "seats"], eachField: ["voters"
 const namesIn = (s: Group): Name[] => Object.keys(s.phase) as Name[]
 const inPhase = (s: Group, phase: number): Name[] => namesIn(s).filter((name) => s.phase[name] === phase)
 
-export const choices: readonly ((s: Group) => readonly Name[])[] = [
+const choices: readonly ((s: Group) => readonly Name[])[] = [
   (s) => namesIn(s),
   (s) => namesIn(s).filter((name) => name !== s.owner),
   (s) => (s.queue.length > 0 ? s.queue.slice(0, 1) : namesIn(s)),
 ]
 
-export const guards: readonly Guard<Group, Name>[] = [
+const guards: readonly Guard<Group, Name>[] = [
   (s, c) => s.owner === null || s.owner === c,
   (s, c) => s.phase[c] < 2,
   (s, c) => s.voters[c].votedFor === null,
@@ -80,7 +90,7 @@ export const effects: readonly Effect<Group, Name>[] = [
   (s, c) => (s.acks = [...new Set([...s.acks, c])].sort()),
 ]
 
-export const conditions: readonly Condition<Group>[] = [
+const conditions: readonly Condition<Group>[] = [
   (s) => inPhase(s, 2).length >= 2,
   (s) => inPhase(s, 0).length === 0,
   (s) => s.owner !== null && s.phase[s.owner] === 0,
@@ -91,11 +101,13 @@ export const conditions: readonly Condition<Group>[] = [
   (s) => s.queue.length + s.acks.length >= 2,
 ]
 
-export const stepConditions: readonly ((before: Group, after: Group) => boolean)[] = [
+const stepConditions: readonly ((before: Group, after: Group) => boolean)[] = [
   (before, after) => before.owner !== null && after.owner !== before.owner,
   (before, after) => namesIn(before).some((name) => after.phase[name] < before.phase[name]),
   (before, after) => before.lease.holder !== null && after.lease.holder !== before.lease.holder,
 ]
+
+export const idioms: Idioms<Group, Name> = { choices, guards, conditions, stepConditions, splits }
 
 export const itemClaims: readonly Claim<Group>[] = [
   forEach(

@@ -50,6 +50,15 @@ export interface Flaw<S> {
   readonly bad: Condition<S>
 }
 
+/** The tables from which every family of models over one state type draws. */
+export interface Idioms<S, C> {
+  readonly choices: readonly Move<S>["choices"][]
+  readonly guards: readonly Guard<S, C>[]
+  readonly conditions: readonly Condition<S>[]
+  readonly stepConditions: readonly ((before: S, after: S) => boolean)[]
+  readonly splits: { readonly each: readonly string[]; readonly eachField: readonly string[] }
+}
+
 /** The one object whose identity a model may test. The plain search never copies it. */
 export const blank = Object.freeze({ a: 0 })
 

@@ -155,7 +155,7 @@ export interface ExhaustiveReport extends Common {
  */
 export interface SampleReport {
   readonly states: number
-  /** Whether these are all reachable states, with every order of keys that they can have. */
+  /** Whether these are all reachable states, with every order of keys and every constant object that they can have. */
   readonly isWhole: boolean
 }
 

@@ -25,6 +25,7 @@ const initial: State = { node: { term: 0, log: [] }, copies: [] }
 const modelOf = (effect: (draft: Draft<State>) => unknown): Model<State> => ({
   name: "node",
   initial,
+  components: { node: "one" },
   actions: [action<State>("Step", { kind: "protocol", guard: ({ node }) => node.term < 3, effect })],
 })
 const step = { action: "Step", choice: {} }

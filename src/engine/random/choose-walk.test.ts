@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { type ActionDefinition, action, type Model } from "../model.ts"
+import { always } from "../property.ts"
 import { walkChooserOf } from "./choose-walk.ts"
 import { explore } from "./explore.ts"
 
@@ -57,7 +58,12 @@ test.each([undefined, Number.NaN, new Map(), Symbol("a"), () => 1])(
   },
 )
 
-test.each([1, 200])("with %d nodes, a new key of the state and a choice that splits are refused", (nodes) => {
+test.each([1, 200])("with %d nodes, a new key of the state is refused, and a choice that splits is copied", (nodes) => {
   expect(() => explore(modelOf(nodes, { effect: (draft) => Object.assign(draft, { cuont: 1 }) }), [])).toThrow("cuont")
-  expect(() => explore(modelOf(nodes, { choices: (state) => [state.nodes[0]] }), [])).toThrow("its choices failed")
+  const logsLength = modelOf(nodes, {
+    choices: (state) => [{ node: state.nodes[0] }],
+    effect: (draft, choice) => draft.nodes[0]?.log.push((choice as { node: { log: [] } }).node.log.length),
+  })
+  const short = always<State>({ name: "short", says: "", broken: (s) => (s.nodes[0]?.log.includes(2) ? {} : null) })
+  expect(explore(logsLength, [short]).violation?.steps.at(-1)?.choice).toEqual({ node: { log: [0, 1] } })
 })

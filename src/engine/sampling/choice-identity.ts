@@ -60,7 +60,8 @@ function replaceIn(choice: object, item: object, draft: object): object {
   return Object.assign(Array.isArray(choice) ? [] : {}, Object.fromEntries(entries))
 }
 
-function findPath(value: object, wanted: unknown): readonly string[] | undefined {
+/** The first place in a value that holds this very object. */
+export function findPath(value: object, wanted: unknown): readonly string[] | undefined {
   if (!isObject(wanted)) return undefined
   for (const [name, part] of Object.entries(value)) {
     const rest = part === wanted ? [] : isObject(part) ? findPath(part, wanted) : undefined

@@ -1,7 +1,7 @@
 // Compares a sample of states with plain execution, to find a user's code that breaks what the engines assume about it.
 //
 // 1. Each state of the sample comes from plain execution alone, so its keys are in an order that a real run gives them.
-// 2. States that differ only in that order count as different. If no state is left out, the rows were right for every run.
+// 2. Equal states that code could tell apart count as different. If none is left out, the rows were right for every run.
 // 3. The sample is seeded, and its size follows from the counts of the check. So a report does not depend on time or threads.
 
 import { withoutUnbudgetedActions } from "../budgets.ts"
@@ -10,12 +10,12 @@ import { countRoots } from "../initial-states.ts"
 import { newRowModel, type RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import { newChance, newSeededRandom } from "../random/chance.ts"
 import type { SampleReport, Violation } from "../report.ts"
 import { initialState } from "../walk.ts"
 import { checkChoiceIdentity, checkChoicesOf } from "./choice-identity.ts"
 import { newImageComparer } from "./compare-image.ts"
-import { compareRow, type StateWithRow } from "./compare-row.ts"
+import { compareRow } from "./compare-row.ts"
+import { SampleFrontier } from "./frontier.ts"
 import { listStateTests, newOutcomeFinder } from "./row-outcome.ts"
 
 /** The sample has one step for so many of the check. Such a step costs about a hundred times as much. */
@@ -24,8 +24,6 @@ const share = 4_000
 const stepsMin = 1_000
 /** So many guards cost as much as a step. */
 const guardsPerStep = 16
-/** The sample follows a run for so many steps, and then continues from any state that it has passed by. */
-const runLength = 30
 
 export interface SampleLimits {
   /** The number of steps to compare. */
@@ -49,33 +47,22 @@ export function compareSample<S extends object>(
   const stateTests = listStateTests(properties)
   const outcomeOf = newOutcomeFinder(rowModel, stateTests)
   const compareImages = canon && newImageComparer(rowModel, canon, stateTests, outcomeOf)
-  const chance = newChance(newSeededRandom(1))
-  const initial = initialState(model)
-  const seen = new Set([JSON.stringify(initial)])
-  const open: (StateWithRow<S> & { readonly depth: number })[] = [{ state: initial, row: new Int32Array(0), depth: 1 }]
+  const frontier = new SampleFrontier<S>(initialState(model))
   let compared = 0
-  /** The successors of the last state are the last in `open`. */
-  let successors = 0
   let steps = 0
-  while (open.length > 0 && steps < limits.steps && limits.shouldStop?.() !== true) {
-    const among = successors === 0 || compared % runLength === 0 ? open.length : successors
-    const [one] = open.splice(open.length - 1 - chance.below(among), 1) as [(typeof open)[number]]
-    successors = 0
+  while (!frontier.isEmpty && steps < limits.steps && limits.shouldStop?.() !== true) {
+    const one = frontier.take()
     if (one.depth >= limits.depth) continue
     const outcome = outcomeOf(one.row)
-    for (const { state, row, step } of compareRow(rowModel, stateTests, one, outcome)) {
-      checkChoiceIdentity(one.state, step, state)
-      const text = JSON.stringify(state)
-      if (seen.has(text)) continue
-      seen.add(text)
-      open.push({ state, row, depth: one.depth + 1 })
-      successors += 1
+    for (const next of compareRow(rowModel, stateTests, one, outcome)) {
+      checkChoiceIdentity(one.state, next.step, next.state)
+      frontier.add(one, next)
     }
     compareImages?.(one.row, outcome)
     compared += 1
     steps += outcome.transitions.length + transitions.queryCount / guardsPerStep
   }
-  return { states: Math.max(0, compared - countRoots(model)), isWhole: compared === seen.size }
+  return { states: Math.max(0, frontier.distinctTaken - countRoots(model)), isWhole: compared === frontier.count }
 }
 
 /** The same after random runs. If they found a violation, which replays anyway, only its choices are checked. */

@@ -51,7 +51,14 @@ function renameInside(
   ...rest: (string | undefined)[]
 ): unknown {
   if (name === undefined) return rename(part)
-  return renameInside((value) => (rename({ [name]: value }) as Parts)[name], part, ...rest)
+  function renamePart(value: unknown): unknown {
+    const renamed = (rename({ [name as string]: value }) as Parts)[name as string]
+    if (renamed !== undefined) return renamed
+    throw new TypeError(
+      `components splits this key, so the function gets ${name} alone and must keep its name. Remove the key from components`,
+    )
+  }
+  return renameInside(renamePart, part, ...rest)
 }
 
 /**

@@ -1,5 +1,5 @@
 // Compares the library's checks with a plain search, on generated models in ordinary JavaScript.
-// To try other models: SEED=7 MODELS=500 npx vitest run test/engines/ordinary.test.ts
+// To try other models: SEED=7 MODELS=200 npx vitest run test/engines/ordinary.slow.ts -t symmetry
 
 import fc from "fast-check"
 import { expect, test } from "vitest"
@@ -164,13 +164,16 @@ interface Effort {
   /** For each family. One with a flaw gets twice as many, because the flaw changes the verdict of only some. */
   readonly models: number
   readonly statesMax: number
+  /** Selects families by name. All by default. */
+  readonly only?: RegExp
 }
 
 /** Defines a test for each family of models. */
-export function testOrdinaryModels({ seed, models, statesMax }: Effort): void {
+export function testOrdinaryModels({ seed, models, statesMax, only = /./ }: Effort): void {
   const firstSeed = Number(process.env.SEED ?? seed) * families.length
   const modelCount = Number(process.env.MODELS ?? models)
-  test.each(families.map((family) => [family.name, family] as const))(
+  const selected = families.filter(({ name }) => only.test(name))
+  test.each(selected.map((family) => [family.name, family] as const))(
     "the engines agree with a plain search: %s",
     (_, family) => {
       const cases: Case[] = []

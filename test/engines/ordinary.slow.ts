@@ -1,0 +1,3 @@
+import { testOrdinaryModels } from "./ordinary.ts"
+
+testOrdinaryModels({ seed: 3, models: 10, statesMax: 60 })

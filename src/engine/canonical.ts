@@ -48,10 +48,12 @@ export function canonicalFormOf(given: unknown): CanonicalForm {
 export const isCanonical = (value: object): boolean => forms.has(value)
 
 /** What orders values canonically: numbers come first and by size, and the rest by their text. */
-export const rankOf = (value: unknown): number | string =>
+export type Rank = number | string
+
+export const rankOf = (value: unknown): Rank =>
   typeof value === "number" ? value : canonicalFormOf(value).text
 
-export function compareRanks(a: number | string, b: number | string): number {
+export function compareRanks(a: Rank, b: Rank): number {
   if (typeof a === "number" && typeof b === "number") return a - b
   if (typeof a === "number" || typeof b === "number") return typeof a === "number" ? -1 : 1
   return a < b ? -1 : a > b ? 1 : 0

@@ -1,4 +1,4 @@
-import { canonicalFormOf, compareRanks, rankOf } from "./canonical.ts"
+import { canonicalFormOf, compareRanks, type Rank, rankOf } from "./canonical.ts"
 import { draftNodeOf } from "./draft/draft-node.ts"
 
 /** Keeps an array sorted, so that equal contents give equal states. Items are plain data, and are compared by value. */
@@ -52,23 +52,35 @@ function deleteItem<T>(items: T[], item: T): boolean {
   return count > 0
 }
 
-/** Where an item belongs, and how many equal ones follow there. It reads past a draft, which would make a draft of each item. */
-function locate(given: readonly unknown[], item: unknown): { readonly at: number; readonly count: number } {
-  if (!Array.isArray(given)) throw new TypeError("a set or a bag is an array; begin with []")
-  const items = [...((draftNodeOf(given)?.latest ?? given) as readonly unknown[])]
+/** Where an item belongs, and how many equal ones follow there. */
+function locate(items: readonly unknown[], item: unknown): { readonly at: number; readonly count: number } {
+  const ranks = listRanks(items)
   const wanted = rankOf(item)
   let at = 0
-  let count = 0
-  let last: number | string = Number.NEGATIVE_INFINITY
-  for (let index = 0; index < items.length; index += 1) {
-    const rank = rankOf(items[index])
-    if (compareRanks(last, rank) > 0)
-      throw new TypeError(
-        `a set or a bag is not sorted at ${rank}. Create it with set.of or bag.of, and change it only with add and delete`,
-      )
-    last = rank
-    if (rank === wanted) count += 1
-    else if (at === index && compareRanks(rank, wanted) < 0) at += 1
+  for (let end = ranks.length; at < end; ) {
+    const middle = (at + end) >> 1
+    if (compareRanks(ranks[middle] as Rank, wanted) < 0) at = middle + 1
+    else end = middle
   }
+  let count = 0
+  while (ranks[at + count] === wanted) count += 1
   return { at, count }
+}
+
+/** The steps from one state all begin with the same array. */
+let last: { readonly items: object; readonly ranks: readonly Rank[] } | undefined
+
+/** Fails where the items are not sorted. It reads past a draft, which would make a draft of each item. */
+function listRanks(given: readonly unknown[]): readonly Rank[] {
+  if (!Array.isArray(given)) throw new TypeError("a set or a bag is an array; begin with []")
+  const node = draftNodeOf(given)
+  if (node?.isModified === false && node.base === last?.items) return last.ranks
+  const ranks = [...((node?.latest ?? given) as readonly unknown[])].map(rankOf)
+  const early = ranks.find((rank, at) => at > 0 && compareRanks(ranks[at - 1] as Rank, rank) > 0)
+  if (early !== undefined)
+    throw new TypeError(
+      `a set or a bag is not sorted at ${early}. Create it with set.of or bag.of, and change it only with add and delete`,
+    )
+  if (node?.isModified === false) last = { items: node.base, ranks }
+  return ranks
 }

@@ -3,7 +3,6 @@ import { newArrayMethods } from "./array-methods.ts"
 import { assignment } from "./assignment.ts"
 import { backingKey, DraftNode, type DraftParts } from "./draft-node.ts"
 import { immerState, immerStateOf } from "./immer-state.ts"
-import { current } from "./snapshots.ts"
 
 /** What a draft returns for symbols. */
 function symbolProperty(node: DraftNode, key: symbol): unknown {
@@ -32,7 +31,9 @@ const recordHandler: ProxyHandler<DraftParts> = {
     const known = node.part(key)
     if (known !== undefined) return known.proxy
     const value = node.latest[key]
-    if (!isObject(value)) return value === undefined && key === "toJSON" && !node.isModified ? toJson : value
+    // Spares `JSON.stringify` a draft of each part. Models call it often, to compare messages.
+    if (key === "toJSON" && value === undefined && !node.isModified) return () => node.base
+    if (!isObject(value)) return value
     if (node.assigned !== null && value !== node.base[key] && !Object.isFrozen(value)) return value
     return draftOf(node.addPart(key, value))
   },
@@ -61,11 +62,6 @@ const recordHandler: ProxyHandler<DraftParts> = {
   getOwnPropertyDescriptor: (target, key) => descriptor(target as unknown as DraftNode, key, true),
   getPrototypeOf: (target) => Object.getPrototypeOf((target as unknown as DraftNode).base),
   defineProperty: refuse,
-}
-
-/** Spares `JSON.stringify` a draft of each part. Models call it often, to compare messages. */
-function toJson(this: object): unknown {
-  return current(this)
 }
 
 /** Whether a part is assigned the value that it has already. */

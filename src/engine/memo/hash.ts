@@ -1,4 +1,3 @@
-import { isCanonical } from "../canonical.ts"
 import { notDataError } from "../check-model.ts"
 import { isPlainRecord } from "../intern.ts"
 
@@ -83,7 +82,7 @@ const combineHigh = (before: number, part: number): number => mixBits((Math.imul
 
 /**
  * Records and arrays with at least this many entries are hashed once and remembered. For smaller ones, hashing again is
- * faster, unless they are the items of a set, which many states share.
+ * faster.
  */
 const largeFrom = 6
 
@@ -98,6 +97,8 @@ export function newHasher(): (value: unknown) => ValueHash {
   let high = 0
   /** A whole component is seldom hashed again. */
   let root: unknown
+  /** The last component that was a large array, with the hashes of its items. The next one often differs by an item or two. */
+  let recent: { readonly items: readonly unknown[]; readonly hashes: readonly number[] } = { items: [], hashes: [] }
 
   function hashValue(value: unknown): void {
     if (typeof value === "number" && (value | 0) === value) {
@@ -108,7 +109,9 @@ export function newHasher(): (value: unknown) => ValueHash {
       low = hash.low
       high = hash.high
     } else if (Array.isArray(value)) {
-      if (value.length < largeFrom || !isKnown(value)) hashItems(value)
+      if (value.length < largeFrom) hashItems(value)
+      else if (value === root && Object.isFrozen(value)) hashLikeRecent([...value])
+      else if (!isKnown(value)) hashItems(value)
     } else if (isKnown(value)) return
     else if (isPlainRecord(value)) hashRecord(value)
     else throw new NotDataError()
@@ -139,6 +142,25 @@ export function newHasher(): (value: unknown) => ValueHash {
     if (length >= largeFrom) remember(items)
   }
 
+  function hashLikeRecent(items: readonly unknown[]): void {
+    const hashes: number[] = []
+    let { low: ofLow, high: ofHigh } = shortArrayStarts[items.length] ?? arrayStart(items.length)
+    for (const [index, item] of items.entries()) {
+      const at = findNear(recent.items, item, index)
+      if (at < 0) hashValue(item)
+      else {
+        low = recent.hashes[at * 2] as number
+        high = recent.hashes[at * 2 + 1] as number
+      }
+      hashes.push(low, high)
+      ofLow = combineLow(ofLow, low)
+      ofHigh = combineHigh(ofHigh, high)
+    }
+    recent = { items, hashes }
+    low = ofLow
+    high = ofHigh
+  }
+
   function hashRecord(record: Readonly<Record<string, unknown>>): void {
     let count = 0
     let key = recordStart
@@ -153,7 +175,7 @@ export function newHasher(): (value: unknown) => ValueHash {
     }
     low = combineLow(recordStart.low, ofLow)
     high = combineHigh(recordStart.high, ofHigh)
-    if (count >= largeFrom || isCanonical(record)) remember(record)
+    if (count >= largeFrom) remember(record)
   }
 
   return (value) => {
@@ -162,6 +184,13 @@ export function newHasher(): (value: unknown) => ValueHash {
     hashValue(value)
     return { low, high }
   }
+}
+
+/** The index of an item that is at most two places from `index`, or -1. */
+function findNear(items: readonly unknown[], item: unknown, index: number): number {
+  const end = Math.min(items.length, index + 3)
+  for (let at = Math.max(0, index - 2); at < end; at += 1) if (items[at] === item) return at
+  return -1
 }
 
 /** A hasher for the components of a model. Fails with BAD_MODEL, naming the place, where a value is not plain data. */

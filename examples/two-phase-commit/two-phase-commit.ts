@@ -79,7 +79,6 @@ export const twoPhaseCommit = (givesUp: "untilVote" | "always"): Model<State> =>
     votes: { alice: null, bob: null, carol: null },
     coordinator: "undecided",
   },
-  components: { participants: "each", votes: "each", coordinator: "one" },
   actions: [vote, decide, obey, giveUp(givesUp)],
   story,
 })

@@ -93,7 +93,9 @@ function suggestNextStep(
     case "BAD_TRACE":
       return [`Fix it and try again. For the properties, the actions and their fields: ${program} list MODEL`]
     case "BAD_MODEL":
-      return ["Fix it and try again. For examples, see properties.md and proposals.md in Quorate's docs/guides"]
+      return [
+        "Fix it and try again. For examples, see models.md, properties.md and proposals.md in Quorate's docs/guides",
+      ]
     case "UNKNOWN_RULE":
       return [`To see what exists: ${program} rules`]
     default:

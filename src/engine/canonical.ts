@@ -50,8 +50,7 @@ export const isCanonical = (value: object): boolean => forms.has(value)
 /** What orders values canonically: numbers come first and by size, and the rest by their text. */
 export type Rank = number | string
 
-export const rankOf = (value: unknown): Rank =>
-  typeof value === "number" ? value : canonicalFormOf(value).text
+export const rankOf = (value: unknown): Rank => (typeof value === "number" ? value : canonicalFormOf(value).text)
 
 export function compareRanks(a: Rank, b: Rank): number {
   if (typeof a === "number" && typeof b === "number") return a - b

@@ -74,6 +74,7 @@ export function compareSampleOfRuns<S extends object>(
   if (violation !== undefined) checkChoicesOf(model, violation)
   else if (steps > 0) {
     const rowModel = newRowModel(withoutUnbudgetedActions(model), properties)
-    compareSample(rowModel, properties, undefined, { steps: sampleStepsFor(steps), depth })
+    // The runs may have ended at a step that only the rows lack.
+    compareSample(rowModel, properties, undefined, { steps: sampleStepsFor(steps), depth: depth + 1 })
   }
 }

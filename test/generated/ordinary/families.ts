@@ -143,7 +143,14 @@ export const families: readonly Family[] = [
     (claim) => groupSketch(claim, "entry"),
     claimOf(member.idioms),
   ),
-  family("symmetry by whole, of keys that are split", (claim) => groupSketch(claim, "whole"), claimOf(member.idioms)),
+  {
+    ...family(
+      "symmetry by whole, of keys that are split",
+      (claim) => groupSketch(claim, "whole"),
+      claimOf(member.idioms),
+    ),
+    flaw: "symmetry",
+  },
   family("symmetry and alwaysForEach", groupSketch, oneOf(member.itemClaims)),
   flawedFamily("a wrong symmetry", withFlaw(groupSketch(claimOf(member.idioms)), member.symmetryFlaws), "symmetry"),
   flawedFamily(

@@ -20,6 +20,8 @@ export function headlineFigures(): string {
     `| Failures found by \`chaos\` that [real servers confirm](docs/guides/real-servers.md) | ${confirmedFailures()} | With the same plan, in three attempts. The other bugs needed another plan there |`,
     `| Exhaustive search of the KIP-320 specification, ${ours(small).states} states | Quorate ${ours(small).seconds} s, Spin ${measured(small, spin).seconds} s, TLC ${measured(small, "TLC, 1 worker").seconds} s | All include start-up. Spin searches depth first, and its compilation is excluded |`,
     `| The same with ${ours(large).states} states | Quorate ${ours(large).seconds} s, Spin ${measured(large, spin).seconds} s | The difference is within the noise. The full cluster model is much slower per state |`,
+    `| Your own model as first written: Lamport's mutex, 724,274 states | Quorate ${untuned("Lamport's mutex", "Quorate")} s, Stateright ${untuned("Lamport's mutex", "Stateright")} s | CPU time. The two rows above are of a tuned model |`,
+    `| The same for Paxos, 185,369 states | Quorate ${untuned("Paxos", "Quorate, set")} s, Stateright ${untuned("Paxos", "Stateright")} s | Every action reads all messages, so no result can be reused |`,
   ].join("\n")
 }
 
@@ -54,4 +56,13 @@ function measured(workload: string, who: string) {
   if (row === undefined) throw new Error(`BENCHMARKS.md has no row for ${workload}, ${who}`)
   const [, , , seconds = "", , states = ""] = row.split("|").map((cell) => cell.trim())
   return { seconds: Number(seconds).toFixed(Number(seconds) < 10 ? 1 : 0), states }
+}
+
+/** The CPU seconds in a row of `npm run bench -- own`. */
+function untuned(model: string, checker: string): string {
+  const row = benchmarks()
+    .split("\n")
+    .find((line) => line.startsWith(`| ${model} | ${checker} |`))
+  if (row === undefined) throw new Error(`BENCHMARKS.md has no row for ${model}, ${checker}`)
+  return Number(row.split("|")[4]).toFixed(1)
 }

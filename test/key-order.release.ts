@@ -1,9 +1,12 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
+import { withoutUnbudgetedActions } from "../src/engine/budgets.ts"
 import { deepFreeze, isObject, sameData } from "../src/engine/data.ts"
 import { modelRun } from "../src/engine/index.ts"
+import { newRowModel } from "../src/engine/memo/row-model.ts"
 import { replay } from "../src/engine/replay.ts"
+import { compareSample } from "../src/engine/sampling/sample.ts"
 import { applyStep } from "../src/engine/walk.ts"
 import { findScenario } from "../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
@@ -43,7 +46,14 @@ test.each<[string, string[]]>([
   ["published/transactions", []],
   ["published/zab", []],
 ])("no step of %s %j depends on the order of keys", (name, sets) => {
-  const { model } = readScenario(findScenario(name, packageRoot).path, systems, { overrides: sets.map(parseOverride) })
+  const { model, properties } = readScenario(findScenario(name, packageRoot).path, systems, {
+    overrides: sets.map(parseOverride),
+  })
+  // The sample for a user's property or rule must not reject our own code.
+  compareSample(newRowModel(withoutUnbudgetedActions(model), properties), properties, undefined, {
+    steps: 5_000,
+    depth: 200,
+  })
   const differing = fc.sample(modelRun(model, [], { depth: 150 }), { seed: 1, numRuns: 40 }).flatMap(({ steps }) => {
     const { states } = replay(model, steps)
     return steps.filter((step, at) => !sameData(applyStep(model, reversed(states[at] as object), step), states[at + 1]))

@@ -1,4 +1,4 @@
-import { findIntendedName } from "../support/similar-names.ts"
+import { editDistance } from "../support/similar-names.ts"
 import { isObject } from "./data.ts"
 import { assignment } from "./draft/assignment.ts"
 import { backingOf } from "./draft/draft-node.ts"
@@ -65,7 +65,8 @@ function adoptReturnedState(draft: object, result: object): boolean {
   if (given.length === 0) return false
   if (missing.length > 0 && unknown.length > 0) {
     const isLikeState =
-      given.length - unknown.length >= missing.length || unknown.some((key) => findIntendedName(key, missing))
+      given.length - unknown.length >= missing.length ||
+      unknown.some((key) => missing.some((name) => editDistance(key, name) <= 2))
     if (assignment.hasChanged || !isLikeState) return false
     throw new TypeError(
       `it changed nothing, and returned a state with ${unknown.join(", ")} in place of ${missing.join(", ")}`,

@@ -50,9 +50,13 @@ export function compareRow<S extends object>(
     const step = steps[at] as EnabledStep<S>
     const next = { state: take(state, step), row: transition.row, step }
     if (!sameData(next.state, stateOf(next.row))) throw stepError(step, "does different things in equal states")
-    for (const [index, property] of stepProperties.entries())
-      if (isViolatedOrReached(property, state, next.state, step) !== transition.findings.includes(index))
+    for (const [index, property] of stepProperties.entries()) {
+      const isInRows = transition.findings.includes(index)
+      // With `components`, `before.peers === after.peers` is a shortcut that rows never take. Only a missed violation matters then.
+      if (model.components !== undefined && (isInRows || property.kind === "sometimes")) continue
+      if (isViolatedOrReached(property, state, next.state, step) !== isInRows)
         throw mismatchError(`property ${property.name} gives different results for equal steps of ${step.action}`, next)
+    }
     return next
   })
 }

@@ -1,5 +1,6 @@
 import { canonicalFormOf, compareRanks, type Rank, rankOf } from "./canonical.ts"
 import { draftNodeOf } from "./draft/draft-node.ts"
+import { isPlainRecord } from "./intern.ts"
 
 /** Keeps an array sorted, so that equal contents give equal states. Items are plain data, and are compared by value. */
 interface SortedArrays {
@@ -39,6 +40,10 @@ export const bag: SortedArrays & { count<T>(items: readonly T[], item: NoInfer<T
   has: set.has,
   count: (items, item) => locate(items, item).count,
 }
+
+/** Whether an array could be a set or a bag of records. Their positions then mean nothing. */
+export const isCollection = (items: readonly unknown[]): boolean =>
+  items.every(isPlainRecord) && JSON.stringify(items) === JSON.stringify(sortItems(items))
 
 const copyOf = <T>(item: T): T => canonicalFormOf(item).value as T
 

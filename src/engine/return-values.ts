@@ -1,5 +1,5 @@
 import { editDistance } from "../support/similar-names.ts"
-import { isObject } from "./data.ts"
+import { isObject, sameData } from "./data.ts"
 import { assignment } from "./draft/assignment.ts"
 import { backingOf } from "./draft/draft-node.ts"
 import { rootKey } from "./initial-states.ts"
@@ -60,6 +60,13 @@ function adoptReturnedState(draft: object, result: object): boolean {
   if (!isPlainRecord(result)) return false
   const wanted = Object.keys(draft)
   const given = Object.keys(result)
+  if (!sameData(given, wanted) && !hasKeysOfState(given, wanted)) return false
+  Object.assign(draft, result)
+  return true
+}
+
+/** Fails where the keys are nearly right. */
+function hasKeysOfState(given: readonly string[], wanted: readonly string[]): boolean {
   const missing = wanted.filter((key) => !given.includes(key) && key !== rootKey)
   const unknown = given.filter((key) => !wanted.includes(key))
   if (given.length === 0) return false
@@ -78,7 +85,6 @@ function adoptReturnedState(draft: object, result: object): boolean {
     )
   if (unknown.length > 0)
     throw new TypeError(`it returned a state with ${unknown.join(", ")}, which the model's state does not have`)
-  Object.assign(draft, result)
   return true
 }
 

@@ -5,6 +5,8 @@ import type { QueryLookup } from "./queries.ts"
 const hitsMin = 0.5
 /** Rows after which the share is known. Fewer would mistake the start of a search, when everything is new, for the rest. */
 const windowRows = 4_096
+/** A window ends early, after at least so many rows, once it has had so many misses. */
+const costly = { rows: 512, misses: 30_000 } as const
 
 /** Runs those queries of a memo directly whose answers are seldom needed again. It does so for good, and gives the same answers. */
 export class MemoBypass {
@@ -14,6 +16,8 @@ export class MemoBypass {
   /** Undefined while these are all. */
   #memoized: readonly number[] | undefined
   #rows = 0
+  #directRuns = 0
+  #missesBefore = 0
   /** By query: how often it had run when the window began. */
   #before: Float64Array
 
@@ -27,7 +31,11 @@ export class MemoBypass {
   /** Counts rows that were looked up. Returns whether some query now runs directly. */
   review(rows: number): boolean {
     this.#rows += rows
-    if (this.#rows >= windowRows) this.#choose()
+    const misses = this.#memo.counts.evaluations - this.#directRuns - this.#missesBefore
+    if (this.#rows >= windowRows || (this.#rows >= costly.rows && misses >= costly.misses)) {
+      this.#missesBefore += misses
+      this.#choose()
+    }
     return this.#direct.length > 0
   }
 
@@ -57,6 +65,7 @@ export class MemoBypass {
       memo.answers[count] = answer
       count += 1
     }
+    this.#directRuns += this.#direct.length
     memo.counts.evaluations += this.#direct.length
     memo.counts.lookUps += this.#direct.length / memo.evaluationsOf.length
     return count

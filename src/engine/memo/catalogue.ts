@@ -125,6 +125,8 @@ export function newCatalogue<S extends object>(
   }
 
   function numberOf(slot: number, value: unknown): number {
+    const known = (numbers[slot] as ValueList).findScalar(value)
+    if (known !== undefined) return known
     const hash = checkedHash(slot, value)
     return find(slot, value, hash) ?? newNumber(slot, value, hash)
   }

@@ -26,6 +26,8 @@ interface TouchedKey {
   readonly place: StatePlace
   value: unknown
   scope: object | null
+  /** The last run that has read it. */
+  readIn: object | null
 }
 
 /** Drafts are made when the effect reads them, so the cost depends on what an effect touches and not on the size of the state. */
@@ -47,18 +49,22 @@ export function newEffectRunner<S extends object>(
 
   const root = {}
   for (const [name, place] of catalogue.top) {
-    const key: TouchedKey = { place, value: undefined, scope: null }
+    const key: TouchedKey = { place, value: undefined, scope: null, readIn: null }
     Object.defineProperty(root, name, {
       enumerable: true,
       get: () => {
         checkOpen(scope)
         if (key.scope === scope) return touch(key, thaw(scope, key.value))
         const value = draftAt(reader, scope, place)
+        key.readIn = scope
         return isObject(value) ? touch(key, value) : value
       },
       set: (value: unknown) => {
         checkOpen(scope)
-        assignment.last = touch(key, value)
+        assignment.last = value
+        // An effect that returns the next state assigns all keys, and most as they were.
+        if (key.readIn === scope && key.scope !== scope && reader.ownValueAt(place) === value) return
+        touch(key, value)
         assignment.hasChanged = true
       },
     })

@@ -9,6 +9,11 @@ export class ValueList {
   /** An object is under its hash, or under the next key that was free. */
   readonly #objects = new Map<number, number>()
 
+  /** Needs no hash. Undefined for any object. */
+  findScalar(value: unknown): number | undefined {
+    return isObject(value) ? undefined : this.#scalars.get(value)
+  }
+
   find(value: unknown, hash: ValueHash): number | undefined {
     if (!isObject(value)) return this.#scalars.get(value)
     for (let key = hash.low; ; key += 1) {

@@ -1,3 +1,4 @@
+import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Canonicaliser } from "../exhaustive/parts/canon.ts"
 import { canonicaliseRow, isSameRow } from "../exhaustive/parts/path.ts"
@@ -18,8 +19,16 @@ export function newImageComparer<S extends object>(
 ): (row: Int32Array, outcome: RowOutcome<S>) => void {
   let permutation = 0
 
-  const canonical = ({ transitions }: RowOutcome<S>): readonly RowTransition<S>[] =>
-    transitions.map((one) => ({ ...one, row: canonicaliseRow(rowModel, canon, one.row) }))
+  /** By the text of each canonical successor: the transitions that lead to it. */
+  const bySuccessor = ({ transitions }: RowOutcome<S>): ReadonlyMap<string, readonly RowTransition<S>[]> =>
+    groupBy(transitions, ({ row }) => textOf(canonicaliseRow(rowModel, canon, row)))
+
+  /** Components that are added meanwhile are 0, so they do not change the text. */
+  const textOf = (row: Int32Array): string =>
+    row
+      .subarray(0, rowModel.catalogue.slots.length)
+      .join()
+      .replace(/(,0)+$/, "")
 
   function compare(row: Int32Array, ours: RowOutcome<S>, image: Int32Array): void {
     if (isSameRow(row, image)) return
@@ -27,14 +36,13 @@ export function newImageComparer<S extends object>(
     const fail = (what: string): QuorateError => asymmetryError(rowModel, what, row, image)
     const test = findOdd(ours.findings, theirs.findings)
     if (test !== undefined) throw fail(`property ${stateTests[test]?.name}`)
-    const sides = [canonical(ours), canonical(theirs)]
-    for (const { step, row: next, findings } of sides.flat())
-      for (const side of sides) {
-        const twins = side.filter((one) => isSameRow(one.row, next))
-        if (twins.length === 0) throw fail(`action ${step.action}`)
-        const lacking = findings.find((index) => !twins.some((twin) => twin.findings.includes(index)))
-        if (lacking !== undefined) throw fail(`property ${rowModel.stepProperties[lacking]?.name}`)
-      }
+    const sides = [bySuccessor(ours), bySuccessor(theirs)]
+    for (const [successor, some] of sides.flatMap((side) => [...side])) {
+      const [one, other] = sides.map((side) => side.get(successor)?.flatMap(({ findings }) => findings))
+      if (one === undefined || other === undefined) throw fail(`action ${some[0]?.step.action}`)
+      const odd = findOdd(one, other)
+      if (odd !== undefined) throw fail(`property ${rowModel.stepProperties[odd]?.name}`)
+    }
   }
 
   return (row, outcome) => {

@@ -32,7 +32,7 @@ const isAFirst = never<typeof replies.initial>((s) => Object.keys(s.replies).joi
 describe.each([exhaustive, explore, assertModel].map((check) => [check.name, check] as const))("%s", (_name, check) => {
   const outcomeOf = <S extends object>(model: Model<S>, property: Property<S>): string => {
     try {
-      return check(model, [property])?.verdict ?? "passed"
+      return (check as typeof explore)(model, [property])?.verdict ?? "passed"
     } catch (error) {
       return String(error)
     }

@@ -58,3 +58,10 @@ test("names with dots are names all the same", () => {
     "replicas.{1/com.acme.orders-0,2/com.acme.orders-0}.epoch": "1 → 2",
   })
 })
+
+test("a set shows the items that it lost and gained, and not those that only moved", () => {
+  const votes = (...all: number[]) => ({ votes: all.map((from) => ({ from, type: "vote" })) })
+  expect(diffStates(votes(1, 2, 4), votes(2, 3, 4))).toEqual({
+    votes: "− {from: 1, type: vote}  + {from: 3, type: vote}",
+  })
+})

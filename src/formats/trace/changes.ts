@@ -1,3 +1,4 @@
+import { isCollection } from "../../engine/collections.ts"
 import { formatData, isMap, truncateAlike, truncateLine } from "../../support/text.ts"
 
 /** What a step changed: a path of the state, and what became of it. */
@@ -35,7 +36,7 @@ export const inFull: ChangeDetail = {
 export const inShort: ChangeDetail = {
   changesMax: 6,
   replaced: (before, after) => truncateAlike([before, after], shortValue).join(arrow),
-  moved: (parts) => parts.map((part) => truncateLine(part, shortValue)).join("  "),
+  moved: (parts) => parts.map((part) => truncateLine(part, longestValue + 2)).join("  "),
 }
 
 /** Values that are shown whole, however they differ. */
@@ -95,8 +96,12 @@ function* diffLists(
   const now = after.map(formatData)
   if (old.join() === now.join()) return
   if (isShort(before, after)) return yield [path, formatReplacement(before, after, detail)]
-  const kept = firstKept(old, now)
   const isOneItem = old.length === now.length && old.filter((item, index) => item !== now[index]).length === 1
+  if (!isOneItem && isCollection(before) && isCollection(after)) {
+    const moved = [...subtract(old, now).map((item) => `− ${item}`), ...subtract(now, old).map((item) => `+ ${item}`)]
+    return yield [path, detail.moved(moved)]
+  }
+  const kept = firstKept(old, now)
   if ((kept < before.length && !isOneItem) || after.length === 0 || before.length === 0) {
     const gone = old.slice(0, kept).map((item) => `− ${item}`)
     const come = now.slice(before.length - kept).map((item) => `+ ${item}`)
@@ -107,6 +112,10 @@ function* diffLists(
       yield* diffValues(item, after[index], [...path, String(index)], detail)
   else yield [path, formatReplacement(before, after, detail)]
 }
+
+/** The items of one bag that the other lacks. */
+const subtract = (items: readonly string[], others: readonly string[]): readonly string[] =>
+  others.reduce((left, item) => (left.includes(item) ? left.toSpliced(left.indexOf(item), 1) : left), items)
 
 /** The first index from which the old list is the beginning of the new one. */
 function firstKept(old: readonly string[], now: readonly string[]): number {

@@ -1,5 +1,4 @@
 import { invariant, QuorateError } from "../../../support/errors.ts"
-import { withCapacity } from "../../memo/row-capacity.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import type { Transitions } from "../../memo/transitions.ts"
 import type { EnabledStep } from "../../model.ts"
@@ -80,7 +79,10 @@ export function canonicaliseRow<S extends object>(
   row: Int32Array,
 ): Int32Array {
   if (canon === undefined) return row
-  const other = withCapacity(row, catalogue.slots.length)
+  // The order is computed first, because that can add components.
+  canon.order()
+  const other = new Int32Array(Math.max(row.length, catalogue.slots.length))
+  other.set(row)
   canon.canonise(other)
   return other
 }

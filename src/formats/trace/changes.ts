@@ -97,7 +97,9 @@ function* diffLists(
   if (old.join() === now.join()) return
   if (isShort(before, after)) return yield [path, formatReplacement(before, after, detail)]
   const isOneItem = old.length === now.length && old.filter((item, index) => item !== now[index]).length === 1
-  if (!isOneItem && isCollection(before) && isCollection(after)) {
+  const isOneField = (): boolean =>
+    before.flatMap((item, at) => [...diffValues(item, after[at], [], detail)]).length === 1
+  if (!(isOneItem && isOneField()) && isCollection(before) && isCollection(after)) {
     const moved = [...subtract(old, now).map((item) => `− ${item}`), ...subtract(now, old).map((item) => `+ ${item}`)]
     return yield [path, detail.moved(moved)]
   }

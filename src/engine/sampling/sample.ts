@@ -19,9 +19,11 @@ import { SampleFrontier } from "./frontier.ts"
 import { listStateTests, newOutcomeFinder } from "./row-outcome.ts"
 
 /** The sample has one step for so many of the check. Such a step costs about a hundred times as much. */
-const share = 4_000
-/** Takes some hundredths of a second, and covers a small model completely. */
-const stepsMin = 1_000
+const share = 5_000
+/** Takes about a tenth of a second. */
+const stepsMin = 600
+/** A sample that has most of the states that it has seen goes on to this size, because it may then get all. */
+const stepsToFinish = 1_500
 /** So many guards cost as much as a step. */
 const guardsPerStep = 16
 
@@ -50,7 +52,8 @@ export function compareSample<S extends object>(
   const frontier = new SampleFrontier<S>(initialState(model))
   let compared = 0
   let steps = 0
-  while (!frontier.isEmpty && steps < limits.steps && limits.shouldStop?.() !== true) {
+  const hasStepsLeft = (): boolean => steps < limits.steps || (steps < stepsToFinish && 2 * compared > frontier.count)
+  while (!frontier.isEmpty && hasStepsLeft() && limits.shouldStop?.() !== true) {
     const one = frontier.take()
     if (one.depth >= limits.depth) continue
     const outcome = outcomeOf(one.row)

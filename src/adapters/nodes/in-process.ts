@@ -61,13 +61,15 @@ class NodeCluster {
         await this.#call(step)
         const status =
           step.op === "crash" || step.op === "powerLoss" ? undefined : await this.#nodes.get(step.node)?.status()
-        const { role, epoch, committed, voters } = status ?? {}
+        const { role, epoch, committed, voters, recovering, text } = status ?? {}
         const sent = this.#outboxes.get(step.node)?.splice(0)
         outputs.push({
           role,
           epoch,
           committed: copyList(committed),
           voters: copyList(voters),
+          recovering,
+          text,
           sent,
           responses: this.#responses.splice(0),
         })

@@ -38,6 +38,7 @@ const timingSchema = z.strictObject({
   electionTicks: z.int().min(2).max(1000),
   orderedLinks: z.boolean().optional(),
   synchronizedClocks: z.boolean().optional(),
+  commitsWithNextWrite: z.boolean().optional(),
 })
 
 export function parseTiming(fields: object, toError: (problem: string) => Error): NodeTiming {
@@ -62,6 +63,8 @@ const outputSchema = z.strictObject({
   epoch: z.number(),
   committed: numbers.nullable(),
   voters: numbers.nullish(),
+  recovering: z.boolean().nullish(),
+  text: z.string().nullish(),
   sent: z.array(z.strictObject({ to: z.number(), label: z.string(), message: z.unknown() })).nullish(),
   responses: z
     .array(

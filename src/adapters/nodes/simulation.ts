@@ -181,9 +181,16 @@ export class Simulation {
   }
 
   #follow(step: NodeStep, output: StepOutput): void {
-    const { role, epoch, voters, sent, responses } = output
+    const { role, epoch, voters, recovering, text, sent, responses } = output
     const id = step.node
-    const status = { role, epoch, committed: output.committed ?? [], voters: voters ?? undefined }
+    const status: NodeStatus = {
+      role,
+      epoch,
+      committed: output.committed ?? [],
+      voters: voters ?? undefined,
+      ...(recovering && { recovering }),
+      ...(text && { text }),
+    }
     this.nodes[id - 1] ??= { id, status, newestReceived: -1, firstOfLastStep: 0 }
     const node = this.node(id)
     if (role === "leader" && voters?.length !== node.status.voters?.length) addCount(this.counts.seen, "voterChanges")

@@ -8,6 +8,8 @@ export interface NodeTiming {
   readonly orderedLinks?: boolean | undefined
   /** Set it if safety depends on time, as with leases. All nodes then get the same ticks. */
   readonly synchronizedClocks?: boolean | undefined
+  /** Set it if followers learn of a commit only with the next write. The client of a recovery then goes on writing. */
+  readonly commitsWithNextWrite?: boolean | undefined
 }
 
 /** Connects the nodes of a consensus library to Quorate, which owns their network and their clocks. */
@@ -39,6 +41,10 @@ export interface NodeStatus {
   readonly committed: readonly number[]
   /** The voters as the node knows them. Needed with `addVoter` or `removeVoter`. */
   readonly voters?: readonly number[] | undefined
+  /** True while a restarted node waits for its peers to restore its state. It then counts as failed. */
+  readonly recovering?: boolean | undefined
+  /** One line for people, such as the log. A counterexample shows it, and no rule reads it. */
+  readonly text?: string | undefined
 }
 
 /** One running node. No method waits for a message or for time. A client's response may come in any later step, or never. */

@@ -1,7 +1,11 @@
+import { fileURLToPath } from "node:url"
 import { assertImplementation, testImplementation } from "quorate"
 import { expect, test } from "vitest"
 import { raftAdapter } from "./adapter.ts"
 import { type Bug, bugs } from "./raft.ts"
+
+const allBugs = Object.keys(bugs) as Bug[]
+const snapshotBugs = allBugs.filter((bug) => bug.startsWith("snapshot-"))
 
 test("the correct Raft passes", async () => {
   const { seen, notes } = await assertImplementation(raftAdapter())
@@ -9,10 +13,22 @@ test("the correct Raft passes", async () => {
   expect(notes).toEqual([])
 })
 
-test.each(Object.keys(bugs) as Bug[])("%s is found, shrunk and replayed", async (bug) => {
+test("a low threshold replaces the step snapshot", async () => {
+  const { messages, leftOut } = await assertImplementation(raftAdapter(undefined, 2), { runs: 30 })
+  expect(leftOut).toContain("snapshot")
+  expect(messages?.snapshot).toBeGreaterThan(100)
+})
+
+test.each(allBugs.filter((bug) => !snapshotBugs.includes(bug)))("%s is found, shrunk and replayed", async (bug) => {
   const { difference } = await testImplementation(raftAdapter(bug))
   expect(difference?.run.events.length).toBeLessThanOrEqual(15)
   const replay = difference?.file
   expect((await testImplementation(raftAdapter(bug), { replay })).difference?.timeline).toEqual(difference?.timeline)
   expect((await testImplementation(raftAdapter(), { replay })).verdict).not.toBe("violated")
+})
+
+test.each(snapshotBugs)("%s violates a rule in a written run that the correct Raft passes", async (bug) => {
+  const replay = fileURLToPath(new URL(`snapshot-bugs/${bug}.json`, import.meta.url))
+  expect((await testImplementation(raftAdapter(bug), { replay })).verdict).toBe("violated")
+  expect((await testImplementation(raftAdapter(), { replay })).verdict).toBe("passed")
 })

@@ -33,6 +33,7 @@ export function Diagram({ picture, name = "", selected, broken, onSelect }: Diag
           says="At the start"
           classes="start"
           facts={<Facts names={picture.facts} now={start} />}
+          notes={picture.startNotes}
         >
           <LaneArea lanes={lanes}>
             <LaneStates lanes={lanes} now={start} />
@@ -86,6 +87,7 @@ function StepRow({ id, picture, step, before, isSelected, isBroken, onSelect }: 
         classes={classes}
         mark={isBroken ? "✗" : marks[step.kind]}
         facts={<Facts names={facts} now={step.summary} was={was} />}
+        notes={step.notes}
       >
         <LaneArea lanes={lanes}>
           <WaitingLines lanes={lanes} step={step} />
@@ -107,12 +109,13 @@ interface RowProps {
   readonly classes: string
   readonly mark?: string
   readonly facts: preact.ComponentChildren
+  readonly notes: readonly string[] | undefined
   readonly isSelected: boolean
   readonly onSelect: (number: number) => void
   readonly children: preact.ComponentChildren
 }
 
-function Row({ id, number, says, classes, mark = "", facts, isSelected, onSelect, children }: RowProps) {
+function Row({ id, number, says, classes, mark = "", facts, notes, isSelected, onSelect, children }: RowProps) {
   return (
     <li class={`step ${classes} ${isSelected ? "selected" : ""}`} id={id}>
       <div class="top">
@@ -128,6 +131,11 @@ function Row({ id, number, says, classes, mark = "", facts, isSelected, onSelect
         </button>
         {facts}
       </div>
+      {notes?.map((note) => (
+        <p class="step-note" key={note}>
+          {note}
+        </p>
+      ))}
       {children}
     </li>
   )

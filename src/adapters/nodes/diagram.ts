@@ -1,7 +1,9 @@
 import type { ActionKind, Summary } from "../../engine/index.ts"
 import type { DrawnArrow, MessageTrack } from "../../formats/picture/arrows.ts"
 import type { DrawnStep, TraceDiagram } from "../../formats/picture/picture.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatValues } from "../values.ts"
+import { listTextChanges } from "./status-text.ts"
 import type { DeliveredMessage, NodeEvent, NodeStatus, NodeTimelineRow } from "./types.ts"
 
 const kinds: Readonly<Partial<Record<NodeEvent["op"], ActionKind>>> = {
@@ -20,7 +22,10 @@ const laneOf = (node: number): string => `node ${node}`
 
 const summarise = (nodes: readonly NodeStatus[] = []): Summary =>
   Object.fromEntries(
-    nodes.map(({ role, epoch, committed }, at) => [laneOf(at + 1), `${role} ${epoch} ${formatValues(committed)}`]),
+    nodes.map(({ role, epoch, committed, recovering }, at) => [
+      laneOf(at + 1),
+      `${recovering ? "recovering " : ""}${role} ${epoch} ${formatValues(committed)}`,
+    ]),
   )
 
 interface LateDelivery {
@@ -43,7 +48,8 @@ export function drawNodeDiagram(
     }
 
   function drawArrow(message: DeliveredMessage, end: "sent" | "arrived"): DrawnArrow {
-    const { from, to, label, count, sentIn } = message
+    const { from, to, count, sentIn } = message
+    const label = escapeControlCharacters(message.label)
     const arrow = { from: laneOf(from), to: laneOf(to), says: label, count }
     const slot = late.find((one) => one.message === message)?.track.slot
     if (slot === undefined) return arrow
@@ -69,12 +75,14 @@ export function drawNodeDiagram(
         .filter(({ message, arrivesIn }) => message.sentIn < number && number < arrivesIn)
         .map(({ track }) => track),
       summary: summarise(nodes),
+      notes: listTextChanges(timeline, number),
     }
   })
   return {
     lanes: Object.keys(summarise(timeline.at(-1)?.nodes)),
     facts: [],
     start: summarise(timeline[0]?.nodes),
+    startNotes: listTextChanges(timeline, 0),
     steps,
     legend: "Each node shows its role, its epoch and its committed values. Messages that never arrive are not drawn.",
   }

@@ -2,9 +2,12 @@
 
 import { groupBy } from "../../support/collections.ts"
 import { alignColumns, widest } from "../../support/columns.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
 import { formatValues } from "../values.ts"
+import { formatLateMessages, isLate } from "./late-messages.ts"
 import type { ClientRequest, EventRecord } from "./simulation.ts"
+import { listTextChanges } from "./status-text.ts"
 import type { DeliveredMessage, NodeEvent, NodeStatus, NodeTimelineRow } from "./types.ts"
 
 /** Longer lists of messages, elections and responses are summarised. */
@@ -28,25 +31,23 @@ export function buildNodeTimeline(records: readonly EventRecord[]): readonly Nod
     })
     if (event === undefined) return { event: "At the start", messages, nodes: statuses }
     const before = records[row - 1]?.statuses ?? []
+    const late = formatLateMessages(event, deliveries, rowOf)
     const sentences = [
-      describeAction(event, record, before, rowOf),
+      describeAction(event, record, before, late),
+      ...(late === "" || event.op === "deliver" || event.op === "flush" ? [] : [`Earlier messages arrive: ${late}`]),
       ...describeTraffic(event, record),
       ...describeOutcomes(event, record, before),
     ]
-    return { event: sentences.map((sentence) => `${sentence}.`).join(" "), messages, nodes: statuses }
+    const text = sentences.map((sentence) => `${sentence}.`).join(" ")
+    return { event: escapeControlCharacters(text), messages, nodes: statuses }
   })
 }
 
 const formatIds = (ids: Iterable<number>): string => formatList([...new Set(ids)].sort((a, b) => a - b).map(String))
 
-function describeAction(
-  event: NodeEvent,
-  record: EventRecord,
-  before: readonly NodeStatus[],
-  rowOf: (id: number) => number,
-): string {
+function describeAction(event: NodeEvent, record: EventRecord, before: readonly NodeStatus[], late: string): string {
   const { op, node, peers, target, count = 1, beforeSending } = event
-  const { begun, deliveries, winners, ticked, statuses } = record
+  const { begun, winners, ticked, statuses } = record
   const group = [node, ...peers].filter((id) => id <= statuses.length)
   const unsent = beforeSending ? " before it sends its last messages," : ""
   switch (op) {
@@ -64,16 +65,10 @@ function describeAction(
     case "write":
     case "read":
       return `Node ${node} gets ${op}${begun.length > 1 ? "s" : ""} ${formatIds(begun.map(({ id }) => id))}`
-    case "deliver": {
-      const old = deliveries.filter(({ message }) => message.sentIn !== event.id)
-      const names = old.map(
-        ({ message, isRepeat }) =>
-          `${message.label} from ${message.from} (event ${rowOf(message.sentIn)}) ${isRepeat ? "again" : "late"}`,
-      )
-      return `Node ${node} receives ${formatList(names)}`
-    }
+    case "deliver":
+      return `Node ${node} receives ${late || "no earlier message"}`
     case "flush":
-      return "Delayed messages arrive"
+      return late === "" ? "No delayed message arrives" : `Delayed messages arrive: ${late}`
     case "disconnect":
       return `Node ${node} reconnects to ${formatIds(peers)}, which loses their messages`
     case "crash":
@@ -89,12 +84,13 @@ function describeAction(
       if (event.catchUp) return `Node ${target} gets time to catch up, and node ${node} is asked to add it as a voter`
       return `Node ${node} is asked to ${op === "addVoter" ? "add" : "remove"} voter ${target}`
     case "recover":
-      return `The faults stop${group.length < statuses.length ? ` among ${formatIds(group)}` : ""}, and a client writes`
+      return `The faults stop${group.length < statuses.length ? ` among ${formatIds(group)}` : ""}${begun.length > 0 ? ", and a client writes" : ""}`
   }
 }
 
-function describeTraffic({ id, op, hops }: NodeEvent, { deliveries }: EventRecord): readonly string[] {
-  const messages = deliveries.map(({ message }) => message).filter(({ sentIn }) => op !== "deliver" || sentIn === id)
+function describeTraffic(event: NodeEvent, { deliveries }: EventRecord): readonly string[] {
+  const { op, hops } = event
+  const messages = deliveries.filter((one) => !isLate(event, one)).map(({ message }) => message)
   const names = messages.map(({ label, from, to }) => `${label} ${from}→${to}`)
   if (names.length === 0) return []
   if (op === "recover") return [`The last messages: ${names.slice(-listedMax).join(", ")}`]
@@ -120,6 +116,11 @@ function describeOutcomes(
       ([voters, some]) =>
         `At node${some.length > 1 ? "s" : ""} ${formatIds(some.map((at) => at + 1))}, the voters are now ${voters || "unknown"}`,
     ),
+    ...statuses.flatMap(({ recovering = false }, at) =>
+      recovering === (before[at]?.recovering ?? false)
+        ? []
+        : [`Node ${at + 1} ${recovering ? "is recovering" : "has recovered"}`],
+    ),
     ...summarise(finished.map(describeResponse), "responses"),
   ]
 }
@@ -138,23 +139,33 @@ function describeResponse({ id, op, result }: ClientRequest): string {
 const valuesInCellMax = 4
 const sentenceWidthMin = 50
 
-function formatCell({ role, epoch, committed }: NodeStatus): string {
+function formatCell({ role, epoch, committed, recovering }: NodeStatus): string {
   const values = committed.length > valuesInCellMax ? `…${committed.slice(1 - valuesInCellMax)}` : committed
-  return `${role.charAt(0).toUpperCase()}${epoch} [${values}]`
+  return `${role.charAt(0).toUpperCase()}${epoch}${recovering ? "*" : ""} [${values}]`
 }
 
 export function formatNodeTimeline(timeline: readonly NodeTimelineRow[], width: number): readonly string[] {
   const heads = (timeline.at(-1)?.nodes ?? []).map((_, at) => `node ${at + 1}`)
   const [head = "", ...statuses] = alignColumns([heads, ...timeline.map(({ nodes }) => nodes.map(formatCell))])
   const sentenceWidth = Math.max(sentenceWidthMin, width - widest([head, ...statuses]))
-  const rows = timeline.flatMap(({ event }, row) => {
+  const events = timeline.map(({ event }, row) => {
     const number = `${row === timeline.length - 1 ? "✗" : " "} ${row || ""}`
     return wrapText(event, sentenceWidth).map((line, at) =>
       at === 0 ? [number, line, statuses[row] ?? ""] : ["", line],
     )
   })
+  const [headLine = "", ...lines] = alignColumns([["", "", head], ...events.flat()])
+  // The texts of the nodes run below the columns, so they do not widen the table.
+  const indent = " ".repeat(`✗ ${timeline.length - 1}`.length + 4)
+  const body = events.flatMap(({ length }, row) => [
+    ...lines.splice(0, length),
+    ...listTextChanges(timeline, row).map((line) => indent + line),
+  ])
+  const hasRecovering = timeline.some(({ nodes }) => nodes.some(({ recovering }) => recovering))
   return [
-    ...alignColumns([["", "", head], ...rows]),
+    headLine,
+    ...body,
     "  L, C, F: leader, candidate, follower, with its epoch and [committed values]. Other messages are delayed or lost.",
+    ...(hasRecovering ? ["  *: the node is recovering its state from its peers."] : []),
   ]
 }

@@ -36,6 +36,10 @@ export function listChangedColumns(
 export const formatFacts = (names: readonly string[], summary: Summary): string =>
   names.map((name) => `${name}: ${summary[name] || "none"}`).join(" · ")
 
+/** Breaks a user's text into lines: after a space or a comma if it can, and otherwise anywhere. */
+export const breakText = (text: string, width: number): readonly string[] =>
+  text.match(new RegExp(`\\S.{0,${width - 1}}(?:(?<=,)|(?= |$))|\\S{1,${width}}`, "gu")) ?? []
+
 /** The label of an arrow. */
 export function formatArrow({ says, count, link }: DrawnArrow): string {
   const linkLabels = { cut: "network partition", healed: "network heals" }

@@ -1,6 +1,7 @@
 import { wrapText } from "../../support/text.ts"
 import type { DrawnArrow } from "./arrows.ts"
 import {
+  breakText,
   type DiagramCaption,
   findViolatingStep,
   formatArrow,
@@ -28,6 +29,10 @@ export function formatMermaid(picture: TraceDiagram<MermaidStep>, caption: Diagr
     return first === last ? idOf(first) : `${idOf(first)},${idOf(last)}`
   }
   const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${formatNote(text)}`
+  const drawNotes = (notes: readonly string[] = []): readonly string[] => {
+    const lines = notes.flatMap((text) => breakText(text, noteWidth)).map(escapeMermaid)
+    return lines.length === 0 ? [] : [`Note over ${over(all)}: ${lines.join("<br/>")}`]
+  }
   const part = (name: MermaidStep["part"]): readonly MermaidStep[] => steps.filter((step) => step.part === name)
   const healing = part("healing")
   const loop = part("loop")
@@ -45,6 +50,7 @@ export function formatMermaid(picture: TraceDiagram<MermaidStep>, caption: Diagr
       ...(step.isMinor && step.arrows.length > 0 && !isBreaking
         ? []
         : [note(where, `${isBreaking ? "✗ " : ""}${step.number}. ${text}`)]),
+      ...drawNotes(step.notes),
     ]
     return isBreaking ? ["rect rgba(220, 50, 50, 0.2)", ...body.map(indent), "end"] : body
   }
@@ -58,6 +64,7 @@ export function formatMermaid(picture: TraceDiagram<MermaidStep>, caption: Diagr
       ...(atStart.length === 0
         ? []
         : [note(all, `At the start: ${atStart.map(([name, value]) => `${name} ${value}`).join(" · ")}`)]),
+      ...drawNotes(picture.startNotes),
       ...part("steps").flatMap(drawn),
       ...(healing.length === 0 ? [] : [note(all, healingText)]),
       ...healing.flatMap(drawn),

@@ -28,6 +28,8 @@ export interface DrawnStep {
   /** The late messages that wait from before the step until after it. */
   readonly waiting?: readonly MessageTrack[]
   readonly summary: Summary
+  /** Lines of a user's text, to show below the sentence. */
+  readonly notes?: readonly string[]
 }
 
 /** One step of a trace, with all that a reader can see of it. */
@@ -46,6 +48,7 @@ export interface TraceDiagram<S extends DrawnStep = DiagramStep> {
   /** What the summary says of the whole system: leader, ISR. */
   readonly facts: readonly string[]
   readonly start: Summary
+  readonly startNotes?: readonly string[]
   readonly steps: readonly S[]
   readonly legend?: string
   /** For a `leadsTo` property: why the run violates it. */

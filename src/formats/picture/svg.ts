@@ -2,6 +2,7 @@ import type { Summary } from "../../engine/index.ts"
 import { wrapText } from "../../support/text.ts"
 import { type DrawnArrow, locateArrow, locateTrack, type MessageTrack } from "./arrows.ts"
 import {
+  breakText,
   type DiagramCaption,
   findViolatingStep,
   formatArrow,
@@ -50,7 +51,7 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
   const known = (names: readonly string[]): readonly string[] => names.filter((name) => start[name])
   const body = stackRows([
     overlayRows(
-      drawDescription("At the start", formatFacts(known(facts), start), "strong"),
+      drawDescription("At the start", formatFacts(known(facts), start), "strong", picture.startNotes),
       drawStatesRow(known(lanes), start, lanes),
     ),
     ...steps.flatMap((step, index) => [
@@ -91,7 +92,7 @@ function drawStepRow(step: DrawnStep, picture: TraceDiagram<DrawnStep>, brokenWi
   const classes = isBreaking ? "strong bad" : step.isMinor ? "soft" : "strong"
   const says = step.isMinor && step.arrows.length > 0 && !isBreaking ? "" : step.says
   const { height, elements } = overlayRows(
-    drawDescription(says, formatFacts(listChangedColumns(step, facts, picture), step.summary), classes),
+    drawDescription(says, formatFacts(listChangedColumns(step, facts, picture), step.summary), classes, step.notes),
     stackRows([
       ...step.arrows.map((arrow) => drawArrowRow(arrow, lanes)),
       drawStatesRow(listChangedColumns(step, lanes, picture), step.summary, lanes),
@@ -129,11 +130,14 @@ function drawWaitingLines(
 }
 
 /** A line for each thing that happened, and then the facts that it changed. */
-const drawDescription = (says: string, facts: string, classes: string): Row =>
+const drawDescription = (says: string, facts: string, classes: string, notes: readonly string[] = []): Row =>
   stackRows([
     gap(2),
     ...says.split("; ").map((part) => drawTextRow(part, size.number, size.words, classes)),
     drawTextRow(facts, size.number, size.words, "soft"),
+    ...notes
+      .flatMap((note) => breakText(note, (size.words - size.number) / size.letter))
+      .map((line) => drawTextRow(line, size.number, size.words, "small soft")),
   ])
 
 function drawTextRow(words: string, left: number, right: number, classes: string): Row {
@@ -159,11 +163,15 @@ function drawArrowRow(arrow: DrawnArrow, lanes: readonly string[]): Row {
   }
 }
 
+/** Digits are wider than most letters, so fewer of a long list fit into a box. */
+const breakState = (state: string): readonly string[] =>
+  /\[[^\]]{12}/.test(state) ? breakText(state, 13) : (state.match(/\S.{0,15}(?= |$)|\S{1,16}/g) ?? [])
+
 /** The state of some processes, each in a box on its lane. */
 function drawStatesRow(shown: readonly string[], summary: Summary, lanes: readonly string[]): Row {
   const boxes = shown.map((lane): Row => {
     const middle = middleOf(lanes.indexOf(lane))
-    const lines = (summary[lane] || "works").match(/\S.{0,15}(?= |$)|\S{1,16}/g) ?? []
+    const lines = breakState(summary[lane] || "works")
     const width = Math.min(size.lane - 4, Math.round(Math.max(...lines.map(({ length }) => length)) * size.letter) + 12)
     const height = lines.length * size.line + 2
     return {

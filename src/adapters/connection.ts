@@ -14,7 +14,7 @@ export interface AdapterConnection {
   /** Only for the subject `nodes`. */
   readonly timing?: NodeTiming
   readonly send: SendOperation
-  /** Only another program can hold back a response in its output buffer. */
+  /** A program keeps the time of its requests itself, because they may wait in a queue. */
   readonly isProgram: boolean
   /** Set if other runs go on in the same program at the same time. */
   readonly sharesProgram?: boolean
@@ -45,7 +45,14 @@ const isNodeFailure = (error: unknown): boolean =>
 /** A response that is missing or malformed, as opposed to an exception or an exit. */
 export class ProtocolError extends Error {}
 
-class AdapterTimeout extends ProtocolError {}
+/** A message or a line is beyond a limit of Quorate. */
+export class TooLarge extends ProtocolError {}
+
+export class AdapterTimeout extends ProtocolError {
+  constructor(op: string, seconds: number, isProgram: boolean) {
+    super(describeTimeout(op, seconds, isProgram))
+  }
+}
 
 const problemLengthMax = 2000
 
@@ -53,12 +60,15 @@ const problemLengthMax = 2000
 export class AdapterError extends QuorateError {
   /** A hanging adapter gets no further run. */
   readonly isTimeout: boolean
+  /** Shrinking would move the same data many times, and explain nothing. */
+  readonly isTooLarge: boolean
   /** The message without the call and the log. */
   readonly problem: string
 
   constructor(call: string, problem: string, cause?: unknown) {
     super("BAD_ADAPTER", `The adapter failed in ${call}: ${truncateLine(problem, problemLengthMax)}`, { cause })
     this.isTimeout = cause instanceof AdapterTimeout
+    this.isTooLarge = cause instanceof TooLarge
     this.problem = truncateLine(problem, problemLengthMax)
   }
 }
@@ -83,8 +93,9 @@ export async function callAdapter(
 ): Promise<unknown> {
   let timer: NodeJS.Timeout | undefined
   try {
+    if (isProgram) return await send(op, fields)
     return await new Promise((resolve, reject) => {
-      timer = setTimeout(() => reject(new AdapterTimeout(describeTimeout(op, seconds, isProgram))), 1000 * seconds)
+      timer = setTimeout(() => reject(new AdapterTimeout(op, seconds, false)), 1000 * seconds)
       Promise.resolve(send(op, fields)).then(resolve, reject)
     })
   } catch (cause) {

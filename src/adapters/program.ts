@@ -1,14 +1,24 @@
+// The requests to one adapter program, and their timeout.
+//
+// Invariants: the program responds in order, so only the oldest request is on the clock, from the response before it. A program may also
+// hold its responses back until it has no more input. So it gets only as many requests at once as it handles well within the timeout.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import * as z from "zod"
 import { describeFileError } from "../support/file.ts"
 import { formatNumber, truncateLine } from "../support/text.ts"
-import { lineLengthMax, type ProcessGroup, startGroup } from "../wire/process-group.ts"
-import { NodeFailure, ProtocolError, type SendOperation } from "./connection.ts"
+import { type ProcessGroup, startGroup } from "../wire/process-group.ts"
+import { AdapterTimeout, NodeFailure, ProtocolError, TooLarge } from "./connection.ts"
+import { formatRequest, type KeepMessage, readExactOutputs } from "./exact-json.ts"
 
 /** How many lines of the adapter's stderr an error shows. */
 const stderrLinesMax = 30
 /** With a few writes under way, both processes work at the same time. */
 const writeLengthMax = 4000
+/** A batch of 200 steps may each send several large messages. */
+const lineLengthMax = 2 ** 27
+/** A response within this share of the timeout allows one more request at once, and a later one allows one less. */
+const promptShare = 1 / 8
 const shownLineLengthMax = 200
 /** How long the program has to end after its input has. */
 const exitMs = 2000
@@ -22,6 +32,15 @@ const responseSchema = z.strictObject({
   failure: z.string().nullish(),
 })
 
+interface ProgramRequest {
+  readonly op: string
+  readonly fields: Readonly<Record<string, unknown>>
+  readonly keep: KeepMessage | undefined
+  writtenAt: number
+  resolve(result: unknown): void
+  reject(error: unknown): void
+}
+
 /** An adapter in any language. It reads one request per line from stdin, and writes one response per line to stdout. */
 export class AdapterProgram {
   readonly stderr: string[] = []
@@ -33,14 +52,23 @@ export class AdapterProgram {
   /** An empty error is still an error, unless the program writes one in every response, as a struct of Go does. */
   #firstResponse: z.output<typeof responseSchema> | undefined
   /** Oldest first. There are several only if they are for different clusters. */
-  readonly #pending: { readonly cluster: unknown; resolve(result: unknown): void; reject(error: Error): void }[] = []
+  readonly #pending: ProgramRequest[] = []
+  /** The requests that wait for a place among the pending ones. */
+  readonly #queued: ProgramRequest[] = []
+  #pendingMax = 1
+  readonly #seconds: number
+  /** When the oldest pending request got its turn. */
+  #turnBeganAt = 0
+  #timer: NodeJS.Timeout | undefined
   #unwritten = ""
   /** Once it is set, responses can no longer be trusted. */
   #failure: Error | undefined
 
-  constructor(command: readonly string[], onLog: (line: string) => void) {
+  constructor(command: readonly string[], seconds: number, onLog: (line: string) => void) {
+    this.#seconds = seconds
     this.#group = startGroup(command, {
       env: process.env,
+      lineLengthMax,
       onOut: (line) => this.#receive(line.trim()),
       onErr: (line) => {
         onLog(line)
@@ -56,18 +84,40 @@ export class AdapterProgram {
     )
   }
 
-  readonly send: SendOperation = (op, fields) =>
+  /** With `keep`, the result has the outputs of steps, whose messages must stay exact. */
+  readonly send = (op: string, fields: ProgramRequest["fields"], keep?: KeepMessage): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      const { cluster } = fields
-      if (this.#pending.some((other) => other.cluster === cluster)) this.fail("an earlier request has no response")
       this.isSpent = this.#failure !== undefined
       if (this.#failure) throw this.#failure
-      this.#lastId += 1
-      this.#pending.push({ cluster, resolve, reject })
-      if (this.#unwritten === "") process.nextTick(this.#flush)
-      this.#unwritten += `${JSON.stringify({ id: this.#lastId, op, ...fields })}\n`
-      if (this.#unwritten.length > writeLengthMax) this.#flush()
+      this.#queued.push({ op, fields, keep, writtenAt: 0, resolve, reject })
+      this.#writeQueued()
     })
+
+  #writeQueued(): void {
+    while (this.#queued.length > 0 && this.#pending.length < this.#pendingMax) {
+      const request = this.#queued.shift() as ProgramRequest
+      request.writtenAt = performance.now()
+      if (this.#pending.length === 0) this.#turnBeganAt = request.writtenAt
+      this.#timer ??= setTimeout(this.#watchClock, 1000 * this.#seconds)
+      this.#lastId += 1
+      this.#pending.push(request)
+      if (this.#unwritten === "") process.nextTick(this.#flush)
+      this.#unwritten += `${formatRequest({ id: this.#lastId, op: request.op, ...request.fields })}\n`
+      if (this.#unwritten.length > writeLengthMax) this.#flush()
+    }
+  }
+
+  /** It first lets the responses in that have arrived while this process was busy. */
+  readonly #watchClock = (): void => {
+    setImmediate(() => {
+      this.#timer = undefined
+      const [oldest] = this.#pending
+      if (oldest === undefined) return
+      const leftMs = this.#turnBeganAt + 1000 * this.#seconds - performance.now()
+      if (leftMs > 0) this.#timer = setTimeout(this.#watchClock, leftMs)
+      else this.#failWith(new AdapterTimeout(oldest.op, this.#seconds, true))
+    })
+  }
 
   /** Waking another process costs more than several steps, so the requests of many clusters go in one write. */
   readonly #flush = (): void => {
@@ -76,9 +126,14 @@ export class AdapterProgram {
   }
 
   fail(problem: string): void {
-    this.#failure ??= new ProtocolError(problem)
+    this.#failWith(new ProtocolError(problem))
+  }
+
+  #failWith(error: Error): void {
+    this.#failure ??= error
     this.isSpent ||= this.#pending.length > 0
-    for (const { reject } of this.#pending.splice(0)) reject(this.#failure)
+    clearTimeout(this.#timer)
+    for (const { reject } of [...this.#pending.splice(0), ...this.#queued.splice(0)]) reject(this.#failure)
   }
 
   async readLog(): Promise<string> {
@@ -103,24 +158,41 @@ export class AdapterProgram {
 
   #receive(line: string): void {
     if (line === "") return
+    if (line.length >= lineLengthMax) {
+      const limit = formatNumber(lineLengthMax)
+      this.#failWith(new TooLarge(`expected a line of fewer than ${limit} characters, found a longer one`))
+      return
+    }
     const response = parseResponse(line)
     const [pending] = this.#pending
     const id = this.#lastId - Math.max(0, this.#pending.length - 1)
-    if (line.length >= lineLengthMax)
-      this.fail(`expected a line of fewer than ${formatNumber(lineLengthMax)} characters, found a longer one`)
     if (pending === undefined || response?.id !== id) {
       const found = truncateLine(line, shownLineLengthMax)
       this.fail(`expected one line such as {"id":${id},"result":…} on stdout, and logs on stderr. Found: ${found}`)
       return
     }
     this.#pending.shift()
+    this.#passTurn(pending)
     const { result = null, error, failure } = response
     this.#firstResponse ??= response
     const isSet = (field: "error" | "failure"): boolean =>
       response[field] === "" ? this.#firstResponse?.[field] !== "" : typeof response[field] === "string"
     if (isSet("error")) pending.reject(new Error(error ?? ""))
     else if (isSet("failure")) pending.reject(new NodeFailure(failure ?? ""))
-    else pending.resolve(result)
+    else
+      try {
+        pending.resolve(pending.keep ? readExactOutputs(line, result, pending.keep) : result)
+      } catch (problem) {
+        pending.reject(problem)
+      }
+  }
+
+  #passTurn({ writtenAt }: ProgramRequest): void {
+    this.#turnBeganAt = performance.now()
+    const isPrompt = this.#turnBeganAt - writtenAt < promptShare * 1000 * this.#seconds
+    if (!isPrompt) this.#pendingMax = Math.max(1, this.#pendingMax - 1)
+    else if (this.#queued.length > 0) this.#pendingMax += 1
+    this.#writeQueued()
   }
 }
 

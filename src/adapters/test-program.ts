@@ -11,7 +11,8 @@ import {
   type SendOperation,
 } from "./connection.ts"
 import type { AdapterReport } from "./finished-run.ts"
-import { listNodeOperations, parseTiming, requiredNodeOperations } from "./nodes/protocol.ts"
+import { MessageMemory, type RunMessages } from "./message-memory.ts"
+import { listNodeOperations, type NodeStep, parseTiming, requiredNodeOperations } from "./nodes/protocol.ts"
 import { optionNames } from "./plan.ts"
 import { AdapterProgram } from "./program.ts"
 import type { ImplementationOptions } from "./types.ts"
@@ -78,9 +79,10 @@ export async function testAdapterProgram(
 ): Promise<AdapterReport> {
   const seconds = options.timeout ?? adapterTimeoutDefault
   const programs: AdapterProgram[] = []
+  const memory = new MessageMemory()
 
   function startProgram(worker: number): AdapterProgram {
-    programs[worker] = new AdapterProgram(command, onLog)
+    programs[worker] = new AdapterProgram(command, seconds, onLog)
     return programs[worker]
   }
 
@@ -88,10 +90,18 @@ export async function testAdapterProgram(
   async function connect(worker: number): Promise<readonly AdapterConnection[]> {
     const firstProgram = startProgram(worker)
     const description = await describe(firstProgram, seconds)
-    const { sharesProgram } = description
+    const { subject, sharesProgram, has } = description
     return Array.from({ length: sharesProgram ? clustersInProgram : 1 }, (_, cluster): AdapterConnection => {
       let program = firstProgram
-      const send: SendOperation = (op, fields) => program.send(op, sharesProgram ? { cluster, ...fields } : fields)
+      let messages: RunMessages | undefined
+      const address = (fields: object) => (sharesProgram ? { cluster, ...fields } : { ...fields })
+      const send: SendOperation = (op, fields) => {
+        if (op === "steps")
+          return messages?.take(fields.steps as NodeStep[], (steps, keep) => program.send(op, address({ steps }), keep))
+        messages?.release()
+        if (op === "start" && subject === "nodes") messages = memory.beginRun()
+        return op === "stop" && !has(op) ? undefined : program.send(op, address(fields))
+      }
       /** A program that has ended starts again, so that its failure can be shrunk. Only the first cluster shrinks. */
       const restart: SendOperation = async (op, fields) => {
         await program.close()
@@ -101,6 +111,8 @@ export async function testAdapterProgram(
       }
       return {
         ...description,
+        // The end of a run frees its messages, even if the program need not hear of it.
+        has: (op) => has(op) || (op === "stop" && subject === "nodes"),
         isProgram: true,
         isSibling: cluster > 0,
         hasEnded: () => firstProgram.isSpent,

@@ -13,13 +13,16 @@ const drainMs = 5000
 /** How often a graceful shutdown is checked once its wrapper has ended. */
 const shutdownPollMs = 50
 /** Output without line breaks must not fill the memory. */
-export const lineLengthMax = 2 ** 22
-const colours = /\p{Cc}\[[\d;]*m/gu
+const lineLengthDefault = 2 ** 22
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a colour begins with ESC, and other control characters may be data
+const colours = /\u001b\[[\d;]*m/g
 
 interface GroupOptions {
   readonly env: NodeJS.ProcessEnv
   /** For the command of an option such as `--before-run`. Its daemons keep running after it. */
   readonly shell?: boolean
+  /** A line on stdout is cut soon after so many characters. */
+  readonly lineLengthMax?: number
   onOut(line: string): void
   onErr(line: string): void
 }
@@ -33,7 +36,7 @@ export interface ProcessGroup {
   kill(): void
 }
 
-function eachLine(stream: Readable, take: (line: string) => void): void {
+function eachLine(stream: Readable, take: (line: string) => void, lineLengthMax = lineLengthDefault): void {
   let rest = ""
   const give = (line: string): void => take(line.replace(colours, "").replace(/\r$/, ""))
   stream
@@ -60,7 +63,7 @@ function isGroupRunning(group: number): boolean {
 /** Starts a command in a process group of its own. Signals go to the whole group, and to the daemons that have left it. */
 export function startGroup(
   [program = "", ...args]: readonly string[],
-  { env, shell = false, onOut, onErr }: GroupOptions,
+  { env, shell = false, lineLengthMax, onOut, onErr }: GroupOptions,
 ): ProcessGroup {
   const descendants = shell ? undefined : new DescendantTracker()
   const child = spawn(program, args, {
@@ -111,7 +114,7 @@ export function startGroup(
   }
   // A service may end when its input does. A shell command must not wait for input.
   if (shell) child.stdin.on("error", () => {}).end()
-  eachLine(child.stdout, onOut)
+  eachLine(child.stdout, onOut, lineLengthMax)
   eachLine(child.stderr, onErr)
   /** A wrapper such as npm may end before the application has finished its shutdown. */
   async function endRemainingProcesses(): Promise<void> {

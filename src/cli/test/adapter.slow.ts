@@ -35,7 +35,7 @@ test.each([
   ["console.log(JSON.stringify({ id }))", [], /expected one line/],
   ["return console.log(JSON.stringify({ id, error: 'no disk' }))", [], /in crash\(\d\): no disk/],
   ["return console.log(JSON.stringify({ id, error: '' }))", [], /in crash\(\d\): an error without a message/],
-  ["return console.log(JSON.stringify({ id, result: 'x'.repeat(5e6) }))", [], /fewer than 4,194,304 characters/],
+  ["return console.log('x'.repeat(2 ** 27))", ["--shrink-runs", "0"], /fewer than 134,217,728 characters/],
 ])("an adapter that does %s fails without a difference", async (atCrash, flags, message) => {
   expect(await run(atCrash, flags)).toMatchObject({ code: 65, out: "", err: expect.stringMatching(message) })
 })
@@ -65,7 +65,7 @@ function runNodes(atOldMessage: string, flags: readonly string[] = [], manyClust
       if (message?.length < logs[node].length) { ${atOldMessage} } else if (message) logs[node] = message
       const sent = writes ? [2, 3].map((to) => ({ to, label: "<b>log", message: logs[1] })) : []
       const responses = op === "write" ? [{ request, result: writes ? "acknowledged" : "rejected" }] : []
-      return { role: node === 1 ? "leader" : "follower", epoch: 1, committed: logs[node], sent, responses }
+      return { role: node === 1 ? "leader" : "follower", epoch: 1, committed: logs[node], text: "<i>" + logs[node], sent, responses }
     })
     console.log(JSON.stringify(reply))
   })`
@@ -108,7 +108,8 @@ test("the pictures have the messages, as text", async () => {
   const svg = await runNodes(fail, ["--svg", "--html", `${root}/nodes.html`])
   for (const picture of [svg.out, readFileSync(`${root}/nodes.html`, "utf8")]) {
     expect(picture).toMatch(/&(lt|#60);b(>|&gt;|&#62;)log/)
-    expect(picture).not.toContain("<b>log")
+    expect(picture).toMatch(/>nodes? 1[^:]*: &(lt|#60);i(>|&gt;|&#62;)\d/)
+    expect(picture).not.toMatch(/<b>log|: <i>/)
   }
   expect((await runNodes(fail, ["--mermaid"])).out).toMatch(/sequenceDiagram.*->>.*log/s)
 })

@@ -6,9 +6,10 @@ import { quorateLive, toyRoot } from "../../test/toy-io.ts"
 
 const root = toyRoot()
 const program = join(root, "etcd-raft")
+const example = join(packageRoot, "examples/etcd-raft")
 
-function build(file: string, folder: string): void {
-  execFileSync("go", ["build", "-buildvcs=false", "-o", file, folder], { cwd: join(packageRoot, "examples/etcd-raft") })
+function build(file: string, ...args: string[]): void {
+  execFileSync("go", ["build", "-buildvcs=false", "-o", file, ...args], { cwd: example })
 }
 
 beforeAll(() => build(program, "."))
@@ -17,6 +18,11 @@ async function check(...args: string[]) {
   const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", "--", ...args])
   expect(out, err).not.toBe("")
   return JSON.parse(out)
+}
+
+async function replay(file: string, ...command: string[]): Promise<string> {
+  const run = join(example, "nodes", file)
+  return (await quorateLive(root, ["test", "--adapter", "--replay", run, "--", ...command])).out
 }
 
 test("etcd's Raft passes", async () => {
@@ -56,11 +62,15 @@ describe("with the subject nodes", () => {
   })
 
   test("without CheckQuorum and PreVote, a new voter with a higher term stalls a majority", async () => {
-    const file = join(packageRoot, "examples/etcd-raft/nodes/stuck-voter.json")
-    const replay = (...flags: string[]) =>
-      quorateLive(root, ["test", "--adapter", "--replay", file, "--", nodes, ...flags])
-    expect((await replay("-bug", "no-check-quorum")).out).toMatch(/^✗ majority-acknowledges-writes/)
-    expect((await replay()).out).toMatch(/^✓/)
+    expect(await replay("stuck-voter.json", nodes, "-defaults")).toMatch(/^✗ majority-acknowledges-writes/)
+    expect(await replay("stuck-voter.json", nodes)).toMatch(/^✓/)
+  })
+
+  test("release 3.6.0 has a stale read, which 3.7.0 has fixed", async () => {
+    const old = join(root, "etcd-nodes-3.6.0")
+    build(old, "-modfile", "raft36.mod", "-tags", "raft36", "./nodes")
+    expect(await replay("stale-read.json", old)).toMatch(/^✗ reads-are-linearizable/)
+    expect(await replay("stale-read.json", nodes)).toMatch(/^✓.*repeated\s+messages\s+[1-9]/s)
   })
 
   test.each([

@@ -10,6 +10,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 const (
@@ -47,10 +48,11 @@ func newCluster(size uint64, seed int64) cluster {
 			members.Voters = append(members.Voters, id)
 		}
 	}
-	formatted := raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{ConfState: members, Index: 1, Term: 1}}
+	one := new(uint64(1))
+	formatted := &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: &members, Index: one, Term: one}}
 	var c cluster
 	for id := uint64(1); id <= size; id++ {
-		n := &node{id: id, storage: newStorage(formatted, raftpb.HardState{Term: 1, Commit: 1})}
+		n := &node{id: id, storage: newStorage(formatted, &raftpb.HardState{Term: one, Commit: one})}
 		n.start()
 		c.nodes = append(c.nodes, n)
 	}
@@ -85,7 +87,7 @@ func (c *cluster) leaders() []map[string]uint64 {
 	claims := []map[string]uint64{}
 	for _, n := range c.nodes {
 		if n.raft != nil && n.raft.BasicStatus().RaftState == raft.StateLeader {
-			claims = append(claims, map[string]uint64{"node": n.id, "epoch": n.raft.BasicStatus().Term})
+			claims = append(claims, map[string]uint64{"node": n.id, "epoch": n.raft.BasicStatus().GetTerm()})
 		}
 	}
 	return claims
@@ -96,9 +98,9 @@ func (c *cluster) deliver() {
 	for round := 0; round < deliveryRounds && slices.ContainsFunc(c.nodes, (*node).isReady); round++ {
 		for _, from := range c.nodes {
 			for _, m := range from.advance() {
-				to := c.node(m.To)
-				if to.raft != nil && slices.Contains(c.cutOff, m.From) == slices.Contains(c.cutOff, m.To) {
-					to.receive(m)
+				to := c.node(m.GetTo())
+				if to.raft != nil && slices.Contains(c.cutOff, m.GetFrom()) == slices.Contains(c.cutOff, m.GetTo()) {
+					to.receive(proto.CloneOf(m))
 				}
 			}
 		}
@@ -122,22 +124,21 @@ func (n *node) crash() {
 	if *bug == "volatile-log" {
 		formatted, _ := n.storage.Snapshot()
 		state, _, _ := n.storage.InitialState()
-		state.Commit = formatted.Metadata.Index
-		n.storage = newStorage(formatted, state)
+		n.storage = newStorage(formatted, &raftpb.HardState{Term: state.Term, Vote: state.Vote, Commit: formatted.Metadata.Index})
 	}
 }
 
-func (n *node) receive(m raftpb.Message) {
-	if *bug == "volatile-log" && m.Type == raftpb.MsgHeartbeat {
+func (n *node) receive(m *raftpb.Message) {
+	if *bug == "volatile-log" && m.GetType() == raftpb.MsgHeartbeat {
 		// Otherwise the library notices the lost log itself, and panics.
-		m.Commit = 0
+		m.Commit = nil
 	}
 	// An error means that the message was dropped, as the network may do too.
 	_ = n.raft.Step(m)
 }
 
 // advance stores and applies what is ready, and returns the messages to send.
-func (n *node) advance() []raftpb.Message {
+func (n *node) advance() []*raftpb.Message {
 	if !n.isReady() {
 		return nil
 	}
@@ -156,7 +157,7 @@ func (n *node) advance() []raftpb.Message {
 	return ready.Messages
 }
 
-func newStorage(snapshot raftpb.Snapshot, state raftpb.HardState) *raft.MemoryStorage {
+func newStorage(snapshot *raftpb.Snapshot, state *raftpb.HardState) *raft.MemoryStorage {
 	storage := raft.NewMemoryStorage()
 	must(storage.ApplySnapshot(snapshot))
 	must(storage.SetHardState(state))

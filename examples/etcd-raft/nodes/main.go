@@ -16,7 +16,8 @@ import (
 	"slices"
 )
 
-var bug = flag.String("bug", "", "misuse the library: lease-read, no-sync, no-check-quorum or stale-voters")
+var bug = flag.String("bug", "", "misuse the library: lease-read, no-sync or stale-voters")
+var defaults = flag.Bool("defaults", false, "leave CheckQuorum and PreVote off, as the library does by default")
 var joint = flag.Bool("joint", false, "change the voters through a joint configuration")
 
 type request struct {
@@ -63,7 +64,7 @@ type response struct {
 
 func main() {
 	flag.Parse()
-	if !slices.Contains([]string{"", "lease-read", "no-sync", "no-check-quorum", "stale-voters"}, *bug) {
+	if !slices.Contains([]string{"", "lease-read", "no-sync", "stale-voters"}, *bug) {
 		log.Fatalf("unknown bug %q", *bug)
 	}
 	// Idle threads of the runtime would spin after each request.

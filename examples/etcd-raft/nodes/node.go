@@ -30,27 +30,26 @@ type cluster struct {
 type node struct {
 	// These two stand for the disk.
 	storage *raft.MemoryStorage
-	synced  raftpb.HardState
+	synced  hardState
 
 	raft    *raft.RawNode
-	members raftpb.ConfState
+	members *raftpb.ConfState
 	applied uint64
 	values  []int
 	writes  map[int]bool
 	reads   []raft.ReadState
 }
 
-// The seed also chooses the settings, so that one check covers them all.
+// The seed also chooses the batch size, and CheckQuorum, PreVote or both.
 func newCluster(size uint64, seed int64) *cluster {
 	c := &cluster{random: rand.New(rand.NewSource(seed)), nodes: map[uint64]*node{}, config: raft.Config{
 		ElectionTick: electionTick, HeartbeatTick: 1, MaxInflightMsgs: 8, StepDownOnRemoval: true,
-		PreVote: seed&1 != 0, CheckQuorum: seed&2 != 0, MaxSizePerMsg: uint64(seed&4)<<10 + 1, MaxCommittedSizePerReady: 1 << 20,
+		PreVote: seed&1 != 0, CheckQuorum: seed&3 != 1, MaxSizePerMsg: uint64(seed&4)<<10 + 1, MaxCommittedSizePerReady: 1 << 20,
 		Logger: quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}},
 	}}
-	// With neither setting, a node ignores a leader of an older term, and relies on its own campaign. A new voter that has not
-	// read its addition never campaigns, so a majority that needs it stalls. stuck-voter.json shows that.
-	if !c.config.PreVote && *bug != "no-check-quorum" {
-		c.config.CheckQuorum = true
+	// The default is valid too, but needs a check of its own, because a majority with a new voter can stall. stuck-voter.json shows that.
+	if *defaults {
+		c.config.CheckQuorum, c.config.PreVote = false, false
 	}
 	if *bug == "lease-read" {
 		c.config.CheckQuorum, c.config.ReadOnlyOption = true, raft.ReadOnlyLeaseBased
@@ -80,8 +79,8 @@ func (c *cluster) take(s step) *output {
 		}
 	case "receive":
 		var m raftpb.Message
-		must(m.Unmarshal(c.messages[s.Message]))
-		_ = n.raft.Step(m)
+		must(unmarshal(c.messages[s.Message], &m))
+		_ = n.raft.Step(ref(&m))
 	case "write":
 		n.writes[s.Request] = true
 		if n.raft.Propose(data) != nil {
@@ -103,37 +102,37 @@ func (c *cluster) take(s step) *output {
 		c.send(n, n.advance(&out), &out)
 	}
 	status := n.raft.BasicStatus()
-	out.Role, out.Epoch, out.Committed, out.Voters = roles[status.RaftState], status.Term, n.values, n.voters()
+	out.Role, out.Epoch, out.Committed, out.Voters = roles[status.RaftState], get(status.Term), n.values, n.voters()
 	return &out
 }
 
 func (n *node) changeVoters(kind raftpb.ConfChangeType, id uint64) {
-	change := raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{{Type: kind, NodeID: id}}}
+	var change raftpb.ConfChangeV2
+	change.Changes = append(change.Changes, ref(singleChange(kind, id)))
 	if *joint {
-		change.Transition = raftpb.ConfChangeTransitionJointImplicit
+		change.Transition = ref(raftpb.ConfChangeTransitionJointImplicit.Enum())
 	}
-	_ = n.raft.ProposeConfChange(change)
+	_ = n.raft.ProposeConfChange(&change)
 }
 
 // A joint configuration has two sets.
 func (n *node) voters() []uint64 {
-	both := slices.Concat(n.members.Voters, n.members.VotersOutgoing)
+	both := append([]uint64{}, slices.Concat(n.members.Voters, n.members.VotersOutgoing)...)
 	slices.Sort(both)
 	return slices.Compact(both)
 }
 
 func (c *cluster) boot(id uint64) *node {
-	n := &node{writes: map[int]bool{}}
+	n := &node{storage: raft.NewMemoryStorage(), members: &raftpb.ConfState{}, writes: map[int]bool{}}
 	if old := c.nodes[id]; old != nil {
 		n.storage, n.synced = old.storage, old.synced
-	} else {
-		n.storage, n.synced = raft.NewMemoryStorage(), raftpb.HardState{Term: 1, Commit: 1}
-		first := raftpb.SnapshotMetadata{ConfState: raftpb.ConfState{Voters: c.voters}, Index: 1, Term: 1}
-		must(n.storage.ApplySnapshot(raftpb.Snapshot{Metadata: first, Data: []byte("[]")}))
-		must(n.storage.SetHardState(n.synced))
+	} else if slices.Contains(c.voters, id) {
+		n.format(c.voters)
 	}
-	snapshot, _ := n.storage.Snapshot()
-	n.restore(snapshot)
+	// A node that joins later starts with no peers, and learns them from the leader.
+	if stored, _ := n.storage.Snapshot(); !raft.IsEmptySnap(stored) {
+		n.restore(stored)
+	}
 	config := c.config
 	config.ID, config.Storage, config.Applied = id, n.storage, n.applied
 	started, err := raft.NewRawNode(&config)
@@ -142,35 +141,36 @@ func (c *cluster) boot(id uint64) *node {
 	return n
 }
 
-func (c *cluster) send(n *node, messages []raftpb.Message, out *output) {
+// format stores the first voters in a snapshot, which the library recommends over Bootstrap.
+func (n *node) format(voters []uint64) {
+	one := ref(new(uint64(1)))
+	first := &raftpb.SnapshotMetadata{ConfState: ref(&raftpb.ConfState{Voters: voters}), Index: one, Term: one}
+	must(n.storage.ApplySnapshot(ref(&raftpb.Snapshot{Metadata: ref(first), Data: []byte("[]")})))
+	must(n.storage.SetHardState(ref(&raftpb.HardState{Term: one, Commit: one})))
+	n.sync()
+}
+
+func (c *cluster) send(n *node, messages []message, out *output) {
 	for _, m := range messages {
-		bytes, err := m.Marshal()
+		bytes, err := marshal(m)
 		must(err)
-		out.Sent = append(out.Sent, envelope{m.To, m.Type.String(), len(c.messages)})
+		out.Sent = append(out.Sent, envelope{get(m.To), m.Type.String(), len(c.messages)})
 		c.messages = append(c.messages, bytes)
-		if m.Type == raftpb.MsgSnap {
-			n.raft.ReportSnapshot(m.To, raft.SnapshotFinish)
+		if get(m.Type) == raftpb.MsgSnap {
+			n.raft.ReportSnapshot(get(m.To), raft.SnapshotFinish)
 		}
 	}
 }
 
 // advance stores and applies what is ready, and returns the messages to send.
-func (n *node) advance(out *output) []raftpb.Message {
+func (n *node) advance(out *output) []message {
 	ready := n.raft.Ready()
-	if !raft.IsEmptyHardState(ready.HardState) {
-		must(n.storage.SetHardState(ready.HardState))
-	}
+	n.store(ready)
 	if !raft.IsEmptySnap(ready.Snapshot) {
-		must(n.storage.ApplySnapshot(ready.Snapshot))
 		n.restore(ready.Snapshot)
-		n.sync()
 	}
-	must(n.storage.Append(ready.Entries))
-	if ready.MustSync && (*bug != "no-sync" || len(ready.Entries) > 0) {
-		n.sync()
-	}
-	for _, entry := range ready.CommittedEntries {
-		n.apply(entry, out)
+	for _, e := range ready.CommittedEntries {
+		n.apply(e, out)
 	}
 	n.reads = slices.DeleteFunc(append(n.reads, ready.ReadStates...), func(read raft.ReadState) bool {
 		if read.Index <= n.applied {
@@ -183,19 +183,35 @@ func (n *node) advance(out *output) []raftpb.Message {
 	return ready.Messages
 }
 
-func (n *node) apply(entry raftpb.Entry, out *output) {
-	n.applied = entry.Index
-	if entry.Type == raftpb.EntryConfChangeV2 {
+// store writes the hard state after the entries, because its commit index may refer to them.
+// A snapshot comes first, because MemoryStorage replaces its whole log with it.
+func (n *node) store(ready raft.Ready) {
+	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
+	if hasSnapshot {
+		must(n.storage.ApplySnapshot(ready.Snapshot))
+	}
+	must(n.storage.Append(ready.Entries))
+	if !raft.IsEmptyHardState(ready.HardState) {
+		must(n.storage.SetHardState(ready.HardState))
+	}
+	if hasSnapshot || ready.MustSync && (*bug != "no-sync" || len(ready.Entries) > 0) {
+		n.sync()
+	}
+}
+
+func (n *node) apply(e entry, out *output) {
+	n.applied = get(e.Index)
+	if get(e.Type) == raftpb.EntryConfChangeV2 {
 		// The bug assumes that an entry of an earlier term is one that the node has applied before.
-		if *bug == "stale-voters" && entry.Term < n.raft.BasicStatus().Term {
+		if *bug == "stale-voters" && get(e.Term) < get(n.raft.BasicStatus().Term) {
 			return
 		}
 		var change raftpb.ConfChangeV2
-		must(change.Unmarshal(entry.Data))
-		n.members = *n.raft.ApplyConfChange(change)
+		must(unmarshal(e.Data, &change))
+		n.members = n.raft.ApplyConfChange(&change)
 		// A new voter refuses a snapshot that does not list it.
 		n.snapshot()
-	} else if value, err := strconv.Atoi(string(entry.Data)); err == nil {
+	} else if value, err := strconv.Atoi(string(e.Data)); err == nil {
 		n.values = append(n.values, value)
 		if n.writes[value] {
 			out.Responses = append(out.Responses, clientResponse{value, "acknowledged"})
@@ -206,12 +222,12 @@ func (n *node) apply(entry raftpb.Entry, out *output) {
 func (n *node) snapshot() {
 	n.sync()
 	data, _ := json.Marshal(n.values)
-	_, _ = n.storage.CreateSnapshot(n.applied, &n.members, data)
+	_, _ = n.storage.CreateSnapshot(n.applied, n.members, data)
 }
 
-func (n *node) restore(snapshot raftpb.Snapshot) {
-	n.values, n.applied, n.members = nil, snapshot.Metadata.Index, snapshot.Metadata.ConfState
-	must(json.Unmarshal(snapshot.Data, &n.values))
+func (n *node) restore(s snapshot) {
+	n.values, n.applied, n.members = nil, get(s.Metadata.Index), membersOf(s)
+	must(json.Unmarshal(s.Data, &n.values))
 }
 
 func (n *node) sync() { n.synced, _, _ = n.storage.InitialState() }

@@ -125,7 +125,7 @@ function formatStep(step: NodeStep): string {
 }
 
 export function formatRequest(request: Readonly<Record<string, unknown>>): string {
-  const steps = request.steps as readonly NodeStep[] | undefined
-  if (!steps?.some(hasText)) return JSON.stringify(request)
+  const { steps } = request
+  if (!Array.isArray(steps) || !steps.some(hasText)) return JSON.stringify(request)
   return `${JSON.stringify({ ...request, steps: undefined }).slice(0, -1)},"steps":[${steps.map(formatStep).join(",")}]}`
 }

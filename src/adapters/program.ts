@@ -64,7 +64,8 @@ export class AdapterProgram {
   /** Once it is set, responses can no longer be trusted. */
   #failure: Error | undefined
 
-  constructor(command: readonly string[], seconds: number, onLog: (line: string) => void) {
+  /** `seconds` is the timeout of a request. */
+  constructor(command: readonly string[], onLog: (line: string) => void, seconds = Number.POSITIVE_INFINITY) {
     this.#seconds = seconds
     this.#group = startGroup(command, {
       env: process.env,
@@ -98,7 +99,7 @@ export class AdapterProgram {
       const request = this.#queued.shift() as ProgramRequest
       request.writtenAt = performance.now()
       if (this.#pending.length === 0) this.#turnBeganAt = request.writtenAt
-      this.#timer ??= setTimeout(this.#watchClock, 1000 * this.#seconds)
+      if (Number.isFinite(this.#seconds)) this.#timer ??= setTimeout(this.#watchClock, 1000 * this.#seconds)
       this.#lastId += 1
       this.#pending.push(request)
       if (this.#unwritten === "") process.nextTick(this.#flush)

@@ -82,7 +82,7 @@ export async function testAdapterProgram(
   const memory = new MessageMemory()
 
   function startProgram(worker: number): AdapterProgram {
-    programs[worker] = new AdapterProgram(command, seconds, onLog)
+    programs[worker] = new AdapterProgram(command, onLog, seconds)
     return programs[worker]
   }
 

@@ -42,7 +42,7 @@ Random runs
 
 Exhaustive search
   --max-states N            maximum number of distinct states to store
-  --symmetry on|off         merge states that differ only in which server is which; your own symmetry is tested on a sample
+  --symmetry on|off         merge states that differ only in which server is which; your own is tested on a sample
   --all                     continue after a violation, to find a shortest trace for every violated property
   --checkpoint FILE         save the search periodically and when it ends; if FILE exists, resume from it
   --checkpoint-every 60s    how often to save

@@ -4,13 +4,12 @@ import type { RowModel } from "../memo/row-model.ts"
 import { transitionsMax } from "./kernel/sizes.ts"
 import type { Outbox } from "./outbox.ts"
 import type { Canonicaliser } from "./parts/canon.ts"
-import { checkDeadlock, tooManyTransitions } from "./parts/loops.ts"
+import { checkDeadlock, type TransitionVerifier, tooManyTransitions } from "./parts/loops.ts"
 import { applyTransition } from "./parts/path.ts"
 import { pack } from "./parts/row-layout.ts"
 import { ordinalBits } from "./parts/shared-board.ts"
 import type { StateStore } from "./parts/store.ts"
 import type { ThreadReport } from "./parts/thread-report.ts"
-import type { TransitionVerifier } from "./parts/verify.ts"
 
 export interface ExpanderParts<S extends object> {
   readonly rowModel: RowModel<S>

@@ -2,7 +2,7 @@ import { cached } from "../../support/collections.ts"
 import { isCanonical } from "../canonical.ts"
 import { isObject } from "../data.ts"
 import type { EnabledStep } from "../model.ts"
-import { newChance, newSeededRandom } from "../random/chance.ts"
+import { newSeededChoice } from "../seeded-choice.ts"
 import { take } from "../walk.ts"
 import { findPath } from "./choice-identity.ts"
 import type { StateWithRow } from "./compare-row.ts"
@@ -23,7 +23,7 @@ export class SampleFrontier<S extends object> {
   count = 1
   /** How many states with different texts were taken. */
   distinctTaken = 0
-  readonly #chance = newChance(newSeededRandom(1))
+  readonly #below = newSeededChoice()
   readonly #constants = new Map<object, number>()
   /** By text: the places of the constants in each such state. */
   readonly #seen = new Map<string, Set<string>>()
@@ -49,7 +49,7 @@ export class SampleFrontier<S extends object> {
     const among = this.#successors === 0 || this.distinctTaken % runLength === 0 ? open.length : this.#successors
     this.#successors = 0
     this.distinctTaken += 1
-    return open.splice(open.length - 1 - this.#chance.below(among), 1)[0] as OpenState<S>
+    return open.splice(open.length - 1 - this.#below(among), 1)[0] as OpenState<S>
   }
 
   add(from: OpenState<S>, { state, row, step }: StateWithRow<S> & { readonly step: EnabledStep<S> }): void {

@@ -11,9 +11,8 @@ import { applyEffect } from "../draft/index.ts"
 import { isRoot } from "../initial-states.ts"
 import { isPlainRecord } from "../intern.ts"
 import type { EnabledStep, Model } from "../model.ts"
-import { sortByName } from "../random/by-name.ts"
-import { newChance, newSeededRandom } from "../random/chance.ts"
 import { runEffect } from "../return-values.ts"
+import { newSeededChoice } from "../seeded-choice.ts"
 import { initialState, listEnabledSteps } from "../walk.ts"
 import { declaredSplits, type Parts, partsOf, type Shape, type Split, type Splits } from "./split.ts"
 
@@ -34,14 +33,14 @@ export function splitsOf<S extends object>(model: Model<S>): Splits {
 function inferSplits<S extends object>(model: Model<S>): Splits {
   const initial = initialState(model)
   const root = new ObservedPlace(initial, 0)
-  const actions = sortByName(model.actions)
-  const chance = newChance(newSeededRandom(1))
+  const actions = model.actions.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  const below = newSeededChoice()
   let state = initial
   for (let count = 1; count <= trial.steps; count += 1) {
     try {
       const enabled = listEnabledSteps(actions, state)
-      const isOver = enabled.length === 0 || count % trial.depth === 0
-      state = isOver ? initial : observeStep(root, state, chance.pick(enabled), enabled, count)
+      const step = count % trial.depth === 0 ? undefined : enabled[below(enabled.length)]
+      state = step === undefined ? initial : observeStep(root, state, step, enabled, count)
     } catch {
       // The check reports the error, if it gets this far.
       state = initial

@@ -6,7 +6,6 @@ import { ordinalBits, type SharedBoard } from "./shared-board.ts"
 import type { SharedFacts } from "./shared-facts.ts"
 import type { StateStore } from "./store.ts"
 import type { ThreadReport } from "./thread-report.ts"
-import type { TransitionVerifier } from "./verify.ts"
 
 /** States that each thread expands before the search can pause. Several threads take more, so that they wait less often. */
 export const sliceStates = (threads: number): number =>
@@ -21,6 +20,12 @@ export interface ThreadHeap {
   isNearlyFull(): boolean
   /** Returns whether the heap is still nearly full. */
   collectGarbage(): boolean
+}
+
+/** Compares what is memoized for a row with what the model's own code does. */
+export interface TransitionVerifier {
+  /** Fails with BAD_MODEL, naming the action or the property, where the two differ. */
+  verify(row: Int32Array): void
 }
 
 export interface ThreadParts<S extends object> {

@@ -1,14 +1,9 @@
-import type { RowModel } from "../../memo/row-model.ts"
-import { newImageComparer } from "../../sampling/compare-image.ts"
-import { compareRow } from "../../sampling/compare-row.ts"
-import { newOutcomeFinder } from "../../sampling/row-outcome.ts"
-import type { Canonicaliser } from "./canon.ts"
-
-/** Compares what is memoized for a row with what the model's own code does. */
-export interface TransitionVerifier {
-  /** Fails with BAD_MODEL, naming the action or the property, where the two differ. */
-  verify(row: Int32Array): void
-}
+import type { Canonicaliser } from "../exhaustive/parts/canon.ts"
+import type { TransitionVerifier } from "../exhaustive/parts/loops.ts"
+import type { RowModel } from "../memo/row-model.ts"
+import { newImageComparer } from "./compare-image.ts"
+import { compareRow } from "./compare-row.ts"
+import { newOutcomeFinder } from "./row-outcome.ts"
 
 /** For model authors. It is slow, but finds all code that depends on a variable outside the state. */
 export function newVerifier<S extends object>(

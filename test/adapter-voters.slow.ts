@@ -90,7 +90,7 @@ test("a replay that ends with different voters fails only if they stay different
 test("a new voter is added only with time to catch up, which a replay gives if the file leaves that open", async () => {
   const run = (catchUp: boolean | undefined) => replay(fetching(), 2, { ...add, catchUp })
   expect(await run(true)).toMatchObject({ seen: { voterChanges: 1 }, notes: [] })
-  expect((await run(false)).seen?.voterChanges).toBeUndefined()
+  expect((await run(false)).seen?.voterChanges).toBe(0)
   expect(await run(undefined)).toMatchObject({
     seen: { voterChanges: 1 },
     notes: [expect.stringContaining("catch up")],

@@ -94,7 +94,8 @@ test("two bugs with the same message are told apart by the faults that they need
   const found = await testImplementation(both, { ...few, known: ofSnapshot, save: join(root, "alike/crash.json") })
   expect(found.difference?.run.events.map(({ op }) => op)).toEqual(["crash"])
   expect(found.notes).toEqual([expect.stringContaining("fails in the same way, but with a snapshot")])
-  expect((await testImplementation(both, { ...few, known: join(root, "alike") })).verdict).toBe("passed")
+  // Nearly every long run has a snapshot or a crash, and would be cut short.
+  expect((await testImplementation(both, { ...few, depth: 12, known: join(root, "alike") })).verdict).toBe("passed")
 })
 
 test("a bug that needs a snapshot is not hidden by one that needs less", async () => {

@@ -33,7 +33,9 @@ test("the saved run shows the stuck follower", async () => {
 })
 
 test("a search finds the lost write", async () => {
-  expect((await check(search)).difference?.rule).toBe("committed-logs-agree")
+  const { difference } = await check(search)
+  expect(difference?.rule).toBe("acknowledged-writes-survive")
+  expect(difference.run.events).toContainEqual(expect.objectContaining({ op: "snapshot" }))
 })
 
 test("PySyncObj passes without snapshots", async () => {

@@ -1,4 +1,3 @@
-import { fileURLToPath } from "node:url"
 import { assertImplementation, testImplementation } from "quorate"
 import { expect, test } from "vitest"
 import { raftAdapter } from "./adapter.ts"
@@ -6,11 +5,13 @@ import { type Bug, bugs } from "./raft.ts"
 
 const allBugs = Object.keys(bugs) as Bug[]
 const snapshotBugs = allBugs.filter((bug) => bug.startsWith("snapshot-"))
+/** These need a late snapshot at a follower that alone holds a write with its leader. A default check seldom gets there. */
+const rareBugs: readonly Bug[] = ["snapshot-rolls-back", "snapshot-drops-suffix"]
 
 test("the correct Raft passes", async () => {
-  const { seen, notes } = await assertImplementation(raftAdapter())
+  const { seen, notes, neverReached, withoutEffect } = await assertImplementation(raftAdapter())
   expect(seen?.overlappingWrites).toBeGreaterThan(1000)
-  expect(notes).toEqual([])
+  expect([notes, neverReached, withoutEffect]).toEqual([[], [], []])
 })
 
 test("a low threshold replaces the step snapshot", async () => {
@@ -19,7 +20,7 @@ test("a low threshold replaces the step snapshot", async () => {
   expect(messages?.snapshot).toBeGreaterThan(100)
 })
 
-test.each(allBugs.filter((bug) => !snapshotBugs.includes(bug)))("%s is found, shrunk and replayed", async (bug) => {
+test.each(allBugs.filter((bug) => !rareBugs.includes(bug)))("%s is found, shrunk and replayed", async (bug) => {
   const { difference } = await testImplementation(raftAdapter(bug))
   expect(difference?.run.events.length).toBeLessThanOrEqual(15)
   const replay = difference?.file
@@ -28,7 +29,7 @@ test.each(allBugs.filter((bug) => !snapshotBugs.includes(bug)))("%s is found, sh
 })
 
 test.each(snapshotBugs)("%s violates a rule in a written run that the correct Raft passes", async (bug) => {
-  const replay = fileURLToPath(new URL(`snapshot-bugs/${bug}.json`, import.meta.url))
+  const replay = `${import.meta.dirname}/snapshot-bugs/${bug}.json`
   expect((await testImplementation(raftAdapter(bug), { replay })).verdict).toBe("violated")
   expect((await testImplementation(raftAdapter(), { replay })).verdict).toBe("passed")
 })

@@ -19,9 +19,12 @@ import {
   newRunCounts,
 } from "./finished-run.ts"
 import { KnownFailures, type KnownHits } from "./known.ts"
+import { listStepsWithoutEffect, listUnreached } from "./nodes/coverage.ts"
+import { newRecovery } from "./nodes/events.ts"
 import { listNodeOperations } from "./nodes/protocol.ts"
 import { replayNodes } from "./nodes/replay.ts"
 import { runNodes } from "./nodes/run.ts"
+import type { NodeRun } from "./nodes/types.ts"
 import { type AdapterPlan, planAdapterRuns, replayRuns } from "./plan.ts"
 import { formatAdapterError, formatAdapterReport } from "./report.ts"
 import { adapterRules, RuleViolation } from "./rules.ts"
@@ -36,7 +39,10 @@ const shortEventCounts = { partition: 8, quorum: 8, nodes: 12 } as const
 const errorShrinkRunsMax = 100
 /** So many runs of a check are made twice, to see whether the adapter is deterministic. */
 const repeatedRuns = 10
-/** Each worker gets so many runs ahead of the oldest one, which may be slow because it is about to report a stall. */
+/**
+ * Each worker gets so many runs ahead of the oldest one, which may be slow because it is about to report a stall. The lead is also
+ * at most the number of runs that have passed, so that an early failure shares the time with few others.
+ */
 const leadMax = 4
 /** Labels that are no message types must not fill the memory. */
 const countedNamesMax = 50
@@ -57,6 +63,11 @@ const notes = {
     "A run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
   mostlyCutShort:
     "Known failures cut nearly all runs short, so little else was checked. Fix them, or leave out the operation that they need.",
+  withoutFault:
+    "This rule also fails without any fault, so check the adapter first. Does each step do all work that is ready, does the status report it, and does a write get its response?",
+  nextWrite: "If followers learn of a commit only with the next write, set commitsWithNextWrite in the adapter.",
+  rotation:
+    "If your protocol changes its leader by design, leave out the rule with skipRules (--skip-rule leader-stays).",
   shrinkLimit: "Shrinking ended early, so a shorter run may exist. Its limit is shrinkRuns (--shrink-runs).",
 } as const
 
@@ -83,6 +94,7 @@ export class AdapterCheck {
     this.#limits = {
       timeout: options.timeout ?? adapterTimeoutDefault,
       shouldStop: options.shouldStop ?? (() => false),
+      skipRules: options.skipRules ?? [],
     }
   }
 
@@ -129,34 +141,41 @@ export class AdapterCheck {
     const total = Number.isFinite(runCount) ? ` of ${runCount}` : ""
     const uncounted = new Map<number, SearchedRun>()
     const unfinished = new Map<number, Promise<unknown>>()
-    let begun = this.#runCount
+    const firstNumber = this.#runCount
+    let begun = firstNumber
+    /** The first run that has failed so far. Later ones are given up. */
+    let failedAt = Number.POSITIVE_INFINITY
     const errors: unknown[] = []
     let isOver = false
 
+    const makeRun = async (connection: AdapterConnection, number: number): Promise<void> => {
+      const planned = runAt(number)
+      this.#options.onProgress?.(`run ${number + 1}${total}, with ${planned.nodes} nodes`)
+      const first = await this.#makeSearchRun(connection, planned, () => number > failedAt)
+      const isRepeated = number < repeatedRuns && number < failedAt && !first.failure && !first.hits?.endedBy.length
+      const again = isRepeated ? await this.#repeat(connection, first) : undefined
+      const finished = again?.failure && (await this.#matchKnown(connection, again)).length === 0 ? again : first
+      if (number > failedAt || (shouldStop() && finished.failure instanceof AdapterError)) return
+      if (finished.failure) failedAt = number
+      isOver ||= finished.failure !== undefined || performance.now() > deadline
+      uncounted.set(number, finished)
+      for (let next = uncounted.get(this.#runCount); next && !next.failure; next = uncounted.get(this.#runCount)) {
+        uncounted.delete(this.#runCount)
+        this.#count(next)
+      }
+    }
     const work = async (connection: AdapterConnection): Promise<void> => {
-      while (!isOver && begun < end) {
+      while (!isOver && begun < end && !(begun > firstNumber && shouldStop())) {
         const oldest = unfinished.get(this.#runCount)
-        if (oldest && begun - this.#runCount > leadMax * connections.length) {
+        if (oldest && begun - this.#runCount > Math.min(this.#runCount, leadMax * connections.length)) {
           await oldest
           continue
         }
         const number = begun
-        const planned = runAt(number)
         begun += 1
-        this.#options.onProgress?.(`run ${number + 1}${total}, with ${planned.nodes} nodes`)
-        const running = this.#makeSearchRun(connection, planned).finally(() => unfinished.delete(number))
+        const running = makeRun(connection, number).finally(() => unfinished.delete(number))
         unfinished.set(number, running)
-        const first = await running
-        const isRepeated = number < repeatedRuns && !first.failure && !first.hits?.endedBy.length
-        const again = isRepeated ? await this.#repeat(connection, first) : undefined
-        const finished = again?.failure && (await this.#matchKnown(connection, again)).length === 0 ? again : first
-        if (shouldStop() && finished.failure instanceof AdapterError) return
-        isOver ||= finished.failure !== undefined || shouldStop() || performance.now() > deadline
-        uncounted.set(number, finished)
-        for (let next = uncounted.get(this.#runCount); next && !next.failure; next = uncounted.get(this.#runCount)) {
-          uncounted.delete(this.#runCount)
-          this.#count(next)
-        }
+        await running
       }
     }
     const giveUp = (error: unknown): void => {
@@ -167,7 +186,7 @@ export class AdapterCheck {
     await Promise.all(connections.map((connection) => work(connection).catch(giveUp)))
     const failed = [...uncounted].sort(([a], [b]) => a - b).find(([, { failure }]) => failure)?.[1]
     if (failed === undefined && errors.length > 0) throw errors[0]
-    if (failed && connections[1]?.isSibling) return this.#confirmAlone(failed, begun)
+    if (failed && connections[1]?.isSibling && begun > firstNumber + 1) return this.#confirmAlone(failed, begun)
     if (failed) this.#count(failed)
     return failed
   }
@@ -180,10 +199,15 @@ export class AdapterCheck {
   }
 
   /** Goes around known failures where it can. The run that it returns has none of them, so it replays and shrinks on its own. */
-  async #makeSearchRun(connection: AdapterConnection, planned: AdapterRun): Promise<SearchedRun> {
+  async #makeSearchRun(
+    connection: AdapterConnection,
+    planned: AdapterRun,
+    isNeedless: () => boolean,
+  ): Promise<SearchedRun> {
     if (this.#options.replay !== undefined) return this.#makeRun(connection, planned, replayNodes)
     const files: string[] = []
-    let finished = await this.#makeRun(connection, planned)
+    const limits = { ...this.#limits, shouldStop: () => isNeedless() || this.#limits.shouldStop() }
+    let finished = await this.#makeRun(connection, planned, runNodes, limits)
     for (let detours = 0; ; detours += 1) {
       const matching = await this.#matchKnown(connection, finished)
       files.push(...matching)
@@ -191,7 +215,7 @@ export class AdapterCheck {
         const failure = matching.length === 0 ? finished.failure : undefined
         return { ...finished, failure, hits: { files, endedBy: matching } }
       }
-      finished = await this.#makeRun(connection, finished.detour)
+      finished = await this.#makeRun(connection, finished.detour, runNodes, limits)
     }
   }
 
@@ -204,12 +228,12 @@ export class AdapterCheck {
     connection: AdapterConnection,
     run: AdapterRun,
     makeNodeRun: typeof replayNodes = runNodes,
+    limits = this.#limits,
   ): Promise<FinishedAdapterRun> {
     async function addLog(error: unknown): Promise<void> {
       if (error instanceof AdapterError) error.message += (await connection.readLog?.()) ?? ""
     }
     try {
-      const limits = this.#limits
       const finished = await (run.subject === "nodes"
         ? makeNodeRun(connection, run, limits)
         : runCluster(connection, run, limits))
@@ -244,7 +268,7 @@ export class AdapterCheck {
     if (hits) this.#known.count(hits)
     this.#sizes.add(run.nodes)
     for (const note of ofRun) this.#notes.add(note)
-    for (const kind of ["operations", "seen", "messages"] as const) {
+    for (const kind of ["operations", "seen", "messages", "coverage"] as const) {
       const sums = this.#counts[kind]
       for (const [name, count] of counts[kind])
         addCount(sums, sums.has(name) || sums.size < countedNamesMax ? name : "others", count)
@@ -274,7 +298,7 @@ export class AdapterCheck {
   async #examine(failed: FinishedAdapterRun): Promise<AdapterReport["difference"]> {
     const { replay } = this.#options
     const [connection] = this.#connections
-    const shrunk = replay === undefined && !hangs(failed) ? await this.#shrink(failed) : failed
+    const shrunk = replay === undefined && !hangs(failed) && !isTooLarge(failed) ? await this.#shrink(failed) : failed
     const { failure, run } = shrunk
     const file = replay ?? this.#save(run)
     if (!(failure instanceof RuleViolation)) {
@@ -282,6 +306,7 @@ export class AdapterCheck {
       throw failure
     }
     await this.#repeat(connection, shrunk)
+    if (run.subject === "nodes" && replay === undefined) await this.#adviseOn(run, failure)
     for (const note of this.#known.explainMismatches(shrunk)) this.#notes.add(note)
     return {
       rule: failure.rule,
@@ -292,6 +317,17 @@ export class AdapterCheck {
       timeline: shrunk.buildTimeline(),
       ...(file !== undefined && { file }),
     }
+  }
+
+  /** Says where the adapter or a setting is a likelier cause than the library. */
+  async #adviseOn(run: NodeRun, { rule }: RuleViolation): Promise<void> {
+    const [connection] = this.#connections
+    const events = [{ ...newRecovery(1, run.nodes), idle: true, count: 2 }]
+    const calm = await this.#makeRun(connection, { ...run, events }).catch(() => undefined)
+    if (!(calm?.failure instanceof RuleViolation) || calm.failure.rule !== rule) return
+    this.#notes.add(notes.withoutFault)
+    if (rule === "every-node-catches-up" && !connection.timing?.commitsWithNextWrite) this.#notes.add(notes.nextWrite)
+    if (rule === "leader-stays") this.#notes.add(notes.rotation)
   }
 
   #save(run: AdapterRun): string | undefined {
@@ -354,9 +390,9 @@ export class AdapterCheck {
   }
 
   #report(difference: AdapterReport["difference"]): AdapterReport {
-    const { subject, has } = this.#connections[0]
-    const { operations, seen, messages } = this.#counts
-    const { shard } = this.#options
+    const { subject, has, timing } = this.#connections[0]
+    const { operations, seen, messages, coverage } = this.#counts
+    const { shard, replay, skipRules = [] } = this.#options
     const all = this.#listOperations()
     const used = all.filter((op) => operations.has(op))
     const withoutDifference = this.#isUndecided ? "undecided" : "passed"
@@ -370,12 +406,20 @@ export class AdapterCheck {
       ...(subject === "nodes" && { seen: Object.fromEntries(seen), messages: Object.fromEntries(messages) }),
       leftOut: all.filter((op) => !has(op)),
       unused: all.filter((op) => has(op) && !used.includes(op)),
+      ...(subject === "nodes" &&
+        !difference &&
+        replay === undefined && {
+          neverReached: listUnreached(coverage, { has }),
+          withoutEffect: listStepsWithoutEffect(coverage),
+        }),
+      ...(skipRules.length > 0 && { skippedRules: skipRules }),
       ...(this.#plan.known.size > 0 && { known: this.#known.list(), cutShort: this.#known.cutShortCount }),
       notes: [...this.#notes, ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : [])],
       ...(difference && { difference }),
     }
-    return { ...report, text: formatAdapterReport(report, this.#connections[0].timing) }
+    return { ...report, text: formatAdapterReport(report, timing) }
   }
 }
 
+const isTooLarge = ({ failure }: FinishedAdapterRun): boolean => failure instanceof AdapterError && failure.isTooLarge
 const hangs = ({ failure }: FinishedAdapterRun): boolean => failure instanceof AdapterError && failure.isTimeout

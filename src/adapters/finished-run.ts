@@ -12,12 +12,19 @@ export type AdapterReport = ImplementationReport<AdapterRun, AdapterRow>
 export interface AdapterRunLimits {
   readonly timeout: number
   readonly shouldStop: () => boolean
+  /** Only for the subject `nodes`. */
+  readonly skipRules?: readonly string[]
 }
 
 /** The counts of a report, by name. */
-export type RunCounts = Readonly<Record<"operations" | "seen" | "messages", Map<string, number>>>
+export type RunCounts = Readonly<Record<"operations" | "seen" | "messages" | "coverage", Map<string, number>>>
 
-export const newRunCounts = (): RunCounts => ({ operations: new Map(), seen: new Map(), messages: new Map() })
+export const newRunCounts = (): RunCounts => ({
+  operations: new Map(),
+  seen: new Map(),
+  messages: new Map(),
+  coverage: new Map(),
+})
 
 export function addCount(counts: Map<string, number>, name: string, more = 1): void {
   counts.set(name, (counts.get(name) ?? 0) + more)

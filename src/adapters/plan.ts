@@ -8,6 +8,7 @@ import { clusterSizeSchema, referenceDefaults } from "./cluster/partition-model.
 import type { AdapterRun } from "./finished-run.ts"
 import { listKnownFiles } from "./known.ts"
 import type { RandomNodeRun } from "./nodes/run.ts"
+import { skippableRules } from "./rules.ts"
 import { sampleValues } from "./sample.ts"
 import { adapterDepthMax, readSavedRun } from "./saved-run.ts"
 import type { ImplementationOptions, ImplementationRun } from "./types.ts"
@@ -32,6 +33,7 @@ const optionsSchema = z
     save: z.string().min(1),
     replay: z.string().min(1),
     known: z.union([z.string().min(1), z.array(z.string().min(1))]),
+    skipRules: z.array(z.enum(skippableRules)),
     shouldStop: callback,
     onProgress: callback,
   } satisfies Record<keyof ImplementationOptions, z.ZodType>)
@@ -65,6 +67,8 @@ export interface AdapterPlan {
 export function planAdapterRuns(subject: AdapterSubject, options: ImplementationOptions): AdapterPlan {
   checkOptions(optionsSchema, options)
   if (subject !== "partition") refuseOptions(options, ["minInsyncReplicas", "kafka"], "a quorum has no ISR")
+  if (subject !== "nodes")
+    refuseOptions(options, ["skipRules"], "a whole cluster is compared with a model, and not rule by rule")
   if (options.replay !== undefined) return planReplay(subject, options.replay, options)
   const usual = defaults[subject]
   const { runs = usual.runs, depth = usual.depth, shrinkRuns = usual.shrinkRuns, seed = 1 } = options

@@ -1,10 +1,9 @@
 // The safety rules of a replicated log, for both kinds of adapters. They use only what nodes and clients show, and nothing of any protocol.
 //
 // Invariants: the caller reports things in the order in which they happened. Values are unique, so the committed log is the only order
-// that a linearization can have, and no search is needed. Each method throws a `RuleViolation`.
+// that a linearization can have, and no search is needed. Each method throws a `RuleViolation`, unless its rule is skipped.
 
-import { cached } from "../support/collections.ts"
-import { RuleViolation } from "./rules.ts"
+import { type AdapterRule, RuleViolation } from "./rules.ts"
 import type { WriteResult } from "./types.ts"
 import { formatValues, startsWithValues } from "./values.ts"
 
@@ -27,15 +26,20 @@ export class QuorumHistory {
   #longestRead: readonly number[] = []
   readonly #writes = new Map<number, WriteRecord>()
   readonly #leaderOfEpoch = new Map<number, number>()
+  readonly #skipRules: readonly string[]
+
+  constructor(skipRules: readonly string[] = []) {
+    this.#skipRules = skipRules
+  }
 
   hasLed(node: number, epoch: number): boolean {
     return this.#leaderOfEpoch.get(epoch) === node
   }
 
   seeLeader(node: number, epoch: number): void {
-    const first = cached(this.#leaderOfEpoch, epoch, () => node)
-    if (first !== node)
-      throw new RuleViolation("one-leader-per-epoch", `Nodes ${first} and ${node} both lead in epoch ${epoch}.`)
+    const first = this.#leaderOfEpoch.get(epoch) ?? node
+    this.#leaderOfEpoch.set(epoch, node)
+    if (first !== node) this.#violate("one-leader-per-epoch", `Nodes ${first} and ${node} both lead in epoch ${epoch}.`)
   }
 
   /** A node may lag. After a restart, even a leader may learn what is committed only from its next write. */
@@ -43,20 +47,14 @@ export class QuorumHistory {
     if (startsWithValues(this.committed, log)) return
     const shown = `Node ${node} has committed ${formatValues(log)}`
     const invalid = this.#explainInvalidValue(log)
-    if (invalid) throw new RuleViolation("only-writes-are-committed", `${shown}, but ${invalid}.`)
+    if (invalid) this.#violate("only-writes-are-committed", `${shown}, but ${invalid}.`)
     const overtaken = this.#explainOvertaking(log)
-    if (overtaken) throw new RuleViolation("acknowledged-writes-survive", `${shown}, but ${overtaken}.`)
+    if (overtaken) this.#violate("acknowledged-writes-survive", `${shown}, but ${overtaken}.`)
     if (!startsWithValues(log, this.committed))
-      throw new RuleViolation(
-        "committed-logs-agree",
-        `${shown}, but ${formatValues(this.committed)} was committed before.`,
-      )
+      this.#violate("committed-logs-agree", `${shown}, but ${formatValues(this.committed)} was committed before.`)
     this.committed = log
     if (!agree(log, this.#longestRead))
-      throw new RuleViolation(
-        "reads-are-linearizable",
-        `${shown}, but a read has returned ${formatValues(this.#longestRead)}.`,
-      )
+      this.#violate("reads-are-linearizable", `${shown}, but a read has returned ${formatValues(this.#longestRead)}.`)
   }
 
   beginRead(): RequestStart {
@@ -66,10 +64,7 @@ export class QuorumHistory {
   endRead(start: RequestStart, node: number, values: readonly number[]): void {
     const problem = this.#explainWrongRead(start, values)
     if (problem)
-      throw new RuleViolation(
-        "reads-are-linearizable",
-        `A read at node ${node} returns ${formatValues(values)}, but ${problem}.`,
-      )
+      this.#violate("reads-are-linearizable", `A read at node ${node} returns ${formatValues(values)}, but ${problem}.`)
     if (values.length > this.#longestRead.length) this.#longestRead = values
   }
 
@@ -88,7 +83,11 @@ export class QuorumHistory {
     write.result = result
     if (result === "acknowledged") this.acknowledged.push(value)
     if (result === "rejected" && !write.mayRepeat && this.committed.includes(value))
-      throw new RuleViolation("only-writes-are-committed", `Write ${value} is rejected, but it is committed.`)
+      this.#violate("only-writes-are-committed", `Write ${value} is rejected, but it is committed.`)
+  }
+
+  #violate(rule: AdapterRule, detail: string): void {
+    if (!this.#skipRules.includes(rule)) throw new RuleViolation(rule, detail)
   }
 
   #explainInvalidValue(log: readonly number[]): string | undefined {

@@ -67,12 +67,15 @@ function formatCoverage(report: ReportData, timing: NodeTiming | undefined): rea
       ...(timing?.synchronizedClocks ? ["clock drift"] : []),
     ],
     "Not used by any run": unused,
+    "Never reached": report.neverReached ?? [],
+    "Never had an effect, so check the adapter": report.withoutEffect ?? [],
   }
   const sizes = formatList(nodes.map(String))
   const outcome = subject === "nodes" ? "no rule was violated" : `no difference from a ${subject}`
+  const skipped = report.skippedRules ? `, without ${formatList(report.skippedRules)}` : ""
   const hasHits = report.known?.some((one) => one.runs > 0)
   return [
-    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} nodes (seed ${seed})`,
+    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} nodes (seed ${seed})${skipped}`,
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .flatMap(([label, items]) => wrapText(`${label}: ${items.join(", ")}`, width, "  ", "    ")),

@@ -27,11 +27,25 @@ export const adapterRules = {
   "reads-are-linearizable":
     "A read returns committed values only. It has every write that was acknowledged, and every value that was read, before it began.",
   "every-node-catches-up": "Once the faults have stopped, every connected voter commits the acknowledged writes.",
+  "leader-stays": "While nothing fails and no client writes, some leader keeps its role.",
   "voters-agree": "A voter that has caught up with its leader has the same voters as that leader.",
   "no-node-fails": "No node stops with an assertion or a panic of its own.",
 } as const
 
 export type AdapterRule = keyof typeof adapterRules
+
+/** The rules for single nodes that a check can leave out. A run cannot go on after a node has failed. */
+export const skippableRules = [
+  "one-leader-per-epoch",
+  "committed-logs-agree",
+  "acknowledged-writes-survive",
+  "only-writes-are-committed",
+  "reads-are-linearizable",
+  "majority-acknowledges-writes",
+  "every-node-catches-up",
+  "voters-agree",
+  "leader-stays",
+] as const satisfies readonly AdapterRule[]
 
 /** Ends a run that has violated a rule. Its message has the facts, if the timeline does not show them. */
 export class RuleViolation extends Error {

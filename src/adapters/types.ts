@@ -132,6 +132,8 @@ export interface ImplementationOptions {
   readonly replay?: string | undefined
   /** Such files, or folders of them. The check counts their failures, and goes on. */
   readonly known?: string | readonly string[] | undefined
+  /** For the subject `nodes`: rules that your protocol does not follow by design, such as `leader-stays`. The verdict names them. */
+  readonly skipRules?: readonly string[] | undefined
   readonly shouldStop?: (() => boolean) | undefined
   readonly onProgress?: ((message: string) => void) | undefined
 }
@@ -187,6 +189,11 @@ export interface ImplementationReport<
   readonly leftOut: readonly string[]
   /** Those that it has, and that no run used. */
   readonly unused: readonly string[]
+  /** For the subject `nodes`, unless it is violated: the important situations that no run reached, and the steps that changed nothing. */
+  readonly neverReached?: readonly string[]
+  readonly withoutEffect?: readonly string[]
+  /** With the option `skipRules`. */
+  readonly skippedRules?: readonly string[]
   /** With the option `known`: each file, and the number of runs that any of them has cut short. */
   readonly known?: readonly KnownFailure[]
   readonly cutShort?: number

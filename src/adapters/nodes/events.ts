@@ -30,7 +30,17 @@ export const nodeEventSchema = z.strictObject({
   count: z.int().min(1).max(1000).optional(),
   beforeSending: z.boolean().optional(),
   catchUp: z.boolean().optional(),
+  expiresLeases: z.boolean().optional(),
+  idle: z.boolean().optional(),
 }) satisfies z.ZodType<NodeEvent>
+
+/** The faults stop at all nodes. */
+export const newRecovery = (id: number, nodes: number): NodeEvent => ({
+  id,
+  op: "recover",
+  node: 1,
+  peers: upTo(nodes).slice(1),
+})
 
 /** The nodes of an event that exist. */
 export const listGroup = ({ nodes }: Simulation, { node, peers }: NodeEvent): readonly number[] =>
@@ -64,11 +74,27 @@ export function isEventPossible(simulation: Simulation, event: NodeEvent): boole
         voters.includes(target) &&
         voters.filter((id) => id !== target && !listRemoved().includes(id)).length >= 2
       )
-    case "recover":
-      return isSureMajority(simulation, listGroup(simulation, event))
+    case "crash":
+    case "powerLoss":
+      return nodes.every(({ status }) => !status.recovering) || keepsWorkingMajority(simulation, node)
+    case "recover": {
+      const group = listGroup(simulation, event)
+      if (group.length === nodes.length) return keepsWorkingMajority(simulation)
+      return isSureMajority(
+        simulation,
+        group.filter((id) => !simulation.node(id).status.recovering),
+      )
+    }
     default:
       return true
   }
+}
+
+/** Whether the nodes that recover from their peers, with one more that fails, are a minority of every set of voters. */
+function keepsWorkingMajority(simulation: Simulation, failing?: number): boolean {
+  const failed = simulation.nodes.filter(({ id, status }) => status.recovering || id === failing)
+  const sizes = simulation.nodes.map(({ status }) => status.voters?.length || listFirstVoters(simulation).length)
+  return 2 * failed.length < Math.min(...sizes)
 }
 
 /** Runs with one node less, or with one simpler event. `records` has what each event of the run has led to. */
@@ -88,8 +114,9 @@ function* listSimplerEvents(event: NodeEvent, { winners }: EventRecord): Iterabl
   const winner = winners.at(-1)?.node
   // An election that names its winner survives the removal of other events.
   if (winner !== undefined && op !== "elect")
-    for (const after of [undefined, 0]) yield { id, op: "elect", ...moveTo(winner), hops: after }
+    for (const after of [undefined, 0]) yield { id, op: "elect", ...moveTo(winner), hops: after, expiresLeases: true }
   if (op === "recover") for (const other of [node, ...peers]) yield { id, op: "write", ...moveTo(other) }
+  if (op === "recover" && event.count !== undefined) yield { ...event, count: undefined }
   if (op === "powerLoss") yield { ...event, op: "crash" }
   if (jitter !== undefined) yield { ...event, jitter: undefined }
   if (beforeSending) yield { ...event, beforeSending: undefined }

@@ -5,7 +5,7 @@
 
 import { mixHash } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
-import type { MessageName } from "./types.ts"
+import type { MessageName, NodeStatus } from "./types.ts"
 
 export interface SentMessage extends Omit<MessageName, "position"> {
   /** Its place among all messages. */
@@ -13,8 +13,9 @@ export interface SentMessage extends Omit<MessageName, "position"> {
   readonly to: number
   readonly label: string
   readonly body: unknown
-  /** The epoch of its sender. */
+  /** Those of its sender. */
   readonly epoch: number
+  readonly role: NodeStatus["role"]
   fate: "underWay" | "delivered" | "dropped"
 }
 

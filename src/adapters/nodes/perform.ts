@@ -3,6 +3,7 @@
 
 import { mixHash } from "../../engine/index.ts"
 import { addCount } from "../finished-run.ts"
+import { timerCounts } from "./coverage.ts"
 import { listGroup } from "./events.ts"
 import type { NodeStep } from "./protocol.ts"
 import type { EventRecord, Simulation } from "./simulation.ts"
@@ -64,8 +65,8 @@ export async function performEvent(simulation: Simulation, event: NodeEvent, rec
     case "powerLoss":
       return crash(simulation, op, event)
     case "snapshot":
-      addCount(simulation.counts.seen, "snapshots")
-      return simulation.take([{ op, node }])
+      addCount(simulation.counts.seen, "snapshots", group.length)
+      return simulation.take(group.map((id) => ({ op, node: id })))
     case "addVoter":
       if (event.catchUp) return addCaughtUpVoter(simulation, event, target)
       await simulation.take([{ op, node, target }])
@@ -122,6 +123,8 @@ async function runTimer(simulation: Simulation, id: number): Promise<void> {
   const node = simulation.node(id)
   const { role, epoch } = node.status
   const { sentCount } = network
+  const isCounted = role === "follower" && node.status.voters?.includes(id) !== false && !node.status.recovering
+  if (isCounted) addCount(simulation.counts.coverage, timerCounts.runs)
   // Several ticks at once save round trips. They stay below the shortest usual timeout and the usual heartbeat interval.
   const ticksAtOnce = Math.ceil(timing.electionTicks / (role === "leader" ? 20 : 2.5))
   for (let ticks = 0; ticks <= timing.electionTicks; ticks += ticksAtOnce) {
@@ -129,6 +132,7 @@ async function runTimer(simulation: Simulation, id: number): Promise<void> {
     if (node.status.role !== role || node.status.epoch !== epoch) return
     if (role !== "follower" && network.hasSentSince(id, sentCount)) return
   }
+  if (isCounted && !network.hasSentSince(id, sentCount)) addCount(simulation.counts.coverage, timerCounts.idle)
 }
 
 /** Ends at the step in which the node wins, so that a fault can come before its first message as the leader. */
@@ -147,8 +151,10 @@ async function campaign(simulation: Simulation, event: NodeEvent, { winners, del
     if (voters.every((id) => simulation.node(id).status.epoch > newestEpoch)) return
     // With pre-vote or check-quorum, voters refuse or ignore a candidate until their own timers have run out.
     const isSilent = (id: number): boolean => !deliveries.some(({ message }) => message.from === id)
+    const isUnmoved = (id: number): boolean => simulation.node(id).status.epoch < node.status.epoch
+    const hasLease = (id: number): boolean => isSilent(id) || (event.expiresLeases === true && isUnmoved(id))
     if (hasExpiredLeases && node.status.epoch === epoch) return
-    if (hasExpiredLeases || (node.status.epoch !== epoch && !voters.some(isSilent))) continue
+    if (hasExpiredLeases || (node.status.epoch !== epoch && !voters.some(hasLease))) continue
     hasExpiredLeases = true
     await simulation.tick(voters, simulation.timing.electionTicks)
     simulation.network.delayAll()

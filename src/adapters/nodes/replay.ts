@@ -3,7 +3,8 @@
 import type { AdapterConnection } from "../connection.ts"
 import type { AdapterRunLimits, FinishedAdapterRun } from "../finished-run.ts"
 import { RuleViolation } from "../rules.ts"
-import { type FinishedNodeRun, newRecovery, runNodes } from "./run.ts"
+import { newRecovery } from "./events.ts"
+import { type FinishedNodeRun, runNodes } from "./run.ts"
 import type { NodeRun } from "./types.ts"
 
 const notes = {

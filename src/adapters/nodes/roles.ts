@@ -1,8 +1,10 @@
 // Finds the nodes and messages for a random event, by the roles that they have at that moment.
 
+import { mixHash } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
 import type { SentMessage } from "./network.ts"
 import type { Simulation } from "./simulation.ts"
+import type { NodeEvent } from "./types.ts"
 
 /** `staleLeader` still claims an old epoch. `outsider` is one of the `outsiders`. `active` took the last step. `same` and `peer` are those of the last event. `newest` has the highest id. */
 export type NodeRole =
@@ -56,15 +58,23 @@ function listOutsidersFirst(simulation: Simulation): readonly number[] {
   return [...others, ...(leader ? [leader] : [])].map(({ id }) => id)
 }
 
-export function findPeers(simulation: Simulation, node: number, reach: Reach, pick: Picker): readonly number[] {
+export function findPeers(
+  simulation: Simulation,
+  node: number,
+  reach: Reach,
+  pick: Picker,
+  down: number | undefined,
+): readonly number[] {
   const all = listOutsidersFirst(simulation)
   if (reach === "allButLeader")
     return all
       .slice(0, -1)
-      .filter((id) => id !== node)
+      .filter((id) => id !== node && id !== down)
       .sort((a, b) => a - b)
   const { voters = all } = simulation.node(node).status
-  const peers = all.filter((id) => id !== node && (voters.includes(id) || reach === "all" || reach === "one"))
+  const peers = all.filter(
+    (id) => id !== node && id !== down && (voters.includes(id) || reach === "all" || reach === "one"),
+  )
   const half = Math.floor(voters.length / 2)
   const count = { none: 0, one: 1, majority: half, outsiders: half, all: peers.length }[reach]
   while (peers.length > count) peers.splice(reach === "outsiders" ? -1 : peers.indexOf(pick(peers)), 1)
@@ -73,11 +83,29 @@ export function findPeers(simulation: Simulation, node: number, reach: Reach, pi
 
 const burstMax = 16
 
+export function pickOldMessages(simulation: Simulation, node: number, pick: Picker): readonly SentMessage[] {
+  return pick([pickExchange, pickSingleMessages, pickSingleMessages])(simulation, node, pick)
+}
+
+/** All that was sent to a node in one earlier event, in order. `choose` gets those like the last event, if there are any. */
+export function pickExchange(
+  { network, records }: Simulation,
+  node: number,
+  choose: (events: readonly NodeEvent[]) => NodeEvent | undefined,
+): readonly SentMessage[] {
+  const byEvent = groupBy(network.listArrivable(node), ({ sentIn }) => sentIn)
+  const earlier = records
+    .slice(0, -1)
+    .flatMap(({ event }) => (event !== undefined && byEvent.has(event.id) ? event : []))
+  const alike = earlier.filter(({ op }) => op === records.at(-1)?.event?.op)
+  return byEvent.get(choose(alike.length > 0 ? alike : earlier)?.id ?? -1)?.slice(0, burstMax) ?? []
+}
+
 /**
  * Either the last message of each sender, type and epoch, or a few random ones. Each type is as likely, or heartbeats would crowd out the
  * rest. A correct node ignores most of them, so a burst tries more than single events would.
  */
-export function pickOldMessages({ network }: Simulation, node: number, pick: Picker): readonly SentMessage[] {
+function pickSingleMessages({ network }: Simulation, node: number, pick: Picker): readonly SentMessage[] {
   const all = network.listArrivable(node)
   const late = all.filter(({ fate }) => fate === "underWay")
   const byType = [...groupBy(pick([all, late.length > 0 ? late : all]), ({ type }) => type).values()]
@@ -88,4 +116,12 @@ export function pickOldMessages({ network }: Simulation, node: number, pick: Pic
   }
   const types = pick([byType, [pick(byType)]])
   return Array.from({ length: pick([1, 2, 4, 8]) }, () => pick(pick(types).slice(-pick([2, 6, 40]))))
+}
+
+export function newPicker(seed: number): Picker {
+  let state = seed
+  return (items) => {
+    state = mixHash(state, 1)
+    return items[(state >>> 0) % items.length] as (typeof items)[number]
+  }
 }

@@ -2,7 +2,8 @@ import { upTo } from "../../model/up-to.ts"
 import { type AdapterConnection, AdapterError, callAdapter } from "../connection.ts"
 import { type AdapterRunLimits, catchFailure, type FinishedAdapterRun } from "../finished-run.ts"
 import { RuleViolation } from "../rules.ts"
-import { isEventPossible, listGroup, listSimplerRuns } from "./events.ts"
+import { countCoverage } from "./coverage.ts"
+import { isEventPossible, listSimplerRuns } from "./events.ts"
 import { generateEvents } from "./generate.ts"
 import { performEvent } from "./perform.ts"
 import { recover } from "./recover.ts"
@@ -25,14 +26,6 @@ export interface FinishedNodeRun extends FinishedAdapterRun {
   /** The node that has failed, if the run knows it. */
   readonly failedNode: number | undefined
 }
-
-/** The faults stop at all nodes. */
-export const newRecovery = (id: number, nodes: number): NodeEvent => ({
-  id,
-  op: "recover",
-  node: 1,
-  peers: upTo(nodes).slice(1),
-})
 
 /** Runs events on new nodes, until the first violation. */
 export async function runNodes(
@@ -58,7 +51,7 @@ async function runEvents(
   splitsLastEvent = false,
 ): Promise<FinishedNodeRun> {
   const { subject, nodes, seed } = planned
-  const simulation = new Simulation(connection, limits.timeout)
+  const simulation = new Simulation(connection, limits)
   const call = async (op: string, fields = {}): Promise<void> => {
     await callAdapter(connection, { op, fields, describe: () => op }, limits.timeout)
   }
@@ -76,9 +69,7 @@ async function runEvents(
       simulation.splitsBatches = splitsLastEvent && event === planned.events.at(-1)
       simulation.network.delayAll()
       const record = simulation.beginEvent(event)
-      await (event.op === "recover"
-        ? recover(simulation, listGroup(simulation, event))
-        : performEvent(simulation, event, record))
+      await (event.op === "recover" ? recover(simulation, event) : performEvent(simulation, event, record))
     }
   })
   const ofCleanup = connection.has("stop") ? await catchFailure(() => call("stop")) : undefined
@@ -94,6 +85,7 @@ async function runEvents(
     if (exact?.failure) return exact
   }
   const { counts, digest, records } = simulation
+  if (planned.randomEvents !== undefined) countCoverage(records, counts.coverage)
   const hasNodeFailed = ofEvents instanceof RuleViolation && ofEvents.rule === "no-node-fails"
   return {
     run,
@@ -114,8 +106,11 @@ function* listEvents(simulation: Simulation, planned: RandomNodeRun): Iterable<N
   const { events, randomEvents, seed, detours } = planned
   yield* events
   if (randomEvents === undefined) return
-  for (const event of generateEvents(simulation, seed, randomEvents)) yield* detours?.get(event.id) ?? [event]
-  let id = randomEvents + 1
-  for (; detours?.has(id); id += 1) yield* detours.get(id) ?? []
-  yield newRecovery(id, simulation.nodes.length)
+  let last: NodeEvent | undefined
+  for (last of generateEvents(simulation, seed, randomEvents)) yield* detours?.get(last.id) ?? [last]
+  // The last recovery is tried again after each detour.
+  while (last !== undefined && detours?.has(last.id)) {
+    last = { ...last, id: last.id + 1 }
+    yield* detours.get(last.id) ?? [last]
+  }
 }

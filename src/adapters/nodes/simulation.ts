@@ -7,7 +7,7 @@ import { hashName, mixHash } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
 import { truncateLine } from "../../support/text.ts"
 import { type AdapterConnection, AdapterError, callAdapter, formatFound } from "../connection.ts"
-import { addCount, newRunCounts } from "../finished-run.ts"
+import { type AdapterRunLimits, addCount, newRunCounts } from "../finished-run.ts"
 import { QuorumHistory, type RequestStart } from "../quorum-history.ts"
 import type { ReadResult, WriteResult } from "../types.ts"
 import { Network, type SentMessage } from "./network.ts"
@@ -57,7 +57,8 @@ export class Simulation {
   readonly timing: NodeTiming
   readonly has: AdapterConnection["has"]
   readonly network: Network
-  readonly history = new QuorumHistory()
+  readonly history: QuorumHistory
+  readonly limits: AdapterRunLimits
   readonly counts = newRunCounts()
   readonly nodes: SimulatedNode[] = []
   readonly records: EventRecord[] = []
@@ -76,15 +77,15 @@ export class Simulation {
   readonly #forwarded: number[] = []
   readonly #labels = new Map<string, ReturnType<typeof parseLabel>>()
   readonly #connection: AdapterConnection
-  readonly #seconds: number
   #record: EventRecord
 
-  constructor(connection: AdapterConnection, seconds: number) {
+  constructor(connection: AdapterConnection, limits: AdapterRunLimits) {
+    this.limits = limits
+    this.history = new QuorumHistory(limits.skipRules)
     this.timing = connection.timing as NodeTiming
     this.has = connection.has
     this.network = new Network(this.timing.orderedLinks === true)
     this.#connection = connection
-    this.#seconds = seconds
     this.#record = this.beginEvent(undefined)
     for (const name of ["elections", "acknowledgedWrites", "overlappingWrites", "finishedReads", "snapshots"])
       this.counts.seen.set(name, 0)
@@ -106,6 +107,14 @@ export class Simulation {
     return this.nodes.filter(({ status }) => status.role === "leader").sort((a, b) => b.status.epoch - a.status.epoch)
   }
 
+  /** The requests that a node has got in its present epoch, and has not responded to. */
+  listOpenRequests(id: number): readonly ClientRequest[] {
+    const { epoch } = this.node(id).status
+    return this.#requests.filter(
+      ({ node, result, status }) => node === id && result === undefined && status.epoch === epoch,
+    )
+  }
+
   tick(ids: readonly number[], count = 1): Promise<void> {
     const ticking = this.timing.synchronizedClocks ? this.nodes.map(({ id }) => id) : ids
     const steps: NodeStep[] = []
@@ -124,11 +133,10 @@ export class Simulation {
   async request(op: ClientRequest["op"], node: number): Promise<ClientRequest> {
     const { status } = this.node(node)
     const request = { id: this.#requests.length + 1, op, node, status, start: this.history.beginRead() }
-    const isOpenWrite = (other: ClientRequest): boolean =>
-      other.op === "write" && other.result === undefined && other.node === node && other.status.epoch === status.epoch
     if (op === "write") {
       this.history.beginWrite(request.id)
-      if (status.role === "leader" && this.#requests.some(isOpenWrite)) addCount(this.counts.seen, "overlappingWrites")
+      const overlaps = status.role === "leader" && this.listOpenRequests(node).some((other) => other.op === "write")
+      if (overlaps) addCount(this.counts.seen, "overlappingWrites")
     }
     this.#requests.push(request)
     this.#record.begun.push(request)
@@ -150,7 +158,11 @@ export class Simulation {
     this.#noteDelivery(messages[0])
     this.lastAsked = first.node
     this.isInBatch = steps.length > 1
-    const outputs = await callAdapter(this.#connection, { op: "steps", fields: { steps }, describe }, this.#seconds)
+    const outputs = await callAdapter(
+      this.#connection,
+      { op: "steps", fields: { steps }, describe },
+      this.limits.timeout,
+    )
     this.isInBatch = false
     if (!Array.isArray(outputs) || outputs.length !== steps.length)
       throw new AdapterError(
@@ -193,7 +205,8 @@ export class Simulation {
     }
     this.nodes[id - 1] ??= { id, status, newestReceived: -1, firstOfLastStep: 0 }
     const node = this.node(id)
-    if (role === "leader" && voters?.length !== node.status.voters?.length) addCount(this.counts.seen, "voterChanges")
+    if (role === "leader" && voters)
+      addCount(this.counts.seen, "voterChanges", Number(voters.length !== node.status.voters?.length))
     node.status = status
     node.firstOfLastStep = this.network.sentCount
     this.lastActive = id
@@ -212,7 +225,7 @@ export class Simulation {
         `expected a message to a node from 1 to ${this.nodes.length}, found one to ${to}`,
       )
     const { label, type, hash } = cached(this.#labels, given, () => parseLabel(given))
-    const { epoch } = this.node(step.node).status
+    const { epoch, role } = this.node(step.node).status
     const sentIn = this.#record.event?.id ?? 0
     this.network.send({
       serial: this.network.sentCount,
@@ -222,6 +235,7 @@ export class Simulation {
       type,
       body: message,
       epoch,
+      role,
       sentIn,
       fate: "underWay",
     })

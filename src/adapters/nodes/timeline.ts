@@ -76,7 +76,7 @@ function describeAction(event: NodeEvent, record: EventRecord, before: readonly 
     case "powerLoss":
       return `Node ${node} loses power${unsent} and restarts`
     case "snapshot":
-      return `Node ${node} takes a snapshot`
+      return group.length > 1 ? `Nodes ${formatIds(group)} take snapshots` : `Node ${node} takes a snapshot`
     case "transferLeadership":
       return `Node ${node} is asked to hand over to ${target}`
     case "addVoter":

@@ -108,12 +108,16 @@ export interface NodeEvent {
   readonly target?: number | undefined
   /** For `deliver`: the old messages that arrive. */
   readonly messages?: readonly MessageName[] | undefined
-  /** The ticks of `wait`, the writes of `write`, or else the rounds of messages, with a heartbeat between them. Default: 1. */
+  /** The ticks of `wait`, the writes of `write`, the election timeouts for which the leader of a recovery must stay, or else the rounds of messages, with a heartbeat between them. Default: 1, and none for a recovery. */
   readonly count?: number | undefined
   /** For a crash: the messages of the node's last step have not left it yet. */
   readonly beforeSending?: boolean | undefined
   /** For `addVoter`: the new node first gets time to catch up, and a leader that does not add it is asked again. */
   readonly catchUp?: boolean | undefined
+  /** For `elect`: time also passes at voters that reply and stay in an older epoch, and not only at silent ones. */
+  readonly expiresLeases?: boolean | undefined
+  /** For `recover`: the client stops writing once a write is acknowledged in the leader's epoch. */
+  readonly idle?: boolean | undefined
 }
 
 /** All that is needed to repeat a run. */

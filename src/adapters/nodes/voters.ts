@@ -56,7 +56,7 @@ export function isSureMajority(simulation: Simulation, group: readonly number[])
   const staying = group.filter((id) => !removals.includes(id))
   const sureVotes = staying.filter((id) => voters.includes(id))
   const others = nodes.filter(({ id }) => !staying.includes(id) && !gone.includes(id))
-  return group.length === nodes.length || sureVotes.length > others.length
+  return sureVotes.length > others.length
 }
 
 /** A sentence on who disagrees about the voters, or none. It tells apart stalls that have different causes. */

@@ -69,7 +69,9 @@ function runNodes(atOldMessage: string, flags: readonly string[] = [], manyClust
     })
     console.log(JSON.stringify(reply))
   })`
-  return quorateLive(root, ["test", "--adapter", "--nodes", "3", ...flags, "--", process.execPath, "-e", program])
+  // Without elections, a majority needs node 1.
+  const usual = ["--nodes", "3", "--skip-rule", "majority-acknowledges-writes"]
+  return quorateLive(root, ["test", "--adapter", ...usual, ...flags, "--", process.execPath, "-e", program])
 }
 
 const fail = "reply.failure = 'the log shrinks'"
@@ -82,6 +84,22 @@ test("workers and many clusters change no result", async () => {
   )
   expect((await runNodes(fail, [...flags, "--workers", "3"])).out).toBe(out)
   expect((await runNodes(fail, [...flags, "--workers", "2"], true)).out).toBe(out)
+})
+
+test("many clusters do not delay a failure of the first run", async () => {
+  const program = `require("readline").createInterface(process.stdin).on("line", (line) => {
+    const { id, op, steps, cluster } = JSON.parse(line)
+    const description = { subject: "nodes", electionTicks: 2, operations: [], manyClusters: true }
+    const result = steps?.map(() => ({ role: "follower", epoch: 0, committed: [] })) ?? description
+    if (cluster > 0) console.error("another cluster")
+    console.log(JSON.stringify({ id, result }))
+  })`
+  const flags = ["--verbose", "--shrink-runs", "0"]
+  const { out, err } = await quorateLive(root, ["test", "--adapter", ...flags, "--", process.execPath, "-e", program])
+  expect([out, err]).toEqual([
+    expect.stringContaining("Found in run 1 "),
+    expect.not.stringContaining("another cluster"),
+  ])
 })
 
 posixTest("a program that aborts starts again, so that its failure is shrunk", async () => {

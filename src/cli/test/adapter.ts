@@ -35,6 +35,7 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
     runs: parseWholeNumber("runs", values.runs, 1),
     depth: parseWholeNumber("depth", values.depth, 1, adapterDepthMax),
     seed: parseSeed(values.seed),
+    skipRules: values["skip-rule"],
     shrinkRuns: parseWholeNumber("shrink-runs", values["shrink-runs"], 0),
     timeout: parseDuration("timeout", values.timeout),
     budget: parseDuration("budget", values.budget),

@@ -8,6 +8,7 @@ export const adapterFlags = {
   kafka: { type: "string" },
   depth: { type: "string" },
   "shrink-runs": { type: "string" },
+  "skip-rule": { type: "string", multiple: true },
   workers: { type: "string" },
   shard: { type: "string" },
   svg: { type: "boolean" },

@@ -32,6 +32,7 @@ Your own replicated log or quorum (docs/guides/implementations.md)
   --min-isr N             min.insync.replicas of a partition; 2 by default
   --kafka RELEASE         whose rules a partition follows; 3.9 by default
   --depth N               the most random events in a run; 30 by default, or 40 for the subject nodes
+  --skip-rule NAME        leave out a rule for single nodes, such as leader-stays; may be repeated
   --shrink-runs N         the most runs for shrinking; 1000 by default, or 3000 for the subject nodes
   --workers N             run N copies of COMMAND at once; 1 by default
   --shard 3/16            make the third of 16 parts of the runs

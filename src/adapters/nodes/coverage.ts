@@ -1,0 +1,134 @@
+// What a pass cannot say: the important situations that no run reached, and the steps that never changed a status.
+//
+// Everything here is read from the statuses, so a wrong adapter shows as clearly as a weak search.
+
+import type { AdapterConnection } from "../connection.ts"
+import { addCount } from "../finished-run.ts"
+import type { EventRecord } from "./simulation.ts"
+import type { NodeEvent, NodeStatus } from "./types.ts"
+
+/** An event of a run, with the status of its node before it. */
+interface Moment {
+  readonly event: NodeEvent
+  readonly record: EventRecord
+  readonly node: NodeStatus
+  readonly before: readonly NodeStatus[]
+  readonly earlier: readonly EventRecord[]
+  readonly later: readonly EventRecord[]
+}
+
+type AdapterAbilities = Pick<AdapterConnection, "has">
+
+interface Situation {
+  isPossible?(adapter: AdapterAbilities): boolean
+  isReached(moment: Moment): boolean
+}
+
+const needs = (op: string): Pick<Situation, "isPossible"> => ({ isPossible: ({ has }) => has(op) })
+const isCrash = ({ op }: NodeEvent): boolean => op === "crash" || op === "powerLoss"
+
+const isAtDeposedLeader = ({ node, before }: Moment): boolean =>
+  node.role === "leader" && before.some(({ role, epoch }) => role === "leader" && epoch > node.epoch)
+
+const situations: Readonly<Record<string, Situation>> = {
+  "an election that the chosen node wins": {
+    isReached: ({ event, record }) => event.op === "elect" && record.winners.some(({ node }) => node === event.node),
+  },
+  "a write to a deposed leader": { isReached: (moment) => moment.event.op === "write" && isAtDeposedLeader(moment) },
+  "a read at a deposed leader": {
+    ...needs("read"),
+    isReached: (moment) => moment.event.op === "read" && isAtDeposedLeader(moment),
+  },
+  "a former leader that wins again": {
+    isReached: ({ record, earlier }) =>
+      record.winners.some(({ node }) => earlier.some(({ winners }) => winners.some((one) => one.node === node))),
+  },
+  "a late message of an old epoch": {
+    isReached: ({ record, before }) =>
+      record.deliveries.some(
+        ({ message }) => message.sentIn !== record.event?.id && message.epoch < (before[message.to - 1]?.epoch ?? 0),
+      ),
+  },
+  "a crash of a candidate": {
+    ...needs("crash"),
+    isReached: ({ event, node }) => isCrash(event) && node.role === "candidate",
+  },
+  "a crash of a leader after a commit": {
+    ...needs("crash"),
+    isReached: ({ event, node }) => isCrash(event) && node.role === "leader" && node.committed.length > 0,
+  },
+  "a snapshot of values that another node lacks": {
+    ...needs("snapshot"),
+    isReached: ({ event, node, before }) =>
+      event.op === "snapshot" && before.some(({ committed }) => committed.length < node.committed.length),
+  },
+  "an election while the nodes differ in their voters": {
+    isPossible: ({ has }) => has("addVoter") || has("removeVoter"),
+    isReached: ({ record, before }) =>
+      record.winners.length > 0 &&
+      new Set(before.flatMap(({ voters }) => (voters?.length ? voters.length : []))).size > 1,
+  },
+}
+
+interface StepEffect {
+  /** What it means if the step never has its effect. */
+  readonly otherwise: string
+  /** Undefined where the event shows nothing either way. */
+  hadEffect(moment: Moment): boolean | undefined
+}
+
+const restart: StepEffect = {
+  otherwise: "a leader still leads after its restart",
+  hadEffect: ({ event, record, node }) =>
+    node.role === "leader" ? record.statuses[event.node - 1]?.role !== "leader" : undefined,
+}
+
+/** Whether the node that was asked has listed the target as a voter, or has not, from this event on. */
+const comesToList = ({ event, record, later }: Moment, isListed: boolean): boolean =>
+  [record, ...later].some(({ statuses }) => statuses[event.node - 1]?.voters?.includes(event.target ?? 0) === isListed)
+
+/** A status cannot show the effect of `snapshot`, or what `powerLoss` has lost. */
+const stepEffects: Readonly<Partial<Record<NodeEvent["op"], StepEffect>>> = {
+  crash: restart,
+  powerLoss: restart,
+  addVoter: { otherwise: "no voter was added", hadEffect: (moment) => comesToList(moment, true) },
+  removeVoter: { otherwise: "no voter was removed", hadEffect: (moment) => comesToList(moment, false) },
+  transferLeadership: {
+    otherwise: "the target never took over",
+    hadEffect: ({ event, record }) => record.winners.some(({ node }) => node === event.target),
+  },
+}
+
+/** The names under which `runTimer` counts the followers that it ran for a whole timeout, and those that then did nothing. */
+export const timerCounts = { runs: "timeouts", idle: "idle timeouts" } as const
+
+/** Adds what one run has reached. */
+export function countCoverage(records: readonly EventRecord[], counts: Map<string, number>): void {
+  for (const [at, record] of records.entries()) {
+    const { event } = record
+    const before = records[at - 1]?.statuses ?? []
+    const node = event && before[event.node - 1]
+    if (event === undefined || node === undefined) continue
+    const moment = { event, record, node, before, earlier: records.slice(0, at), later: records.slice(at + 1) }
+    for (const [name, { isReached }] of Object.entries(situations))
+      if (!counts.has(name) && isReached(moment)) addCount(counts, name)
+    const hadEffect = stepEffects[event.op]?.hadEffect(moment)
+    if (hadEffect !== undefined) addCount(counts, event.op, Number(hadEffect))
+  }
+}
+
+export const listUnreached = (counts: ReadonlyMap<string, number>, adapter: AdapterAbilities): readonly string[] =>
+  Object.entries(situations).flatMap(([name, { isPossible }]) =>
+    isPossible?.(adapter) === false || counts.has(name) ? [] : name,
+  )
+
+/** Each with what was seen instead. */
+export function listStepsWithoutEffect(counts: ReadonlyMap<string, number>): readonly string[] {
+  const steps = Object.entries(stepEffects).flatMap(([op, { otherwise }]) =>
+    counts.get(op) === 0 ? `${op} (${otherwise})` : [],
+  )
+  const isMostlyIdle = 2 * (counts.get(timerCounts.idle) ?? 0) > (counts.get(timerCounts.runs) ?? 0)
+  return isMostlyIdle
+    ? [...steps, "tick (most followers did nothing within electionTicks, so that may be too low)"]
+    : steps
+}

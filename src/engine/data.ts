@@ -4,8 +4,9 @@ import { isPlainRecord } from "./intern.ts"
 /** Whether this is an object or an array. */
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
-/** Objects that are frozen with all their parts. One without parts is quicker to check again. */
+/** Objects that are frozen with all their parts. A small one without objects in it is quicker to check again. */
 const deeplyFrozen = new WeakSet<object>()
+const flatItemsMax = 8
 
 /**
  * Freezes plain data with all its parts, also the parts of objects that were frozen before. Other objects are left as they
@@ -15,6 +16,7 @@ export function deepFreeze<T>(data: T): T {
   if (!isObject(data) || deeplyFrozen.has(data)) return data
   if (!Array.isArray(data) && !isPlainRecord(data)) return data
   const parts = (isView(data) ? copyOf(data) : data) as Record<string, unknown>
+  if (Array.isArray(parts) && parts.length > flatItemsMax) deeplyFrozen.add(parts)
   for (const name in parts) {
     const part = parts[name]
     if (!isObject(part)) continue

@@ -110,6 +110,8 @@ export function newTransitions<S extends object>(
       if (queryOf.all[known] === query && standsFor(known, transitions)) return known
       key += 1
     }
+    // A fact of another thread can come after temporary answers, which then stay.
+    temporary = 0
     answers.set(key, queryOf.length)
     return addAnswer(query, transitions)
   }

@@ -57,8 +57,9 @@ function observeStep<S extends object>(
   count: number,
 ): S {
   const inChoices = new Set<unknown>()
-  for (const step of enabled) if (typeof step.definition.choices === "function") addObjects(inChoices, step.choice)
-  if (inChoices.size > 0 && !isRoot(state)) root.noteChoices(state, inChoices)
+  for (const step of isRoot(state) ? [] : enabled)
+    if (typeof step.definition.choices === "function") addObjects(inChoices, step.choice)
+  if (inChoices.size > 0) root.noteChoices(state, inChoices)
   const after = applyEffect(state, (draft: Draft<S>) => {
     runEffect(definition, draft, choice)
     root.noteEdits(state, draft)
@@ -79,7 +80,7 @@ const partOf = (value: unknown, name: string): unknown => (isObject(value) ? (va
 class ObservedPlace {
   readonly parts = new Map<string, ObservedPlace>()
   readonly #shape: Shape
-  #keepsShape = true
+  #keepsShape: boolean
   #isInChoice = false
   /** Whether a step has changed a part of it, and not replaced all of it. */
   #isEdited = false
@@ -93,6 +94,7 @@ class ObservedPlace {
   constructor(initial: object, level: number) {
     const names = Object.keys(initial)
     this.#shape = { isArray: Array.isArray(initial), parts: Object.fromEntries(names.map((name) => [name, 0])) }
+    this.#keepsShape = names.length <= partsMax
     this.#names = isPlainRecord(initial) ? new Set(names) : null
     if (level === levelsMax || (level > 0 && names.length > partsMax)) return
     for (const [name, part] of Object.entries(initial))
@@ -138,7 +140,6 @@ class ObservedPlace {
     if (!this.#isEdited || this.#isInChoice) return 0
     if (!this.#keepsShape) return this.#isSmallDictionary() ? 1 : 0
     const names = Object.keys(this.#shape.parts)
-    if (names.length > partsMax) return 0
     return {
       ...this.#shape,
       parts: Object.fromEntries(names.map((name) => [name, this.parts.get(name)?.split() ?? 0])),
@@ -147,6 +148,8 @@ class ObservedPlace {
 
   /** A record that splits by name lists its names in an order of its own. So one that always had the same order stays whole. */
   #isSmallDictionary(): boolean {
-    return this.#names !== null && this.#grewAt < trial.steps / 2 && this.#hasVaryingOrder
+    return (
+      this.#names !== null && this.#names.size <= partsMax && this.#grewAt < trial.steps / 2 && this.#hasVaryingOrder
+    )
   }
 }

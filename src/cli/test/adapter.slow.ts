@@ -109,6 +109,7 @@ posixTest("a program that aborts starts again, so that its failure is shrunk", a
     true,
   )
   expect([code, out]).toEqual([1, expect.stringMatching(/SIGABRT: assertion failed.*: [1-3] events?, shrunk/s)])
+  expect(out).toMatch(/--replay \S+ --skip-rule majority-acknowledges-writes -- /)
 })
 
 posixTest("a check goes on past a known failure, also if that ends a program with many clusters", async () => {

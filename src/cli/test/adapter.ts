@@ -90,10 +90,15 @@ const addNotes = (report: AdapterReport, notes: readonly string[]): AdapterRepor
 function formatReplay(
   { difference }: AdapterReport,
   command: readonly string[],
-  { timeout }: TestArguments,
+  { timeout, "skip-rule": skipped = [] }: TestArguments,
   io: Io,
 ): string {
   if (difference?.file === undefined) return ""
-  const options = ["--replay", difference.file, ...(timeout === undefined ? [] : ["--timeout", timeout])]
+  const options = [
+    "--replay",
+    difference.file,
+    ...(timeout === undefined ? [] : ["--timeout", timeout]),
+    ...skipped.flatMap((rule) => ["--skip-rule", rule]),
+  ]
   return `\n\nTo run it again:\n  ${formatCommandLine(io.program, "test", "--adapter", ...options, "--", ...command)}`
 }

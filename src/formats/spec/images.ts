@@ -133,3 +133,9 @@ export function kafkaOfConfluent(version: string): string | undefined {
   }
   return ofConfluent[major]
 }
+
+/** The `VOLUME`s for data in apache/kafka (`docker/jvm/Dockerfile`) and in Confluent's Dockerfiles. The native image has none. */
+export function listImageVolumes({ family, kind, title }: ContainerImage): readonly string[] {
+  if (family === "confluent" && kind === "zookeeper") return ["/var/lib/zookeeper/data", "/var/lib/zookeeper/log"]
+  return family === "confluent" || title === "apache/kafka" ? ["/var/lib/kafka/data"] : []
+}

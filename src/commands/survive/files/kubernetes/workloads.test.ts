@@ -207,6 +207,19 @@ test.each([
   expect(readResources(set({ volumeMounts }, { volumes })).processes?.[0]?.ephemeral !== undefined).toBe(isEphemeral)
 })
 
+test.each([
+  ["confluentinc/cp-kafka:7.9.0", "/var/lib/kafka", "/var/lib/kafka/data", true],
+  ["apache/kafka:4.1.1", "/var/lib", "/var/lib/kafka/data/logs", true],
+  ["apache/kafka:4.1.1", "/var/lib/kafka/data", "/var/lib/kafka/data", false],
+  ["apache/kafka:4.1.1", "/var/lib/kafka", "/var/lib/kafka/data-0", false],
+  ["apache/kafka-native:4.1.1", "/var/lib/kafka", "/var/lib/kafka/data", false],
+])("the volume of %s and a claim at %s, with the data in %s", (image, mountPath, folder, isHidden) => {
+  const read = readResources(
+    set({ image, env: env({ ...roles, KAFKA_LOG_DIRS: folder }), volumeMounts: [{ ...data, mountPath }] }),
+  )
+  expect(read.processes?.[0]?.ephemeral !== undefined).toBe(isHidden)
+})
+
 test("a pod counts only without its owner", () => {
   const ownerReferences = [{ apiVersion: "apps/v1", kind: "StatefulSet", name: "kafka" }]
   const containers = [{ name: "kafka", image: "confluentinc/cp-kafka:7.9.0", env: env(roles) }]

@@ -1,4 +1,4 @@
-import { parseImage } from "../../../../formats/spec/images.ts"
+import { type ContainerImage, listImageVolumes, parseImage } from "../../../../formats/spec/images.ts"
 import {
   type ConfiguredProcess,
   type ConfiguredTopic,
@@ -171,20 +171,18 @@ function addServer(
 }
 
 /** The place that shows that the data does not outlive the pod. */
-function ephemeralOf(
-  { pod, container, contained }: WorkloadServer,
-  inventory: ResourceInventory,
-): InputLocation | undefined {
+function ephemeralOf(server: WorkloadServer, inventory: ResourceInventory): InputLocation | undefined {
+  const { pod, container, contained } = server
   const { volumes } = pod
   const isLasting = (folder: string): boolean => {
     const mount = volumes.mountAt(container, folder)
     return mount !== undefined && volumes.isLasting(mount)
   }
+  const { image, variables } = pod.container(container)
   const lost = contained.dataFolders.find((folder) => !isLasting(folder))
   const at = (lost !== undefined && volumes.mountAt(container, lost)?.part) || container
   if (!volumes.mountsOf(container).some((mount) => volumes.isLasting(mount))) return at
-  if (lost === undefined) return undefined
-  const { image, variables } = pod.container(container)
+  if (lost === undefined) return findHiddenMount(server, parseImage(image?.text ?? ""), inventory)
   const isHidden = /log[._]dirs?\b|data_?dir/i.test(
     [pod.scriptOf(container), ...variables.map(({ name }) => name)].join(" "),
   )
@@ -196,4 +194,23 @@ function ephemeralOf(
       : "the files do not show where the data is. It is assumed to be on the pod's persistent volume",
   )
   return isSure ? at : undefined
+}
+
+/** A container runtime mounts a new directory at each `VOLUME` of an image, unless the pod has a mount at exactly that path. */
+function findHiddenMount(
+  { pod, container, contained }: WorkloadServer,
+  image: ContainerImage,
+  inventory: ResourceInventory,
+): InputLocation | undefined {
+  for (const folder of contained.dataFolders) {
+    const mount = pod.volumes.mountAt(container, folder)
+    const own = listImageVolumes(image).find((path) => `${folder}/`.startsWith(`${path}/`))
+    if (mount === undefined || own === undefined || mount.path.length >= own.length) continue
+    inventory.note(
+      mount.part,
+      `${image.title} declares a volume of its own at ${own}, which hides that part of this mount. So the data does not outlive the pod. Mount the claim at ${own}`,
+    )
+    return mount.part
+  }
+  return undefined
 }

@@ -77,10 +77,29 @@ export function modelRun<S extends object, T extends Step = Step>(
   model: TypedModel<S, T>,
   properties: readonly Property<S>[] = [],
   options: RunOptions = {},
-): fc.Arbitrary<TypedRun<T>> {
-  return engine.modelRun(model, properties, checkOptionNames("modelRun", options, runOptions)) as fc.Arbitrary<
-    TypedRun<T>
-  >
+): ModelRuns<TypedRun<T>> {
+  const runs = engine.modelRun(model, properties, checkOptionNames("modelRun", options, runOptions), (run) =>
+    formatRun(model, run),
+  )
+  return runs as unknown as ModelRuns<TypedRun<T>>
+}
+
+type ModelRuns<R> = fc.Arbitrary<R> & {
+  /** Checks the steps of a saved run against this model, for fast-check's `examples`. Throws if one of them is not possible. */
+  example(saved: { readonly steps: readonly Step[] }): R
+}
+
+/** The timeline of a violation, and the steps as they can be saved. */
+function formatRun<S extends object>(model: Model<S>, { steps, violation }: Run): string {
+  const saved = JSON.stringify({ steps })
+  if (violation === undefined) return saved
+  return [
+    "",
+    `Property ${violation.property} is violated:`,
+    storyText(model, violation),
+    `For example(): ${saved}`,
+    "",
+  ].join("\n")
 }
 
 type TypedRun<T extends Step> = WithSteps<{ readonly steps: readonly T[] }, T>

@@ -20,10 +20,11 @@ export function modelRun<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[] = [],
   options: RunOptions = {},
-): fc.Arbitrary<Run> {
+  format?: (run: Run) => string,
+): RunArbitrary<S> {
   const setup = newRunSetup(model, properties, options)
   refuseLeadsTo("modelRun", properties)
-  return newRunArbitrary(setup)
+  return newRunArbitrary(setup, format)
 }
 
 function refuseLeadsTo<S>(caller: string, properties: readonly Property<S>[]): void {
@@ -38,8 +39,8 @@ function refuseLeadsTo<S>(caller: string, properties: readonly Property<S>[]): v
 /** Returns the lines that show a counterexample. */
 type Describe = (violation: Violation, seed: number) => readonly string[]
 
-const newRunArbitrary = <S extends object>(setup: RunSetup<S>): fc.Arbitrary<Run> =>
-  new RunArbitrary({ ...setup, shrinkTo: "thorough", shouldStop: () => false }, noObserver as RunObserver<S>)
+const newRunArbitrary = <S extends object>(setup: RunSetup<S>, format?: (run: Run) => string): RunArbitrary<S> =>
+  new RunArbitrary({ ...setup, format, shrinkTo: "thorough", shouldStop: () => false }, noObserver as RunObserver<S>)
 
 /**
  * Checks a model with random runs inside a test. On a violation, it throws with the shrunk counterexample and the parameters

@@ -16,6 +16,8 @@ interface Shrinking {
   readonly shrinkTo: "quick" | "thorough"
   /** Ends shrinking early, with the best trace so far. */
   readonly shouldStop: () => boolean
+  /** What fast-check prints for a run. By default it prints all its data. */
+  readonly format?: ((run: Run) => string) | undefined
 }
 
 /** What fast-check keeps with each run, and gives back when it shrinks the run. */
@@ -41,7 +43,23 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
 
   override generate(random: fc.Random): fc.Value<Run> {
     const drawn = generateRun(this.#setup, random, this.#observer)
-    return runValue(drawn, "drawn", drawn.steps.length)
+    return this.#runValue(drawn, "drawn", drawn.steps.length)
+  }
+
+  /** Checks saved steps against this model. fast-check passes its `examples` to a test as they are. */
+  example({ steps }: Pick<Run, "steps">): Run {
+    return this.#printable(checkRun(this.#setup, steps))
+  }
+
+  #printable(run: Run): Run {
+    const { format } = this.#setup
+    return format ? Object.defineProperty(run, fc.toStringMethod, { value: () => format(run) }) : run
+  }
+
+  #runValue({ steps, violation }: GeneratedRun<S>, stage: ShrinkStage, shrunkFrom: number): fc.Value<Run> {
+    const plain = steps.map(({ action, choice }) => ({ action, choice }))
+    const context: Context<S> = { steps, stage, shrunkFrom }
+    return new fc.Value(this.#printable({ steps: plain, ...(violation && { violation }) }), context)
   }
 
   override canShrinkWithoutContext(value: unknown): value is Run {
@@ -60,7 +78,11 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
         const shrunk = shrink(this.#tester(property), steps)
         if (shrunk === null) return null
         const violation = confirmShrunk(this.#setup, shrunk, stage === "quick", shrunkFrom)
-        return runValue({ steps: shrunk.trace.steps, violation }, stage === "drawn" ? "quick" : "thorough", shrunkFrom)
+        return this.#runValue(
+          { steps: shrunk.trace.steps, violation },
+          stage === "drawn" ? "quick" : "thorough",
+          shrunkFrom,
+        )
       }),
     )
   }
@@ -80,7 +102,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
     for (let size = steps.length; size > 0; size = Math.floor(size / 2)) {
       for (let from = 0; from < steps.length; from += size) {
         const left = takeEnabledSteps(this.#setup.model, [...steps.slice(0, from), ...steps.slice(from + size)])
-        yield runValue(this.#judged(left), "drawn", steps.length)
+        yield this.#runValue(this.#judged(left), "drawn", steps.length)
       }
     }
   }
@@ -116,10 +138,4 @@ function runThoroughShrink<S extends object>(
 ): ShrunkTrace<S> | null {
   const known = tester.test(steps)
   return known && shrinkThoroughly(tester, known)
-}
-
-function runValue<S>({ steps, violation }: GeneratedRun<S>, stage: ShrinkStage, shrunkFrom: number): fc.Value<Run> {
-  const plain = steps.map(({ action, choice }) => ({ action, choice }))
-  const context: Context<S> = { steps, stage, shrunkFrom }
-  return new fc.Value(violation === undefined ? { steps: plain } : { steps: plain, violation }, context)
 }

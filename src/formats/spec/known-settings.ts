@@ -57,6 +57,7 @@ export const newKeyHints =
     const all = findPathsTo(shape, key)
     const usual = all.find((one) => !one.slice(0, -1).includes(optionalPart?.key ?? ""))
     const ours = usual ?? all[0]
+    if (usual?.length === 1) return `write it directly under config, as config.${key}`
     if (usual !== undefined && !usual.includes("*")) return `did you mean ${formatPath(usual)}?`
     const elsewhere = settings.find((one) => isCalled(one, key))
     if (elsewhere !== undefined) return elsewhere.is === undefined ? elsewhere.says : `write it under ${elsewhere.in}`

@@ -121,8 +121,11 @@ const subtract = (items: readonly string[], others: readonly string[]): readonly
 
 /** The first index from which the old list is the beginning of the new one. */
 function firstKept(old: readonly string[], now: readonly string[]): number {
-  for (let from = 0; from < old.length; from += 1)
-    if (old.length - from <= now.length && old.slice(from).every((item, index) => item === now[index])) return from
+  function startsAt(from: number): boolean {
+    for (let index = from; index < old.length; index += 1) if (old[index] !== now[index - from]) return false
+    return true
+  }
+  for (let from = 0; from < old.length; from += 1) if (old.length - from <= now.length && startsAt(from)) return from
   return old.length
 }
 

@@ -148,6 +148,8 @@ function buildModel(extension: AppliedExtension, config: unknown, names: readonl
   const model = maySkip ? withSkippedProperties(plain, flagSkipped(extension)) : plain
   return {
     ...model,
+    // The trial runs that choose the splits would count as uses of a replaced rule.
+    ...(names.length > 0 && { components: model.components ?? {} }),
     ...(added && model.story && { story: { ...model.story, addedActions: addedActions({ extension }) } }),
     symmetry: { none: "your own properties and rules may treat some servers differently" },
   }

@@ -47,7 +47,7 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     { name: "layers", page: "docs/internals/layers.md", text: layersTable() },
     { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
     { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
-    { name: "suite", page: "README.md", text: suiteExcerpt() },
+    { name: "suite", page: "README.md", text: suiteFile() },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
     { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
@@ -62,13 +62,8 @@ export function quickBlocks(): readonly ReadmeBlock[] {
   ]
 }
 
-/** The property and the test of a suite, without its imports and its twin. */
-function suiteExcerpt(): string {
-  const source = readFileSync(join(packageRoot, "properties/suites/no-split-brain.test.ts"), "utf8")
-  const excerpt = /^const noSplitBrain.*?fc\.assert.*?^\}\)$/ms.exec(source)?.[0]
-  if (excerpt === undefined) throw new Error("the suite has no property noSplitBrain followed by an fc.assert")
-  return ["```typescript", excerpt, "```"].join("\n")
-}
+const suiteFile = (): string =>
+  `\`\`\`typescript\n${readFileSync(join(packageRoot, "examples/split-brain.test.ts"), "utf8")}\`\`\``
 
 const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n")

@@ -310,6 +310,16 @@ describe("installed from npm pack, where there is nothing else", () => {
     return project
   }
 
+  test("the README's suite passes in a new project, and fails with the double vote", () => {
+    const [{ text = "" } = {}] = fencedBlocks(readFileSync(join(installed, "README.md"), "utf8"), "typescript")
+    const twin = text.replace('{ grain: "raft" }', '{ grain: "raft", votes: "twice" }')
+    const cwd = projectWith({ "split-brain.test.ts": text, "twin.test.ts": twin })
+    const options = { cwd, encoding: "utf8", env: { ...process.env, VITEST: undefined } } as const
+    const { stdout } = spawnSync(join(packageRoot, "node_modules/.bin/vitest"), ["run", "--reporter=json"], options)
+    expect(JSON.parse(stdout)).toMatchObject({ numPassedTests: 1, numFailedTests: 1 })
+    expect(stdout).toMatch(/Property no-split-brain is violated.*✗/)
+  })
+
   test("the guide to properties compiles, its tests pass, and its commands find the violation", () => {
     const guide = readFileSync(join(installed, "docs/guides/properties.md"), "utf8")
     const sources = fencedBlocks(guide, "typescript").map(({ text }) => [/^\/\/ (\S+)/.exec(text)?.[1], text])

@@ -32,6 +32,16 @@ test.each(["--strategy=mixed", "--strategy=swarm", "--engine=exhaustive"])(
   },
 )
 
+test("a search in which every state has a new value goes on in one thread", () => {
+  const { module } = moduleProject(`
+  export const model = { name: "words", initial: { word: "" }, actions: [{ name: "Add", kind: "workload", choices: ["a", "b"],
+    guard: ({ word }) => word.length < 13, effect: (draft, letter) => (draft.word += letter) }] }
+  export const properties = [{ kind: "always", name: "short", says: "Short", broken: ({ word }) => (word.length > 13 ? {} : null) }]`)
+  const argv = [bundledCommand(), "check", "--module", module, "--engine=exhaustive", "--workers=2", "--json"]
+  const { stdout } = spawnSync(process.execPath, argv, { encoding: "utf8" })
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: "holds", states: { distinct: 2 ** 14 - 1 }, workers: 1 })
+})
+
 test("its trace is saved, replayed and drawn", async () => {
   const { module, found, folder } = counter(5)
   const { out } = await run("check", "--module", module, "--trace-dir", found)

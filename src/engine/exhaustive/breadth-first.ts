@@ -76,6 +76,9 @@ export interface BreadthFirstResult extends SearchPosition {
 /** A larger search stays in the kernel, because there might be no memory for a copy of its states. */
 const movedMax = 1_000_000
 
+/** Ends the threads of a search in which most states have a new value. To share each value takes longer than to find it. */
+export class FasterAlone extends Error {}
+
 type Transition = Pick<TransitionFinding, "parent" | "ordinal">
 
 /**
@@ -162,7 +165,10 @@ export function searchBreadthFirst<S extends object>(
       rowModel.stateChecker.bypass?.review((distinct - position.distinct) / threads),
       rowModel.stepChecker.memo.bypass?.review(steps / threads),
     ]
-    if (misses.includes(true) && distinct <= movedMax) leaveKernel(thread, board, expanded)
+    if (!misses.includes(true) || distinct > movedMax) return
+    const isNew = from === startPosition
+    if (board.threads > 1 && isNew && 2 * rowModel.catalogue.added.length > distinct) throw new FasterAlone()
+    leaveKernel(thread, board, expanded)
   }
 
   function round(): boolean {

@@ -12,7 +12,13 @@ import type { BoundHit, ExhaustiveReport, Violation } from "../report.ts"
 import type { Splits } from "../splits/split.ts"
 import { decideOverallVerdict, type LeadsToVerdicts, reportProperties, type VerdictInput } from "../verdict.ts"
 import { initialState } from "../walk.ts"
-import { type BreadthFirstLimits, type BreadthFirstResult, searchBreadthFirst, startPosition } from "./breadth-first.ts"
+import {
+  type BreadthFirstLimits,
+  type BreadthFirstResult,
+  FasterAlone,
+  searchBreadthFirst,
+  startPosition,
+} from "./breadth-first.ts"
 import { encodeCheckpoint, resume, type SavedSearch } from "./checkpoint.ts"
 import { identifySearch, parseSavedIdentity, readHeader } from "./checkpoint-header.ts"
 import { sendCommand, tracePathToFinding } from "./commands.ts"
@@ -100,6 +106,7 @@ function searchAll<S extends object>(
     if (memory === undefined) throw error
     if (error instanceof OtherThreadFailed) throw readFailure(memory)
     recordFailure(memory, error)
+    if (error instanceof FasterAlone) return leadSearch(search, resolved, undefined)
     if (error instanceof StoppedAtStart) return leadSearch(search, { ...resolved, shouldStop: () => true }, undefined)
     throw error
   }

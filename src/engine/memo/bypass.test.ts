@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { action } from "../model.ts"
 import { newRowModel } from "./row-model.ts"
 
-test("an answer from another thread outlives those that were found without the memo", () => {
+test("a result from another thread outlives those that were found without the memo", () => {
   type State = { count: number; mark: number }
   const actions = (["count", "mark"] as const).map((key) =>
     action<State>(key, { kind: "protocol", guard: () => true, effect: (draft) => draft[key]++ }),

@@ -16,8 +16,8 @@ export class MemoBypass {
   /** Undefined while these are all. */
   #memoized: readonly number[] | undefined
   #rows = 0
-  #directRuns = 0
-  #missesBefore = 0
+  /** The evaluations that were no miss of this window: earlier ones, and direct ones. */
+  #otherEvaluations = 0
   /** By query: how often it had run when the window began. */
   #before: Float64Array
 
@@ -31,9 +31,9 @@ export class MemoBypass {
   /** Counts rows that were looked up. Returns whether some query now runs directly. */
   review(rows: number): boolean {
     this.#rows += rows
-    const misses = this.#memo.counts.evaluations - this.#directRuns - this.#missesBefore
+    const misses = this.#memo.counts.evaluations - this.#otherEvaluations
     if (this.#rows >= windowRows || (this.#rows >= costly.rows && misses >= costly.misses)) {
-      this.#missesBefore += misses
+      this.#otherEvaluations += misses
       this.#choose()
     }
     return this.#direct.length > 0
@@ -65,7 +65,7 @@ export class MemoBypass {
       memo.answers[count] = answer
       count += 1
     }
-    this.#directRuns += this.#direct.length
+    this.#otherEvaluations += this.#direct.length
     memo.counts.evaluations += this.#direct.length
     memo.counts.lookUps += this.#direct.length / memo.evaluationsOf.length
     return count

@@ -93,11 +93,10 @@ export function newEffectRunner<S extends object>(
   function replace(place: StatePlace, value: unknown): void {
     const { slot, split } = place
     const parts = partsOf(split, value)
-    if (slot >= 0) {
-      const whole = parts === undefined && isObject(value) ? finishValue(value, undefined) : value
-      writes.push(slot, catalogue.numberOf(slot, parts === undefined ? whole : splitUp))
-    } else if (parts === undefined)
+    if (slot < 0 && parts === undefined)
       throw notARecordError(catalogue.model.name, place.name, catalogue.model.components?.[place.name as keyof S])
+    const own = parts === undefined ? value : splitUp
+    if (slot >= 0) writes.push(slot, catalogue.numberOf(slot, isObject(own) ? finishValue(own, undefined) : own))
     if (split === 0) return
     const isOpen = typeof split === "number"
     if (isOpen) for (const name in parts) catalogue.child(place, name)

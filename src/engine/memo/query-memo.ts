@@ -16,7 +16,7 @@ export interface QueryDefinitions {
   readonly nameOf: (query: number) => string
   /** Runs a query. The recorder notes what it reads. */
   readonly answer: (query: number) => number
-  /** The same for an answer that the memo does not keep. */
+  /** The same for a result that the memo does not keep. */
   readonly answerOnce?: (query: number) => number
   /** The component at a position, or -1 where the position holds something else. */
   readonly slotOf: (position: number) => number

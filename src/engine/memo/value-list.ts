@@ -15,7 +15,7 @@ export class ValueList {
   }
 
   find(value: unknown, hash: ValueHash): number | undefined {
-    if (!isObject(value)) return this.#scalars.get(value)
+    if (!isObject(value)) return this.findScalar(value)
     for (let key = hash.low; ; key += 1) {
       const number = this.#objects.get(key)
       if (number === undefined || sameData(this.list[number], value)) return number

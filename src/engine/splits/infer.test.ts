@@ -72,7 +72,7 @@ test("a saved search keeps its splits, also one of 0.4.0 that has none", () => {
   }
 })
 
-/** Every action reads the whole set, so the memo never has an answer. */
+/** Every action reads the whole set, so every look-up misses the memo. */
 function subsets(guard: (items: readonly number[]) => boolean = () => true): Model<{ items: number[] }> {
   const add = action<{ items: number[] }, number>("Add", {
     kind: "protocol",

@@ -1,4 +1,4 @@
-// The few sequences of events that random choices make too seldom. Each stays because checks find more bugs with it.
+// The few sequences of events that random choices make too seldom. BENCHMARKS.md shows what they add together.
 
 import type { NodeRole, Picker, Reach } from "./roles.ts"
 import type { Simulation } from "./simulation.ts"

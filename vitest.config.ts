@@ -1,10 +1,10 @@
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
-import { compiledImports } from "./test/compile.ts"
-import { type Suite, suites } from "./test/suites.ts"
+import { compiledImports } from "./test/setup/compile.ts"
+import { type Suite, suites } from "./test/setup/suites.ts"
 
 /** These take minutes. If one of them started last, the other cores would wait for it. */
-const longest = /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|package|job-pool)\.(slow|release)\.ts$/
+const longest = /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|package|job-pool)\.(slow|release)\.test\.ts$/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -13,7 +13,7 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Milliseconds. This limit only ends a test that hangs. A test of speed measures CPU time, with `test/time.ts`. */
+/** Milliseconds. This limit only ends a test that hangs. A test of speed measures CPU time, with `test/helpers/time.ts`. */
 const hangs = 1_800_000
 
 /** Tests keep all cores busy, so work in V8's background threads is not free. These flags make it collect and compile less often. */
@@ -58,7 +58,7 @@ export default defineConfig({
   test: {
     // By default vitest leaves one core free, which is half of the time on two cores.
     maxWorkers: "100%",
-    globalSetup: ["test/temporary-folder.ts", "test/compile.ts"],
+    globalSetup: ["test/setup/temporary-folder.ts", "test/setup/compile.ts"],
     sequence: { sequencer: LongestFirst },
     projects: suites.map(toProject),
   },

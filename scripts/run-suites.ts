@@ -8,7 +8,7 @@ import { constants, setPriority } from "node:os"
 import { join } from "node:path"
 import { text } from "node:stream/consumers"
 import { packageRoot } from "../src/support/package-root.ts"
-import { type Suite, suites } from "../test/suites.ts"
+import { type Suite, suites } from "../test/setup/suites.ts"
 
 interface SuiteResult {
   readonly name: string
@@ -16,7 +16,7 @@ interface SuiteResult {
   readonly seconds: number
 }
 
-const vitest = ["node_modules/vitest/vitest.mjs", "run", "--reporter=dot", "--reporter=./test/times.ts"]
+const vitest = ["node_modules/vitest/vitest.mjs", "run", "--reporter=dot", "--reporter=./test/setup/times.ts"]
 
 /** Prints the output of a suite at its end, because two suites run at once. */
 async function runSuite({ name, filesAtOnce }: Suite): Promise<SuiteResult> {

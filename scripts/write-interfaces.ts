@@ -7,7 +7,7 @@ import { exportedTypes, type Tree } from "../test/interfaces/types.ts"
 
 const root = resolve(process.argv[2] ?? packageRoot)
 const file = join(packageRoot, "test/released/interfaces.json")
-const { runMain } = await import(join(root, "test/all-commands.ts"))
+const { runMain } = await import(join(root, "test/helpers/all-commands.ts"))
 const { systems } = await import(join(root, "src/index.ts"))
 
 const run: Run = (argv) => {

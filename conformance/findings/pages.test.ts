@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { type Bug, readOpenBugs } from "../../src/formats/spec/bugs.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { quoted } from "../../test/markdown.ts"
+import { quoted } from "../../test/helpers/markdown.ts"
 
 const folder = join(packageRoot, "docs/findings")
 const pages = readdirSync(folder)
@@ -13,7 +13,7 @@ const pages = readdirSync(folder)
 
 const openBugs = readOpenBugs(join(packageRoot, "spec/bugs"))
 
-/** The rule choices that fix a bug in the model. test/traces.slow.ts replays the bug's trace with them. */
+/** The rule choices that fix a bug in the model. test/catalogue/traces.slow.test.ts replays the bug's trace with them. */
 const fixOf = ({ mended = {} }: Bug): readonly string[] => Object.entries(mended).map(([id, value]) => `${id}=${value}`)
 const modelFixes = openBugs.flatMap(fixOf)
 

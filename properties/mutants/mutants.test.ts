@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
-import { expectFixed } from "../../test/control.ts"
+import { expectFixed } from "../../test/helpers/control.ts"
 import { systems } from "../systems.ts"
 import { createMutantCheck, findMutant, propertyMutants } from "./index.ts"
 

@@ -5,7 +5,7 @@ import { sameData } from "../../src/engine/data.ts"
 import { applyEffect } from "../../src/engine/draft/index.ts"
 import { takeEnabledSteps } from "../../src/engine/walk.ts"
 import { findScenario, initialState, modelRun, parseOverride, readScenario, systems } from "../../src/index.ts"
-import { cpuSeconds } from "../../test/time.ts"
+import { cpuSeconds } from "../../test/helpers/time.ts"
 import { markdown, median } from "./table.ts"
 
 type Effect = (draft: Draft<object>) => void

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import fc from "fast-check"
 import { upTo } from "../../src/model/up-to.ts"
-import { described } from "../../test/operator-files.ts"
+import { described } from "../../test/survive/operator-files.ts"
 import { markdown, median } from "./table.ts"
 
 const brokers = upTo(60)

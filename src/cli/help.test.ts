@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { loadedCommands } from "../../test/all-commands.ts"
-import { quorate, toyRoot } from "../../test/toy-io.ts"
+import { loadedCommands } from "../../test/helpers/all-commands.ts"
+import { quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
 import { findTrace } from "../formats/trace/find-trace.ts"
 import { packageRoot } from "../support/package-root.ts"

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../../properties/systems.ts"
-import { fileIn, quorate, toyDemonstration, toyRoot } from "../../test/toy-io.ts"
+import { fileIn, quorate, toyDemonstration, toyRoot } from "../../test/helpers/toy-io.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { commands } from "./commands.ts"
 

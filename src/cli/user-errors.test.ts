@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn, quorate, toyRoot } from "../../test/toy-io.ts"
+import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 
 const root = toyRoot()
 const run = (...argv: readonly string[]) => quorate(root, argv)

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest"
-import { newMemoryCheckpoint } from "../../test/memory-checkpoint.ts"
+import { newMemoryCheckpoint } from "../../test/helpers/memory-checkpoint.ts"
 import { type Action, action, always, enabledSteps, exhaustive, explore, type Model } from "./index.ts"
 
 interface State {

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process"
 import { mkdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { program } from "../../test/processes.ts"
-import { fileIn, toyRoot } from "../../test/toy-io.ts"
+import { program } from "../../test/helpers/processes.ts"
+import { fileIn, toyRoot } from "../../test/helpers/toy-io.ts"
 import { packageRoot } from "../support/package-root.ts"
 
 test("only a project with another copy of fast-check is warned, and only once", () => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { posixTest } from "../../test/posix.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { cacheFolder, ensureJars } from "./jars.ts"
 import { checkMachine } from "./java.ts"

@@ -1,7 +1,7 @@
 import { once } from "node:events"
 import { connect } from "node:net"
 import { expect, onTestFinished } from "vitest"
-import { posixTest } from "../../test/posix.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { listen } from "../wire/listen.ts"
 import { routeThroughRelays } from "./kafka-relays.ts"
 import { ClusterPorts } from "./kafka-settings.ts"

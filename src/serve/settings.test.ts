@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../test/served.ts"
+import { served } from "../../test/serve/served.ts"
 import { errorName } from "../wire/kafka/errors.ts"
 import { loadTable } from "./settings/catalogue.ts"
 import { validateOverrides } from "./settings/checks.ts"

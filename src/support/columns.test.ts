@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { colours } from "../../test/toy-io.ts"
+import { colours } from "../../test/helpers/toy-io.ts"
 import { alignColumns, formatLabelled } from "./columns.ts"
 
 test("cells stand below each other, with or without colours, and no line ends in a space", () => {

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { describe, expect, test } from "vitest"
-import { posixTest } from "../../test/posix.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { formatCommandLine, quoteForShell } from "./command-line.ts"
 
 const words = [

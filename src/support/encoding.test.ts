@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { fileIn } from "../../test/toy-io.ts"
+import { fileIn } from "../../test/helpers/toy-io.ts"
 import { readDocument } from "./yaml/document.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-encoding-"))

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect } from "vitest"
-import { posixTest } from "../../test/posix.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { describeFileError } from "./file.ts"
 
 posixTest("a readable program without its execute bit is not called unreadable", () => {

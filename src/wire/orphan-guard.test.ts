@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect } from "vitest"
-import { posixTest } from "../../test/posix.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { startOrphanGuard } from "./orphan-guard.ts"
 
 posixTest("the guard kills only the processes and groups of its last list, and removes the folder", async () => {

@@ -20,7 +20,7 @@ import {
   type Verdict,
 } from "quorate"
 
-/** `package.slow.ts` compiles and runs this file in a project that has only the installed package. */
+/** `package.slow.test.ts` compiles and runs this file in a project that has only the installed package. */
 interface State {
   readonly count: number
 }

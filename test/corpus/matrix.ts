@@ -6,7 +6,7 @@ import { readRecordedFigures } from "../../src/commands/bugs/recorded.ts"
 import { readBugs } from "../../src/formats/spec/bugs.ts"
 import { readProfiles } from "../../src/formats/spec/profiles.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { type Portion, selectPortion } from "../sample.ts"
+import { type Portion, selectPortion } from "../helpers/sample.ts"
 
 /** States of a bug's fixed side, beyond which its row takes too long for a test; `quorate bugs --matrix` has them all. */
 const statesMax = 2_000

@@ -4,9 +4,9 @@ import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../../properties/systems.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { listFiles } from "../project-files.ts"
-import { type Portion, selectPortion } from "../sample.ts"
-import { quorate, toyDemonstration } from "../toy-io.ts"
+import { listFiles } from "../helpers/project-files.ts"
+import { type Portion, selectPortion } from "../helpers/sample.ts"
+import { quorate, toyDemonstration } from "../helpers/toy-io.ts"
 
 interface Outcome {
   readonly check?: string

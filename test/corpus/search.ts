@@ -8,7 +8,7 @@ import { estimateCost, readRecordedFigures, splitByWeight } from "../../src/comm
 import { formatBugTrace } from "../../src/commands/bugs/trace.ts"
 import { type Bug, readBugs } from "../../src/formats/spec/bugs.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { selectPortion } from "../sample.ts"
+import { selectPortion } from "../helpers/sample.ts"
 
 const all = readBugs(join(packageRoot, "spec/bugs"))
 const recorded = readRecordedFigures(packageRoot, all)

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { createMutantCheck, propertyMutants } from "../../properties/mutants/index.ts"
 import { exhaustive } from "../../src/engine/index.ts"
-import { type Portion, selectPortion } from "../sample.ts"
+import { type Portion, selectPortion } from "../helpers/sample.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 
-/** The engines are compared up to these limits. `test/shrinking.ts` finds each usual mutant, and these tests the rare ones. */
+/** The engines are compared up to these limits. `test/properties/shrinking.ts` finds each usual mutant, and these tests the rare ones. */
 const maxStates = 5_000
 const runs = { runs: 60, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, certifyStatesMax: 0, healEvery: 1 }
 

@@ -1,5 +1,5 @@
 // Compares the library's checks with a plain search, on generated models in ordinary JavaScript.
-// To try other models: SEED=7 MODELS=200 npx vitest run test/engines/ordinary.slow.ts -t symmetry
+// To try other models: SEED=7 MODELS=200 npx vitest run test/engines/ordinary.slow.test.ts -t symmetry
 
 import fc from "fast-check"
 import { expect, test } from "vitest"

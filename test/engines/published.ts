@@ -8,7 +8,7 @@ import { systems } from "../../properties/systems.ts"
 import { exhaustive } from "../../src/engine/index.ts"
 import type { System } from "../../src/formats/spec/system.ts"
 import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
-import { type Portion, selectPortion } from "../sample.ts"
+import { type Portion, selectPortion } from "../helpers/sample.ts"
 import { sameSearches } from "./compare.ts"
 
 interface Figures {

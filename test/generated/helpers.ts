@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads"
 import type { Crew, ExhaustiveOptions } from "../../src/engine/index.ts"
-import { compiled } from "../compiled.ts"
+import { compiled } from "../setup/compiled.ts"
 import type { Task } from "./joining.ts"
 import type { Source } from "./source.ts"
 

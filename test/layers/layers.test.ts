@@ -1,6 +1,6 @@
 import { posix } from "node:path"
 import { expect, test } from "vitest"
-import { projectFiles } from "../project-files.ts"
+import { projectFiles } from "../helpers/project-files.ts"
 import { layers } from "./table.ts"
 
 type Import = readonly [from: string, to: string]
@@ -15,7 +15,7 @@ const importsIn = (path: string, text: string) =>
 
 const imports = ["src", "properties", "examples"]
   .flatMap((folder) => projectFiles(folder))
-  .filter(({ path }) => /(?<!\.(test|slow|browser|release))\.tsx?$|^examples.*\.ts$/.test(path))
+  .filter(({ path }) => /(?<!\.test)\.tsx?$|^examples.*\.ts$/.test(path))
   .flatMap(({ path, text }) => importsIn(path, text))
 
 const isIn = (path: string, name: string) => path.startsWith(name) && "/.:".includes(path.charAt(name.length))

@@ -25,7 +25,7 @@ export const scenariosOf = (file: string): readonly string[] =>
 
 /** Tests, the words of stories, the rules of old releases, and the code that configures a model and puts it together. */
 const withoutRules =
-  /\.(test|slow|variants)\.ts$|descriptions|story|behaviour|config|known-settings|\/(index|model|names|ids|paths|participants|schedule|support|sweep|symmetry)\.ts$|^(broker|kraft|zk-mode)\/requests\.ts$|^groups\/(history|layer|replicas|shared-log|coordinator\/compaction)\.ts$/
+  /\.(test|variants)\.ts$|descriptions|story|behaviour|config|known-settings|\/(index|model|names|ids|paths|participants|schedule|support|sweep|symmetry)\.ts$|^(broker|kraft|zk-mode)\/requests\.ts$|^groups\/(history|layer|replicas|shared-log|coordinator\/compaction)\.ts$/
 
 /** The mutants of the current rules of all models. Their files are relative to `modelFolder`. */
 export const allMutants = (): readonly Mutant[] =>

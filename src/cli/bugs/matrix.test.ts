@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { entry, outside, rootWith, run } from "../../../test/toy-bugs.ts"
-import { quorate } from "../../../test/toy-io.ts"
+import { quorate } from "../../../test/helpers/toy-io.ts"
+import { entry, outside, rootWith, run } from "../../../test/toys/toy-bugs.ts"
 
 describe("bugs --matrix", () => {
   const line = (out: string, id: string): string | undefined => out.split("\n").find((one) => one.startsWith(id))

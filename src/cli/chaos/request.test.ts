@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { temporaryFile } from "../../../test/temporary-file.ts"
+import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { serializeFailure } from "../../commands/chaos/options/saved.ts"
 import { formatChaosReport } from "../../commands/chaos/report-text.ts"
 import { chaosFlags, parseChaosArguments } from "./flags.ts"

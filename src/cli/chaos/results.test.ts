@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { temporaryFile } from "../../../test/temporary-file.ts"
+import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { readSaved } from "../../commands/chaos/options/saved.ts"
 import type { ChaosReport, FaultKind, ShrunkFailure } from "../../commands/chaos/types.ts"
 import type { Io } from "../io.ts"

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 test("a trace that cannot be saved does not cost the result", () => {

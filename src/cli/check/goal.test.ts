@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { quorate, toyRoot } from "../../../test/toy-io.ts"
+import { quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 
 const run = (...options: readonly string[]) => quorate(toyRoot(), ["check", ...options])
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
+import { quorate, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 
 const root = toyRoot()
 const run = (...argv: readonly string[]) => quorate(root, argv)

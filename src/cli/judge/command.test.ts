@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 
 const mend = (unnoticed = ""): string =>
   `- id: lamp.bulb\n  says: A bulb is of glass.\n  source: { document: Lamps }\n  choice: bulb\n  status: modelled\n${unnoticed}`

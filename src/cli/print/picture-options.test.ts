@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { quorate, toyRoot } from "../../../test/toy-io.ts"
+import { quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 
 const root = toyRoot()
 const target = ["check", "default", "--set", "target=5"]

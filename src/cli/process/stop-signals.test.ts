@@ -1,6 +1,6 @@
 import { expect } from "vitest"
-import { posixTest } from "../../../test/posix.ts"
-import { inShell, program } from "../../../test/processes.ts"
+import { posixTest } from "../../../test/helpers/posix.ts"
+import { inShell, program } from "../../../test/helpers/processes.ts"
 
 /** A program that gets two signals, so many milliseconds apart by its own clock. If it survives the second, its exit code is 3. */
 const signalled = (first: NodeJS.Signals, later: NodeJS.Signals, after: number) =>

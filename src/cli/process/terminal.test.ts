@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { expect, test } from "vitest"
-import { program } from "../../../test/processes.ts"
+import { program } from "../../../test/helpers/processes.ts"
 
 test("results are as wide as stdout, whose terminal may be narrow, resized, or without a known width", () => {
   const lines = [

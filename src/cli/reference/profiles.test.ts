@@ -2,7 +2,7 @@ import { cpSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()

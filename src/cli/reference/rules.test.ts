@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 
 const bulb = `- id: lamp.bulb
   says: A bulb is made of glass.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()

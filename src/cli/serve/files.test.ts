@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { temporaryFile } from "../../../test/temporary-file.ts"
+import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { parseListenerOptions } from "./listeners.ts"
 import { readSettingsFiles } from "./settings-file.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { brokenGuarantee, nastyReport, xmlOf } from "../../../test/test-reports.ts"
+import { brokenGuarantee, nastyReport, xmlOf } from "../../../test/helpers/test-reports.ts"
 
 /** The name of each case, and the tag within it. */
 const outcomes = (xml: string): Record<string, string | undefined> =>
@@ -31,7 +31,7 @@ test.each(["undecided", "unreached"] as const)("a test that is %s has an error",
   expect(outcomes(xmlOf({ verdict, divergences: [] }))[verdict]).toBe("error")
 })
 
-/** `test-page.browser.ts` also gives it to a real parser. */
+/** `test-page.browser.test.ts` also gives it to a real parser. */
 test("the text of a server adds no markup, and no character that XML forbids", () => {
   const xml = xmlOf(nastyReport)
   expect(xml.match(/<\/failure>/g)).toHaveLength(1)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { fileIn, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { planTraces } from "./trace-plan.ts"
 
 const root = toyRoot()

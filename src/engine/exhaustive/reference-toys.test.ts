@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { referenceSearch } from "../../../test/reference-search.ts"
+import { referenceSearch } from "../../../test/engines/reference-search.ts"
 import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
 import { budgetsFall, oneToken, ring } from "../../../test/toys/ring.ts"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { newMemoryCheckpoint } from "../../../test/memory-checkpoint.ts"
+import { newMemoryCheckpoint } from "../../../test/helpers/memory-checkpoint.ts"
 import { action, type Model } from "../model.ts"
 import { exhaustive } from "./exhaustive.ts"
 

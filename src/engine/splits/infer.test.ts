@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import type { Draft } from "immer"
 import { expect, test } from "vitest"
-import { loaderOf, newMemoryCheckpoint } from "../../../test/memory-checkpoint.ts"
+import { loaderOf, newMemoryCheckpoint } from "../../../test/helpers/memory-checkpoint.ts"
 import { mailboxes } from "../../../test/toys/mailboxes.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { set } from "../collections.ts"

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn, toyRoot } from "../../../test/toy-io.ts"
+import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readBugs } from "./bugs.ts"
 import { hiddenBy, readRules } from "./rules.ts"

@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn } from "../../../test/toy-io.ts"
+import { fileIn } from "../../../test/helpers/toy-io.ts"
 import { QuorateError } from "../errors.ts"
 import { parseText, readDocument } from "./document.ts"
 

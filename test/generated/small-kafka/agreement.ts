@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { judgeHistory } from "../../../src/oracle/history/judge-history.ts"
-import type { Portion } from "../../sample.ts"
+import type { Portion } from "../../helpers/sample.ts"
 import { altered } from "./altered.ts"
 import { followedByModel, withHeader } from "./by-model.ts"
 import { type Chance, newChance } from "./chance.ts"

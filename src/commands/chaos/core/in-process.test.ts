@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs"
 import { expect } from "vitest"
-import { posixTest } from "../../../../test/posix.ts"
-import { temporaryFile } from "../../../../test/temporary-file.ts"
-import { until } from "../../../../test/time.ts"
+import { posixTest } from "../../../../test/helpers/posix.ts"
+import { temporaryFile } from "../../../../test/helpers/temporary-file.ts"
+import { until } from "../../../../test/helpers/time.ts"
 import { startGroup } from "../../../wire/process-group.ts"
 import { startProcess } from "./in-process.ts"
 

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, onTestFinished, vi } from "vitest"
-import { posixTest } from "../../../../test/posix.ts"
-import { temporaryFile } from "../../../../test/temporary-file.ts"
+import { posixTest } from "../../../../test/helpers/posix.ts"
+import { temporaryFile } from "../../../../test/helpers/temporary-file.ts"
 import { runFaultPlan } from "../library.ts"
 
 posixTest("{dir} stays one word if the temporary folder has a space", async () => {

@@ -18,14 +18,14 @@ import {
   specOf,
   uses,
   worked,
-} from "../../../../test/chaos-events.ts"
+} from "../../../../test/chaos/chaos-events.ts"
 import type { RunSpecification } from "../judge/specification.ts"
 import { decideVerdict } from "../judge/verdict.ts"
 import type { FailureCauseName } from "./fixes.ts"
 import { failureCauses, suggestFix } from "./fixes.ts"
 import { traceRecord } from "./trace.ts"
 
-/* Failures that look alike. Each cause also has a real program in `conformance/chaos/advice.release.ts`. */
+/* Failures that look alike. Each cause also has a real program in `conformance/chaos/advice.release.test.ts`. */
 
 const taken = [inputs("a b"), uses("commits", "in"), fetched(0, 2), outputs("a")]
 const transactional = [taken, uses("trigger", "TxnOffsetCommit")]

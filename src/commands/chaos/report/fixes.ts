@@ -3,7 +3,7 @@ import { isCheckedSink } from "../judge/specification.ts"
 import type { FaultKind } from "../types.ts"
 import { coversInput, endedAbruptly, findFaultOnRecord, listErrors, type RecordTrace } from "./trace.ts"
 
-/** A bug in an application. `conformance/chaos/advice.release.ts` has a program with each, and checks that its fix works. */
+/** A bug in an application. `conformance/chaos/advice.release.test.ts` has a program with each, and checks that its fix works. */
 interface FailureCause {
   fits(trace: RecordTrace): boolean
   readonly fix: string

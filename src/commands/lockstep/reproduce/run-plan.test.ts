@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { requirePlan, traceOf, uncleanElection } from "../../../../test/reproduction-traces.ts"
+import { requirePlan, traceOf, uncleanElection } from "../../../../test/lockstep/reproduction-traces.ts"
 import type { PartitionView, RecordedRound } from "../recording/recording.ts"
 import { type ReproductionResult, runPlan } from "./run-plan.ts"
 

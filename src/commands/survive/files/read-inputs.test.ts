@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
-import { fileIn } from "../../../../test/toy-io.ts"
+import { fileIn } from "../../../../test/helpers/toy-io.ts"
 import { readInputs } from "./read-inputs.ts"
 
 const root = mkdtempSync(join(tmpdir(), "quorate-"))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { cpuSeconds } from "../../../../test/time.ts"
+import { cpuSeconds } from "../../../../test/helpers/time.ts"
 import { parseJavaProperties } from "../../../support/java-properties.ts"
 import { describeServers, readServerFile } from "./server-files.ts"
 

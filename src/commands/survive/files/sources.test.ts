@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, symlinkSync, truncateSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterAll, describe, expect, test } from "vitest"
-import { isWindows } from "../../../../test/posix.ts"
-import { program } from "../../../../test/processes.ts"
-import { fileIn } from "../../../../test/toy-io.ts"
+import { isWindows } from "../../../../test/helpers/posix.ts"
+import { program } from "../../../../test/helpers/processes.ts"
+import { fileIn } from "../../../../test/helpers/toy-io.ts"
 import { readSources } from "./sources.ts"
 
 const root = mkdtempSync(join(tmpdir(), "quorate-"))

@@ -8,7 +8,7 @@ import {
   kraftNodes,
   service,
   withZooKeeper,
-} from "../../../../test/operator-files.ts"
+} from "../../../../test/survive/operator-files.ts"
 import { nameOf } from "../layout.ts"
 
 const shapes = (...texts: readonly string[]) =>

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { toyRoot } from "../../../../test/helpers/toy-io.ts"
 import {
   compose,
   described,
@@ -8,8 +9,7 @@ import {
   interpretOne,
   service,
   withZooKeeper,
-} from "../../../../test/operator-files.ts"
-import { toyRoot } from "../../../../test/toy-io.ts"
+} from "../../../../test/survive/operator-files.ts"
 import { readInputs } from "../files/read-inputs.ts"
 import { interpretInputs } from "./interpret.ts"
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest"
-import { posixTest } from "../../../../test/posix.ts"
+import { posixTest } from "../../../../test/helpers/posix.ts"
 import { inject } from "./fault.ts"
 import { shellFault } from "./shell-fault.ts"
 

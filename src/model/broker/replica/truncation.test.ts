@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { replicasAgree } from "../../../../properties/kafka/replicas-agree.ts"
-import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
@@ -10,6 +9,7 @@ import {
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
 
 const generations = ["fetch", "kip320", "kip279", "kip101", "highWatermark"]
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "1" }] as const

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest"
-import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
@@ -9,6 +8,7 @@ import {
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
 
 /** Broker 2 leads a partition, and broker 4 follows it. Broker 1 is the controller. */
 const given = (behaviour: Record<string, unknown>) => ({

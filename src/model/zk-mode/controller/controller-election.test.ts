@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { oneControllerActs } from "../../../../properties/kafka/one-controller-acts.ts"
-import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
@@ -10,6 +9,7 @@ import {
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
 import type { Step } from "../../../engine/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest"
-import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
@@ -9,6 +8,7 @@ import {
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
 
 /** Versions in which any follower that has caught up can join the ISR, and fetches carry no leader epoch. */
 const before = { truncation: "highWatermark", ineligibleReplicas: "accepted" }

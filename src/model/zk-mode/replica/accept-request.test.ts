@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest"
 import { requestsReachTheLifeTheyAreMeantFor } from "../../../../properties/kafka/one-registration-per-broker.ts"
-import { clusterHeals } from "../../../../test/cluster-heals.ts"
 import {
   clusterOf,
   controllerOf,
@@ -10,6 +9,7 @@ import {
   threeReplicas,
 } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"

@@ -1,5 +1,14 @@
 import { expect, test } from "vitest"
-import { does, fetched, final, leftOutOf, outcomeOf, polled, timedOut, wrote } from "../../../../test/kafka-lines.ts"
+import {
+  does,
+  fetched,
+  final,
+  leftOutOf,
+  outcomeOf,
+  polled,
+  timedOut,
+  wrote,
+} from "../../../../test/histories/kafka-lines.ts"
 
 const partitions = ["t-0"]
 /** Somebody has read all three, so that none is lost. */

@@ -1,5 +1,14 @@
 import { expect, test } from "vitest"
-import { does, fetched, final, leftOutOf, outcomeOf, reportOn, timedOut, wrote } from "../../../../test/kafka-lines.ts"
+import {
+  does,
+  fetched,
+  final,
+  leftOutOf,
+  outcomeOf,
+  reportOn,
+  timedOut,
+  wrote,
+} from "../../../../test/histories/kafka-lines.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
 
 const numbers = (sequence: number, epoch = 0, id: number | string = 7) => ({ producer: { id, epoch }, sequence })

@@ -1,5 +1,14 @@
 import { expect, test } from "vitest"
-import { does, fetched, final, leftOutOf, outcomeOf, reportOn, timedOut, wrote } from "../../../../test/kafka-lines.ts"
+import {
+  does,
+  fetched,
+  final,
+  leftOutOf,
+  outcomeOf,
+  reportOn,
+  timedOut,
+  wrote,
+} from "../../../../test/histories/kafka-lines.ts"
 
 const committed = { isolation: "read_committed" }
 const uncommitted = { isolation: "read_uncommitted" }

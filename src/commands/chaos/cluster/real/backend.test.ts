@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { posixTest } from "../../../../../test/posix.ts"
+import { posixTest } from "../../../../../test/helpers/posix.ts"
 import { runFaultPlan, testApplication } from "../../library.ts"
 import { createSetup } from "../../options/setup.ts"
 import type { ChaosOptions } from "../../options/types.ts"

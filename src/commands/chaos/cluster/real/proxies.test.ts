@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { expect, onTestFinished, test } from "vitest"
-import { until } from "../../../../../test/time.ts"
+import { until } from "../../../../../test/helpers/time.ts"
 import { startCluster } from "../../../../serve/index.ts"
 import { ByteWriter } from "../../../../wire/bytes.ts"
 import { KafkaConnection } from "../../../../wire/kafka/connection.ts"

@@ -8,7 +8,7 @@ import {
   lockEvents,
   releases,
   sends,
-} from "../../../../../test/lock-events.ts"
+} from "../../../../../test/chaos/lock-events.ts"
 import type { LockTimeLimits } from "./events.ts"
 import { explainUntestable } from "./obstacles.ts"
 import { learnLimits } from "./terms.ts"

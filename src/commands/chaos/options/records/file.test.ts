@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { temporaryFile } from "../../../../../test/temporary-file.ts"
+import { temporaryFile } from "../../../../../test/helpers/temporary-file.ts"
 import { readRecords } from "./file.ts"
 import { splitItems } from "./json-text.ts"
 import { assignToInputs } from "./topics.ts"

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 import { expect, test } from "vitest"
-import { cpuSeconds } from "../../../../../test/time.ts"
+import { cpuSeconds } from "../../../../../test/helpers/time.ts"
 import { interpolate, type VariableScope } from "../../../../support/interpolation.ts"
 import { parseEnvFile } from "./env-file.ts"
 

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 import { join, relative } from "node:path"
 import { describe, expect, test } from "vitest"
-import { fileIn, toyRoot } from "../../../../../test/toy-io.ts"
+import { fileIn, toyRoot } from "../../../../../test/helpers/toy-io.ts"
 import { isRelevant } from "../setting.ts"
 import { parseYamlDocuments } from "../yaml-part.ts"
 import { isCompose, readComposeProject } from "./project.ts"

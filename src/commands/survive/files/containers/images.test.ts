@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterIn, interpretOne, threeReplicas, withZooKeeper } from "../../../../../test/operator-files.ts"
+import { clusterIn, interpretOne, threeReplicas, withZooKeeper } from "../../../../../test/survive/operator-files.ts"
 import { findImageRelease } from "../../../../formats/spec/images.ts"
 import { decideDefaultRequirement } from "../../verdict.ts"
 

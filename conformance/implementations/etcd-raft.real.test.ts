@@ -1,0 +1,83 @@
+import { execFileSync } from "node:child_process"
+import { join } from "node:path"
+import { beforeAll, describe, expect, test } from "vitest"
+import { packageRoot } from "../../src/support/package-root.ts"
+import { quorateLive, toyRoot } from "../../test/helpers/toy-io.ts"
+
+const root = toyRoot()
+const program = join(root, "etcd-raft")
+const example = join(packageRoot, "examples/etcd-raft")
+
+function build(file: string, ...args: string[]): void {
+  execFileSync("go", ["build", "-buildvcs=false", "-o", file, ...args], { cwd: example })
+}
+
+beforeAll(() => build(program, "."))
+
+async function check(...args: string[]) {
+  const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", "--", ...args])
+  expect(out, err).not.toBe("")
+  return JSON.parse(out)
+}
+
+async function replay(file: string, ...command: string[]): Promise<string> {
+  const run = join(example, "nodes", file)
+  return (await quorateLive(root, ["test", "--adapter", "--replay", run, "--", ...command])).out
+}
+
+test("etcd's Raft passes", async () => {
+  expect(await check(program)).toMatchObject({
+    verdict: "passed",
+    runs: 300,
+    leftOut: ["linearizableRead", "writeConcurrently"],
+    unused: [],
+  })
+})
+
+test.each([
+  ["early-ack", /acknowledge/, 3],
+  ["volatile-log", /^(acknowledged-writes-survive|majority-acknowledges-writes|every-node-catches-up)/, 3],
+  ["half-quorum", /^minority/, 4],
+])("the planted bug %s is found and shrunk", async (bug, rule, nodes) => {
+  const { difference } = await check(program, "-bug", bug)
+  expect(difference).toMatchObject({ rule: expect.stringMatching(rule), run: { nodes } })
+  expect(difference.run.events.length).toBeLessThanOrEqual(8)
+})
+
+describe("with the subject nodes", () => {
+  const nodes = join(root, "etcd-nodes")
+  beforeAll(() => build(nodes, "./nodes"))
+
+  test("etcd's Raft passes, with snapshots, reads and changes of voters", async () => {
+    const report = await check(nodes)
+    expect(report).toMatchObject({ verdict: "passed", runs: 1800, leftOut: [], unused: [], notes: [] })
+    for (const count of [report.messages.MsgSnap, report.seen.finishedReads, report.seen.voterChanges])
+      expect(count).toBeGreaterThan(100)
+    expect(report.seen.recoveriesThatNeedChangedVoters).toBeGreaterThan(5)
+  })
+
+  test("a joint configuration violates no rule", async () => {
+    const { out } = await quorateLive(root, ["test", "--adapter", "--runs", "100", "--", nodes, "-joint"])
+    expect(out).toMatch(/^✓.*recoveries\s+that\s+need\s+changed\s+voters/s)
+  })
+
+  test("without CheckQuorum and PreVote, a new voter with a higher term stalls a majority", async () => {
+    expect(await replay("stuck-voter.json", nodes, "-defaults")).toMatch(/^✗ majority-acknowledges-writes/)
+    expect(await replay("stuck-voter.json", nodes)).toMatch(/^✓/)
+  })
+
+  test("release 3.6.0 has a stale read, which 3.7.0 has fixed", async () => {
+    const old = join(root, "etcd-nodes-3.6.0")
+    build(old, "-modfile", "raft36.mod", "-tags", "raft36", "./nodes")
+    expect(await replay("stale-read.json", old)).toMatch(/^✗ reads-are-linearizable/)
+    expect(await replay("stale-read.json", nodes)).toMatch(/^✓.*repeated\s+messages\s+[1-9]/s)
+  })
+
+  test.each([
+    ["lease-read", "reads-are-linearizable"],
+    ["no-sync", "one-leader-per-epoch"],
+    ["stale-voters", "voters-agree"],
+  ])("%s violates %s", async (bug, rule) => {
+    expect((await check(nodes, "-bug", bug)).difference?.rule).toBe(rule)
+  })
+})

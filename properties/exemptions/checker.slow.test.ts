@@ -1,0 +1,3 @@
+import { testCheckerProperties } from "../../test/properties/checker-properties.ts"
+
+testCheckerProperties(10, 1)

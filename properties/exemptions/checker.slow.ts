@@ -1,3 +1,0 @@
-import { testCheckerProperties } from "../../test/checker-properties.ts"
-
-testCheckerProperties(10, 1)

@@ -1,0 +1,3 @@
+import { testExemptionMutants } from "../../test/properties/exemption-mutants.ts"
+
+testExemptionMutants(false)

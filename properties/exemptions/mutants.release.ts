@@ -1,3 +1,0 @@
-import { testExemptionMutants } from "../../test/exemption-mutants.ts"
-
-testExemptionMutants(false)

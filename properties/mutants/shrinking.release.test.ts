@@ -1,0 +1,3 @@
+import { testShrinking } from "../../test/properties/shrinking.ts"
+
+testShrinking("rest")

@@ -1,3 +1,0 @@
-import { testShrinking } from "../../test/shrinking.ts"
-
-testShrinking("sample")

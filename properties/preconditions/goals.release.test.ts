@@ -1,0 +1,16 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { smallConfigs } from "../../test/model/small-configs.ts"
+import { searchGoals } from "../../test/properties/searched-goals.ts"
+
+test.each(Object.entries(smallConfigs))(
+  "%s asks only for goals that a search reaches, and for most of those",
+  (model, configs) => {
+    const numRuns = model === "zookeeper" ? 120 : 40
+    const goals = fc.sample(configs, { seed: 7, numRuns, unbiased: true }).flatMap((one) => searchGoals(model, one))
+    expect(goals.filter(({ isAsked, isReached }) => isAsked && !isReached)).toEqual([])
+    const reached = goals.filter(({ isReached }) => isReached)
+    expect(reached.length).toBeGreaterThan(30)
+    expect(reached.filter(({ isAsked }) => isAsked).length / reached.length).toBeGreaterThan(0.5)
+  },
+)

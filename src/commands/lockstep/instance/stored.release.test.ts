@@ -1,0 +1,3 @@
+import { testRecordings } from "../../../../test/lockstep/stored-recordings.ts"
+
+testRecordings("rest")

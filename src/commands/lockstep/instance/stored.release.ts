@@ -1,3 +1,0 @@
-import { testRecordings } from "../../../../test/stored-recordings.ts"
-
-testRecordings("rest")

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest"
+import { described, interpretOne } from "../../../test/survive/operator-files.ts"
+import { listIncidents } from "./losses.ts"
+import { groupPartitions } from "./placements.ts"
+import { startCurrentRun } from "./runs/run.ts"
+import { findShortestLosses } from "./shortest-losses.ts"
+
+test.each([
+  { kafka: "0.10.2", minInsyncReplicas: 1 },
+  { kafka: "3.9", minInsyncReplicas: 2 },
+  { kafka: "3.9", controllers: 3, minInsyncReplicas: 1, uncleanElection: true },
+  { controllers: 3, minInsyncReplicas: 2 },
+])("the shortcuts of the search lose no story: %j", (given) => {
+  const { layout } = interpretOne([described("orders", "", "1,2,3", "1,2,3/1,2", "1,2,3/1")], given)
+  for (const { example } of groupPartitions(layout, layout.topics)) {
+    const run = startCurrentRun(layout, example)
+    const lengths = (takesShortcuts: boolean) => {
+      const { withDisks, withoutDisk } = findShortestLosses(
+        run,
+        listIncidents(run),
+        { withDisks: 4, withoutDisk: 4 },
+        takesShortcuts,
+      )
+      return [withDisks?.length, withoutDisk?.length]
+    }
+    expect(lengths(true)).toEqual(lengths(false))
+  }
+})

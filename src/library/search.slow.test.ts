@@ -1,0 +1,76 @@
+import { expect, test } from "vitest"
+import { nothingAcknowledged, oneRecord } from "../../test/library/library-scenario.ts"
+import {
+  afterHealing,
+  assertModel,
+  assertScenario,
+  defineScenario,
+  explore,
+  type KraftCluster,
+  kraftCluster,
+  kraftClusterConfig,
+  search,
+  sometimes,
+} from "../index.ts"
+
+const scenario = defineScenario({ ...oneRecord, properties: ["replicas-agree"] })
+const failing = defineScenario({ ...oneRecord, properties: ["none", nothingAcknowledged] })
+
+test("checks replaced properties, and only those", () => {
+  const report = search({ ...scenario, properties: [nothingAcknowledged] })
+  expect(report.properties).toMatchObject([{ name: "nothing-acknowledged", verdict: "violated" }])
+  const misspelt = { ...scenario, propertys: [] }
+  expect(() => search(misspelt)).toThrow("did you mean properties?")
+  const renamed = { ...nothingAcknowledged, name: "replicas-agree" }
+  expect(search({ ...scenario, properties: [renamed] }).verdict).toBe("violated")
+  expect(() => assertScenario({ ...scenario, properties: [] })).toThrow("has no property")
+  const properties = failing.allProperties.filter(({ name }) => name === "replicas-agree")
+  expect(search({ ...failing, properties }).verdict).toBe("passed")
+})
+
+test("checks a replaced model, or says what to do instead", () => {
+  const model = { ...failing.model, actions: failing.model.actions.filter(({ name }) => name !== "HandleFetch") }
+  expect(search(failing).verdict).toBe("violated")
+  expect(search({ ...failing, model }).verdict).toBe("passed")
+  expect(() => search({ ...failing, model, variations: [[[]]] })).toThrow("defineScenario({ rules })")
+})
+
+test("checks a replaced configuration, also with its model", () => {
+  const { kafka } = oneRecord.config
+  const config = kraftClusterConfig.parse({ ...oneRecord.config, kafka: { ...kafka, acks: 1 }, otherBudgets: 0 })
+  const options = { properties: [nothingAcknowledged] }
+  expect(search({ ...failing, config }).verdict).toBe("passed")
+  expect(search({ ...scenario, config, model: kraftCluster(config), variations: [[[]]] }, options).verdict).toBe(
+    "passed",
+  )
+  expect(() => search({ ...scenario, config: { ...config, brokers: 1 } })).toThrow(
+    "config.brokers: expected a known key",
+  )
+})
+
+test("uses the scenario's engine, unless the options ask for runs", () => {
+  const run = { engine: "exhaustive" } as const
+  expect(assertScenario({ ...scenario, run })).toMatchObject({ engine: "exhaustive", verdict: "holds" })
+  expect(search({ ...scenario, run }, { properties: [nothingAcknowledged] }).violation?.shortest).toBe(true)
+  expect(search({ ...scenario, run }, { runs: 2 }).engine).toBe("random")
+  expect(() => assertScenario({ ...scenario, run: { ...run, maxStates: 2 } })).toThrow("undecided")
+})
+
+test("a rule that changes nothing does not pass", () => {
+  const idle = defineScenario({ ...oneRecord, rules: { acknowledge: (input, original) => original(input) } })
+  expect(search(idle)).toMatchObject({ verdict: "undecided", idleRules: ["acknowledge"] })
+  expect(explore(idle.model, idle.properties, { runs: 2 }).verdict).toBe("undecided")
+  expect(() => assertScenario(idle)).toThrow("never changed an outcome: acknowledge")
+  expect(() => assertModel(idle.model, scenario.properties, { numRuns: 5, seed: 1 })).toThrow("never changed")
+  const misplaced = { ...scenario, rules: {} }
+  expect(() => search(misplaced)).toThrow("rules has no effect")
+})
+
+test("an own property that was never evaluated or reached does not pass", () => {
+  const properties = [afterHealing<KraftCluster>({ name: "never", says: "Never holds", broken: () => ({}) })]
+  const run = { strategy: "swarm", runs: 1, seed: 2 } as const
+  expect(() => assertScenario({ ...scenario, run }, { properties })).toThrow("never evaluated your property never")
+  expect(() => assertModel(scenario.model, properties, { numRuns: 1, seed: 2 })).toThrow("never evaluated never")
+  const goal = sometimes({ name: "far", says: "Never happens", reached: () => false })
+  expect(() => assertScenario(defineScenario({ ...oneRecord, properties: [goal] }))).toThrow("never reached your goal")
+})

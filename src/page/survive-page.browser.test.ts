@@ -1,0 +1,95 @@
+import { join } from "node:path"
+import type { Page } from "playwright-core"
+import { expect, test } from "vitest"
+import { fileIn, quorate } from "../../test/helpers/toy-io.ts"
+import { readerOf, textOf } from "../../test/page/reading.ts"
+import { described } from "../../test/survive/operator-files.ts"
+import { packageRoot } from "../support/package-root.ts"
+
+const { folder, reading } = readerOf("quorate-survive-")
+
+/** Writes the page of a cluster with the command line. */
+function pageOf(name: string, ...words: readonly string[]): string {
+  const file = join(folder, `${name}.html`)
+  const { err } = quorate(packageRoot, ["survive", ...words, "--html", file])
+  expect(err).toBe(`Page: ${file}`)
+  return file
+}
+
+const shown = ".story.shown"
+const isVisible = (page: Page, selector: string): Promise<boolean[]> =>
+  page.$$eval(selector, (elements) => elements.map((element) => element.checkVisibility()))
+
+test("a story is chosen and stepped through with the keyboard", async () => {
+  const file = pageOf("usual", "--min-isr", "1", "--unclean")
+  await reading(file, async (page) => {
+    expect(await textOf(page, `${shown} h2`)).toMatch(
+      /^Brokers that fail and come back can lose an acknowledged record/,
+    )
+    for (let event = 1; event <= 5; event += 1) {
+      await page.keyboard.press("ArrowRight")
+      await page.waitForSelector(`${shown} .step:nth-child(${event + 1}).selected`)
+    }
+    expect(await textOf(page, `${shown} .details`)).toContain("Event 5: broker 1 comes back")
+    expect(await textOf(page, `${shown} .details`)).toContain("from outside the ISR")
+    await page.keyboard.press("Tab")
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe("1 broker")
+    await page.keyboard.press("Tab")
+    await page.keyboard.press("Enter")
+    await page.waitForSelector("tr.shown")
+    expect(await textOf(page, `${shown} h2`)).toBe("What fails: 2 brokers")
+    expect(await textOf(page, `${shown} .heads`)).toBe("controller 2controller 3broker 1broker 2broker 3ZooKeeper 1")
+  })
+})
+
+test("a screen reader gets each button with its name, and whether it is chosen", async () => {
+  await reading(pageOf("roles", "--events", "1", "--require", "2 brokers"), async (page) => {
+    for (const [role, name] of [
+      ["columnheader", "acks=all writes"],
+      ["rowheader", "1 broker"],
+      ["button", "1 broker"],
+      ["region", "The selected event"],
+    ] as const)
+      expect(await page.getByRole(role, { name, exact: true }).count(), name).toBe(1)
+    const unmet = await page.$(".findings .bad button")
+    expect(await unmet?.evaluate((button) => button.textContent)).toMatch(
+      /^Does not survive 2 brokers: acks=all writes stop/,
+    )
+    expect(await unmet?.evaluate((button) => button.ariaPressed)).toBe("true")
+  })
+})
+
+test("on paper there are all stories, and no buttons to step through them", async () => {
+  await reading(pageOf("paper", "--events", "1"), async (page) => {
+    expect((await isVisible(page, ".story")).filter(Boolean)).toHaveLength(1)
+    await page.emulateMedia({ media: "print" })
+    expect(await isVisible(page, ".story")).not.toContain(false)
+    expect(await isVisible(page, ".bar, .details")).not.toContain(true)
+  })
+})
+
+test("nothing in a configuration becomes markup or a script", async () => {
+  const name = `<img src=x onerror=alert(1)></script><script>alert(2)</script>`
+  const text = `kind: KafkaTopic
+apiVersion: kafka.strimzi.io/v1beta2
+metadata: { name: ${JSON.stringify(name)} }
+spec: { replicas: 2 }
+`
+  const file = fileIn(folder, "topic.yaml", text)
+  await reading(pageOf("hostile", file, "--events", "1"), async (page) => {
+    expect(await textOf(page, "h1")).toContain(name)
+    expect(await textOf(page, ".settings:last-child")).toContain(`of ${name}`)
+    expect(await page.$$("img, #page script")).toEqual([])
+  })
+})
+
+test("the picture has the real ids of the brokers, and the page lists the topics at risk", async () => {
+  const file = fileIn(folder, "topics.txt", described("orders", "min.insync.replicas=2", "12,3,7/12,3", "7,3,12"))
+  await reading(pageOf("real", file, "--events", "1", "--require", "broker 12"), async (page) => {
+    expect(await textOf(page, `${shown} .heads`)).toBe("controller 3broker 3broker 7broker 12ZooKeeper 1")
+    await page.keyboard.press("ArrowRight")
+    await page.waitForSelector(`${shown} .step:nth-child(2).selected`)
+    expect(await textOf(page, `${shown} .details`)).toMatch(/broker 12 crashes.*broker 7 follows broker 3/)
+    expect(await textOf(page, ".settings")).toMatch(/^Topics at risk, worst firstorderswrites stop if/)
+  })
+})

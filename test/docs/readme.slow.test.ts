@@ -1,0 +1,12 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test } from "vitest"
+import { blockIn, maskTimes, searchBlocks } from "../../scripts/readme-blocks.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
+
+test("the pages show the counterexample as the commands print it (npm run generate -- readme)", () => {
+  for (const { name, page, text } of searchBlocks()) {
+    const shown = blockIn(readFileSync(join(packageRoot, page), "utf8"), name) ?? ""
+    expect([name, maskTimes(shown)]).toEqual([name, maskTimes(text)])
+  }
+})

@@ -1,0 +1,12 @@
+import { commands, nameCommand } from "../../src/cli/commands.ts"
+import type { Io } from "../../src/cli/io.ts"
+import { main, type ProgramParts } from "../../src/cli/main.ts"
+import { drivenModels } from "../../src/commands/replay/driven-models.ts"
+
+/** The code of every command, so that a test can run one without waiting. */
+export const loadedCommands = new Map(
+  await Promise.all([...commands].map(async ([name, { load }]) => [name, await load()] as const)),
+)
+
+export const runMain = (argv: readonly string[], io: Io, parts: Omit<ProgramParts, "run">) =>
+  main(argv, io, { drivenModels, ...parts, run: loadedCommands.get(nameCommand(argv)) })

@@ -1,0 +1,419 @@
+import { execFile, execFileSync, spawnSync } from "node:child_process"
+import { hash } from "node:crypto"
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs"
+import { tmpdir } from "node:os"
+import { basename, join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
+import { systems } from "../../properties/systems.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
+import { startFakeZooKeeper } from "../fake-zookeeper/index.ts"
+import { deadLinks, examplesOf, fencedBlocks } from "../helpers/markdown.ts"
+import { copyProject } from "../helpers/project-files.ts"
+
+interface Packed {
+  readonly filename: string
+}
+
+const folder = mkdtempSync(join(tmpdir(), "quorate-package-"))
+
+const scenario = `model: cluster
+about: One server, two brokers, a topic and a few faults
+config:
+  zookeeper: { servers: 1 }
+  kafka: { brokers: 2, topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } } }
+run: { runs: 20, depth: 60, seed: 1 }
+`
+
+const run = (cwd: string, program: string, ...args: readonly string[]): string =>
+  execFileSync(program, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] })
+
+/** Packs this package, as `npm publish` does. That empties `dist`, which other tests use, so it happens in a copy. */
+function pack(): Packed {
+  const copy = join(folder, "copy")
+  copyProject(copy)
+  const [packed] = JSON.parse(
+    run(copy, "npm", "pack", "--json", "--silent", "--pack-destination", folder),
+  ) as readonly Packed[]
+  if (packed === undefined) throw new Error("npm pack packed nothing")
+  return packed
+}
+
+/** A Git repository with the files of this one as they are now. */
+function repositoryFolder(): string {
+  const repository = join(folder, "repository")
+  if (existsSync(repository)) return repository
+  copyProject(repository, { hasPackages: false })
+  const author = ["-c", "user.name=test", "-c", "user.email=test@localhost", "-c", "commit.gpgsign=false"]
+  run(repository, "git", "init", "--quiet")
+  run(repository, "git", "add", "--all")
+  run(repository, "git", ...author, "commit", "--quiet", "--message", "everything")
+  return repository
+}
+
+/** Jest has hundreds of dependencies, so only this test installs it. */
+const jest = join(folder, "tools/node_modules/jest/bin/jest.js")
+beforeAll(() => {
+  run(
+    folder,
+    "npm",
+    "install",
+    "--prefix",
+    "tools",
+    "--ignore-scripts",
+    "--no-audit",
+    "--prefer-offline",
+    "jest@30.5.2",
+  )
+})
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** Installs the package in a new project. */
+function install(app: string, source: string): void {
+  mkdirSync(app)
+  writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }')
+  run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source)
+}
+
+/** Each file in a folder, with its mode and the hash of its contents. */
+const fingerprints = (root: string): readonly string[] =>
+  readdirSync(root, { recursive: true, encoding: "utf8" })
+    .toSorted()
+    .flatMap((path) => {
+      const stat = statSync(join(root, path))
+      return stat.isFile() ? `${path} ${stat.mode} ${hash("sha256", readFileSync(join(root, path)))}` : []
+    })
+
+/** Each file and folder below `root`, with the time of its last change. */
+function listChangeTimes(root: string): readonly string[] {
+  const stat = lstatSync(root)
+  const children = stat.isDirectory() ? readdirSync(root) : []
+  return [`${root} ${stat.ctimeMs}`, ...children.flatMap((name) => listChangeTimes(join(root, name)))]
+}
+
+/** Permissions do not bind root, so root runs the read-only tests as the user `nobody`. */
+const unprivileged = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {}
+
+describe("installed from npm pack, where there is nothing else", () => {
+  const app = join(folder, "app")
+  const installed = join(app, "node_modules/quorate")
+  const gitApp = join(folder, "from-git")
+
+  const npx = (...args: readonly string[]) => {
+    const { status, stdout } = spawnSync("npx", ["--no-install", ...args], { cwd: app, encoding: "utf8" })
+    return { status, stdout }
+  }
+
+  beforeAll(() => {
+    install(app, join(folder, pack().filename))
+    install(gitApp, `git+file://${repositoryFolder()}`)
+    // The user's own tools, which nothing of the package may need.
+    symlinkSync(join(packageRoot, "node_modules/vitest"), join(app, "node_modules/vitest"))
+    for (const project of [app, gitApp])
+      cpSync(join(packageRoot, "node_modules/kafkajs"), join(project, "node_modules/kafkajs"), {
+        recursive: true,
+        dereference: true,
+      })
+  })
+
+  test("a Git URL installs the same files", () => {
+    expect(fingerprints(join(gitApp, "node_modules/quorate"))).toEqual(fingerprints(installed))
+  })
+
+  test.each([
+    ["a packed file", "writable", app],
+    ["a packed file", "read-only", app],
+    ["a Git URL", "read-only", gitApp],
+  ])(
+    "from %s, the README's Jest test and check kraft pass, and leave a %s node_modules unchanged",
+    (_, access, source) => {
+      const modules = join(source, "node_modules")
+      const [readmeTest] = fencedBlocks(readFileSync(join(modules, "quorate/README.md"), "utf8"), "js")
+      const project = projectWith({ "kafka.test.js": readmeTest?.text ?? "" }, source)
+      const env = { PATH: process.env.PATH, HOME: project, TMPDIR: project }
+      const user = access === "read-only" ? unprivileged : {}
+      const runInProject = (program: string, ...args: string[]): string =>
+        execFileSync(program, args, { cwd: project, env, encoding: "utf8", stdio: "pipe", ...user })
+      if (access === "read-only") {
+        run(folder, "chmod", "a+rx", folder)
+        run(folder, "chmod", "a+rwx", project)
+        run(folder, "chmod", "-R", "a-w", modules)
+        onTestFinished(() => void run(folder, "chmod", "-R", "u+w", modules))
+        expect(() => runInProject("mkdir", join(modules, "quorate/dist/new"))).toThrow("Permission denied")
+      }
+      const before = listChangeTimes(modules)
+
+      expect(JSON.parse(runInProject(process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 1 })
+      // So few runs cannot reach every goal of the scenario, so the check names a property.
+      const check = "check kraft --property acknowledged-records-survive --runs 5 --seed 1 --json --html kraft.html"
+      const report = runInProject(join(modules, ".bin/quorate"), ...check.split(" "), "--workers", "1")
+      expect(JSON.parse(report)).toMatchObject({ verdict: "passed" })
+      expect(readFileSync(join(project, "kraft.html"), "utf8")).toContain("✓ passed")
+
+      expect(listChangeTimes(modules)).toEqual(before)
+      expect(readdirSync(join(project, ".cache/quorate"))).toEqual(["parsed"])
+    },
+  )
+
+  test.each([
+    ["import", "--input-type=module", 'await import("quorate")', "dist/chunks/"],
+    // Like Jest, Node takes the CommonJS build with this flag.
+    ["require", "--no-experimental-require-module", 'require("quorate")', "dist/cjs/library.js"],
+  ])("with %s, a stack trace has real names, files and lines", (_, flag, load, location) => {
+    const code = `try { (${load}).findScenario("missing") } catch (error) { console.log(error.stack) }`
+    const stack = run(app, process.execPath, flag, "-e", code)
+    const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
+    expect(file, stack).toContain(location)
+    const lines = readFileSync(file.startsWith("file:") ? fileURLToPath(file) : file, "utf8").split("\n")
+    expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
+    const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))
+    expect(source).toBe("// src/formats/spec/find-scenario.ts")
+  })
+
+  test("it has what it needs, and nothing else", () => {
+    const files = readdirSync(installed, { recursive: true, encoding: "utf8" }).map((path) =>
+      path.replaceAll("\\", "/"),
+    )
+    const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
+    const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
+    expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
+    // The models come as source, because docs/guides/replication.md links to them.
+    const unwanted = /^(src\/(?!model)|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow|release)\.|toys)/
+    expect(files.filter((path) => unwanted.test(path))).toEqual([])
+    const built = files.filter((path) => path.startsWith("dist/") && statSync(join(installed, path)).isFile())
+    expect(built.filter((path) => !/\.(c?js|d\.ts|json)$/.test(path))).toEqual([])
+    const scripts = built.filter((path) => /\.c?js$/.test(path) && path !== "dist/page/browser.js")
+    const evaluatesText = /\b(new Function|new Script|eval|runIn(This)?Context)\(/
+    expect(scripts.filter((path) => evaluatesText.test(readFileSync(join(installed, path), "utf8")))).toEqual([])
+  })
+
+  test("the links of its pages lead somewhere", () => {
+    const pages = readdirSync(installed, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".md"))
+    expect(pages).toContain(join("docs", "README.md"))
+    expect(pages.flatMap((page) => deadLinks(installed, page).map((link) => `${page}: ${link}`))).toEqual([])
+  })
+
+  test("the command checks a scenario that comes with it", () => {
+    const { status, stdout } = npx("quorate", "check", "smallest", "--max-states", "20000", "--json")
+    const { verdict, states } = JSON.parse(stdout)
+    expect([status, verdict]).toEqual([2, "undecided"])
+    expect(states.distinct).toBeGreaterThan(10_000)
+  })
+
+  test("the command checks a scenario of the user's", () => {
+    writeFileSync(join(app, "small.yaml"), scenario)
+    const { status, stdout } = npx("quorate", "check", "small.yaml", "--property", "one-leader-per-epoch", "--json")
+    expect([status, JSON.parse(stdout)]).toEqual([0, expect.objectContaining({ verdict: "passed", runs: 20 })])
+  })
+
+  test.each(["traces/bugs/KIP-101.yaml", "node_modules/quorate/traces/bugs/KIP-101.yaml"])(
+    "the command replays a trace that comes with it, and says what to type next: %s",
+    (trace) => {
+      const { status, stdout } = npx("quorate", "replay", trace)
+      expect([status, stdout]).toEqual([1, expect.stringContaining(`${trace}: `)])
+      expect(stdout).toContain("violated")
+    },
+  )
+
+  test("one command builds and checks the adapter for Kafka's Raft, and leaves node_modules unchanged", () => {
+    const before = listChangeTimes(join(gitApp, "node_modules"))
+    const command = "node_modules/quorate/examples/kafka-raft/check.js --static --nodes 3 --runs 2 --seed 1"
+    expect(run(gitApp, process.execPath, ...command.split(" "))).toMatch(/^✓ passed: /)
+    expect(listChangeTimes(join(gitApp, "node_modules"))).toEqual(before)
+  })
+
+  test("the command and the library test a live server", async () => {
+    const server = await startFakeZooKeeper()
+    onTestFinished(server.close)
+    // The server runs in this process, which must not block.
+    const runBeside = (program: string, ...args: readonly string[]) => promisify(execFile)(program, args, { cwd: app })
+    const options = ["--feature", "nodes", "--runs", "5", "--html", "live.html"]
+    const { stdout } = await runBeside("npx", "--no-install", "quorate", "test", server.url, ...options)
+    expect(stdout).toMatch(/^✓ passed: /)
+    expect(readFileSync(join(app, "live.html"), "utf8")).toContain("create-never-overwrites")
+    const code = `import("quorate").then((q) => q.assertServer("${server.url}", { features: ["nodes"], runs: 5 })).then(({ verdict }) => console.log(verdict))`
+    expect(await runBeside(process.execPath, "-e", code)).toEqual({ stdout: "passed\n", stderr: "" })
+  })
+
+  test("the library is typed: a consumer, tests, the example and the snippets of the pages compile, and run", () => {
+    const sources = [
+      ...["use.ts", "lift.test.ts"].map((name) => join(packageRoot, "test/consumer", name)),
+      ...["two-phase-commit.ts", "two-phase-commit.test.ts"].map((name) =>
+        join(installed, "examples/two-phase-commit", name),
+      ),
+    ]
+    for (const source of sources) cpSync(source, join(app, basename(source)))
+    const snippets = ["docs/reference/library.md", "docs/guides/cluster-adapters.md"].flatMap((page) =>
+      examplesOf(readFileSync(join(installed, page), "utf8")),
+    )
+    for (const [index, { code }] of snippets.entries()) writeFileSync(join(app, `snippet${index + 1}.ts`), code)
+
+    const options = {
+      strict: true,
+      module: "nodenext",
+      target: "es2023",
+      types: [],
+      rewriteRelativeImportExtensions: true,
+    }
+    const config = (compilerOptions: object, include: readonly string[], exclude: readonly string[] = []) =>
+      JSON.stringify({ compilerOptions: { ...options, ...compilerOptions }, include, exclude })
+    writeFileSync(join(app, "tsconfig.json"), config({ outDir: "out" }, ["*.ts"], ["*.test.ts"]))
+    writeFileSync(join(app, "tsconfig.tests.json"), config({ noEmit: true, skipLibCheck: true }, ["*.test.ts"]))
+    for (const project of ["tsconfig.json", "tsconfig.tests.json"]) {
+      const tsc = spawnSync(join(packageRoot, "node_modules/.bin/tsc"), ["-p", project], { cwd: app, encoding: "utf8" })
+      expect([project, tsc.stdout, tsc.status]).toEqual([project, "", 0])
+    }
+
+    const tell = 'import("./out/use.js").then(({ told }) => console.log(JSON.stringify(told)))'
+    expect(JSON.parse(run(app, process.execPath, "-e", tell))).toEqual({
+      verdict: "passed",
+      runs: 2,
+      quorum: 3,
+      systems: systems.length,
+      arbitrary: "object",
+    })
+    for (const [index, { prints }] of snippets.entries())
+      expect(run(app, process.execPath, `out/snippet${index + 1}.js`)).toBe(prints)
+  })
+
+  test("tests of a model of one's own, and one with a served cluster, run in vitest", () => {
+    cpSync(join(installed, "examples/served-cluster/failover.test.ts"), join(app, "failover.test.ts"))
+    const vitest = join(packageRoot, "node_modules/vitest/vitest.mjs")
+    const { status, stdout } = spawnSync(process.execPath, [vitest, "run", "--reporter=json"], {
+      cwd: app,
+      encoding: "utf8",
+      env: { ...process.env, VITEST: undefined },
+    })
+    expect([status, JSON.parse(stdout)]).toEqual([0, expect.objectContaining({ numPassedTests: 6, success: true })])
+  })
+
+  /** A CommonJS project, as `npm init` creates it, with the same packages. */
+  function projectWith(files: Readonly<Record<string, string>>, source = app): string {
+    const project = mkdtempSync(join(folder, "project-"))
+    symlinkSync(join(source, "node_modules"), join(project, "node_modules"))
+    for (const [name, text] of Object.entries({ "package.json": "{}", ...files }))
+      writeFileSync(join(project, name), text)
+    return project
+  }
+
+  test("the README's suite passes in a new project, and fails with the double vote", () => {
+    const [{ text = "" } = {}] = fencedBlocks(readFileSync(join(installed, "README.md"), "utf8"), "typescript")
+    const twin = text.replace('{ grain: "raft" }', '{ grain: "raft", votes: "twice" }')
+    const cwd = projectWith({ "split-brain.test.ts": text, "twin.test.ts": twin })
+    const options = { cwd, encoding: "utf8", env: { ...process.env, VITEST: undefined } } as const
+    const { stdout } = spawnSync(join(packageRoot, "node_modules/.bin/vitest"), ["run", "--reporter=json"], options)
+    expect(JSON.parse(stdout)).toMatchObject({ numPassedTests: 1, numFailedTests: 1 })
+    expect(stdout).toMatch(/Property no-split-brain is violated.*✗/)
+  })
+
+  test("the guide to properties compiles, its tests pass, and its commands find the violation", () => {
+    const guide = readFileSync(join(installed, "docs/guides/properties.md"), "utf8")
+    const sources = fencedBlocks(guide, "typescript").map(({ text }) => [/^\/\/ (\S+)/.exec(text)?.[1], text])
+    const compilerOptions = { strict: true, module: "nodenext", noEmit: true, skipLibCheck: true }
+    const project = projectWith({
+      ...Object.fromEntries(sources),
+      "package.json": '{ "type": "module" }',
+      "tsconfig.json": JSON.stringify({ compilerOptions }),
+    })
+    const options = { cwd: project, encoding: "utf8", env: { ...process.env, VITEST: undefined } } as const
+    const runTool = (name: string, ...args: string[]) =>
+      spawnSync(join(packageRoot, "node_modules/.bin", name), args, options)
+    expect(runTool("tsc")).toMatchObject({ stdout: "", status: 0 })
+    expect(JSON.parse(runTool("vitest", "run", "--reporter=json").stdout)).toMatchObject({
+      numPassedTests: 4,
+      success: true,
+    })
+    const commands = fencedBlocks(guide, "sh").flatMap(({ text }) => text.trim().split("\n"))
+    const results = commands.map((command) =>
+      spawnSync("npx", ["--no-install", ...command.split(" ").slice(1)], options),
+    )
+    const violated = { status: 1, stdout: expect.stringContaining("stored-twice") }
+    expect(results).toMatchObject([violated, violated])
+  })
+
+  test("the guides to models and extensions compile, and their modules give the verdicts that they show", () => {
+    const guides = ["models", "extensions"].map((name) =>
+      readFileSync(join(installed, `docs/guides/${name}.md`), "utf8"),
+    )
+    const [lease = "", confirm = ""] = guides.map((guide) => fencedBlocks(guide, "typescript")[0]?.text)
+    const compilerOptions = { strict: true, module: "nodenext", noEmit: true, skipLibCheck: true }
+    const cwd = projectWith({
+      "lease.ts": lease,
+      "confirm.ts": confirm,
+      "package.json": '{ "type": "module" }',
+      "tsconfig.json": JSON.stringify({ compilerOptions }),
+    })
+    const options = { cwd, encoding: "utf8" } as const
+    const check = (...args: string[]) =>
+      spawnSync(process.execPath, [join(installed, "dist/src/cli/bin.js"), "check", ...args], options)
+    expect(spawnSync(join(packageRoot, "node_modules/.bin/tsc"), options)).toMatchObject({ stdout: "", status: 0 })
+    expect(check("--module", "lease.ts").stdout).toContain(fencedBlocks(guides[0] ?? "", "text")[0]?.text)
+    const scenario = join(installed, "examples/proposals/three-replicas.yaml")
+    expect(check(scenario, "--module", "confirm.ts", "--set", "start=cold", "--runs", "100")).toMatchObject({
+      status: 0,
+    })
+  })
+
+  test("the Jest example passes in Jest with default settings", () => {
+    const project = projectWith({
+      "failover.test.js": readFileSync(join(installed, "examples/served-cluster/jest/failover.test.js"), "utf8"),
+    })
+    expect(JSON.parse(run(project, process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 1 })
+  })
+
+  const loading = {
+    cjs: 'const [quorate, serve, tour] = [require("quorate"), require("quorate/serve"), require("./tour.cjs")]',
+    mjs: 'import * as quorate from "quorate"; import * as serve from "quorate/serve"; import tour from "./tour.cjs"',
+  }
+  const vitest = ["node_modules/vitest/vitest.mjs", "run", "--globals", "--testTimeout=600000"]
+
+  test.each([
+    ["Jest", "cjs", [jest, "--testTimeout=600000"], ""],
+    ["Jest", "mjs", ["--experimental-vm-modules", jest, "--testTimeout=600000"], ""],
+    ["vitest", "cjs", vitest, ""],
+    ["vitest", "mjs", vitest, ""],
+    ["node:test", "cjs", ["--test"], 'const { test } = require("node:test")'],
+    ["node:test", "mjs", ["--test"], 'import { test } from "node:test"'],
+  ] as const)("the library works in %s from a .%s file", (_, format, args, head) => {
+    const project = projectWith({
+      "tour.cjs": readFileSync(join(packageRoot, "test/consumer/tour.cjs"), "utf8"),
+      [`tour.test.${format}`]: `${head}\n${loading[format]}\ntest("tour", () => tour(quorate, serve))`,
+    })
+    const env = { ...process.env, VITEST: undefined }
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: "utf8", env })
+    expect([status, stdout + stderr]).toEqual([0, expect.stringMatching(/1 passed|pass 1/)])
+  })
+
+  test("both entries have types, in CommonJS and in ES modules", () => {
+    const code = `import { type ServedCluster } from "quorate"
+      import { startCluster } from "quorate/serve"
+      export const cluster: Promise<ServedCluster> = startCluster({ brokers: 3 })
+      // @ts-expect-error
+      startCluster({ brokers: "3" })`
+    const tsc = join(packageRoot, "node_modules/.bin/tsc")
+    const project = projectWith({ "a.cts": code, "b.mts": code })
+    expect(run(project, tsc, "--noEmit", "--strict", "--module", "node16", "a.cts", "b.mts")).toBe("")
+  })
+})
+
+test("a plain install of a clone builds nothing, and needs no devDependencies", () => {
+  const clone = repositoryFolder()
+  run(clone, "npm", "ci", "--omit=dev", "--no-audit", "--no-fund", "--prefer-offline")
+  expect(existsSync(join(clone, "dist"))).toBe(false)
+  const asDependency = spawnSync(process.execPath, ["scripts/prepare.js"], { cwd: clone, encoding: "utf8" })
+  expect([asDependency.status, asDependency.stderr]).toEqual([1, expect.stringContaining("Run `npm ci` in")])
+})

@@ -1,0 +1,66 @@
+import { expect, test } from "vitest"
+import { systems } from "../../properties/systems.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
+import type { Portion } from "../helpers/sample.ts"
+import { narrowTerminal, quorate, rowsOf, toyDemonstration } from "../helpers/toy-io.ts"
+
+/** What each scenario that we ship comes to, as it is run without an option. */
+export const verdicts: Readonly<Record<string, string>> = {
+  compaction: "passed",
+  "consumer-groups": "passed",
+  default: "passed",
+  ensemble: "passed",
+  "exactly-once": "passed",
+  groups: "passed",
+  growing: "passed",
+  "kip-101": "violated",
+  kraft: "passed",
+  "librdkafka-auto-commit": "violated",
+  "published/async-isr": "holds",
+  "published/kafka-truncate-to-high-watermark": "violated",
+  "published/kip-101": "violated",
+  "published/kip-279": "violated",
+  "published/kip-320": "holds",
+  "published/kip-320-first-try": "violated",
+  "published/kip-966": "holds",
+  "published/kraft": "holds",
+  "published/transactions": "holds",
+  "published/zab": "holds",
+  "skipped-at-latest": "violated",
+  "skipped-voters": "violated",
+  "slow-handler": "violated",
+  smallest: "holds",
+  "split-brain": "violated",
+  transactions: "passed",
+  "transactions-kraft": "passed",
+  "transactions-zookeeper": "passed",
+  "usual-faults": "passed",
+  "usual-faults-kraft": "passed",
+}
+
+/** Known bugs that the search of a scenario must find without a given trace. */
+const met: Readonly<Record<string, readonly string[]>> = {
+  compaction: ["returning-key"],
+  kraft: ["missed-epoch"],
+  transactions: ["torn-transaction", "returning-producer"],
+}
+
+/** The scenarios of the README. */
+const sample = ["kip-101", "kraft", "slow-handler", "smallest", "split-brain"]
+
+/** Checks each bundled scenario without an option. */
+export function testScenarios(portion: Portion): void {
+  test.each(Object.entries(verdicts).filter(([name]) => sample.includes(name) === (portion === "sample")))(
+    "%s: %s, and a pass takes at most ten rows",
+    (name, verdict) => {
+      // With --json, stderr has the report and every note. The clock stands still, as in the first minute.
+      const io = { ...narrowTerminal, now: () => 0 }
+      const { out, err } = quorate(packageRoot, ["check", name, "--json"], io, toyDemonstration, systems)
+      expect(err).toMatch(new RegExp(`^. ${verdict}: `, "m"))
+      if (verdict !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(10)
+      if (name === "smallest") expect(JSON.parse(out)).toMatchObject({ states: { distinct: 336_291 }, depth: 29 })
+      for (const id of met[name] ?? [])
+        expect(JSON.parse(out).knownDefects).toContainEqual(expect.objectContaining({ id }))
+    },
+  )
+}

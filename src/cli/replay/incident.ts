@@ -21,11 +21,12 @@ export function describeReplay(replay: Replay, recorded: () => Trace): ReplayOut
     judgement.kind === "violated" ? [] : aftermath.allowed.filter(({ name }) => name !== trace.property.name)
   const isHandWritten = trace.incident === undefined && trace.data.found === undefined
   const mayNeedSettling = isHandWritten && ["not-reproduced", "undecided", "unreached"].includes(outcome.verdict)
+  const verdictNamesOffline = trace.incident?.checked !== undefined && outcome.exitCode === 0
   const sentences = [
     ...outcome.sentences,
     ...aftermath.lost.map(describeLoss),
     ...(trace.incident && unacknowledged.length > 0 ? [`Not acknowledged: ${unacknowledged.join(", ")}.`] : []),
-    ...(trace.incident && offline.length > 0 && !outcome.sentences[0]?.includes("offline")
+    ...(trace.incident && offline.length > 0 && !verdictNamesOffline
       ? [`Offline at the end: ${offline.join(", ")}.`]
       : []),
     ...allowed.map(({ name, says }) => `Allowed: ${says} (${name}).`),

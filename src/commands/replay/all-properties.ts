@@ -1,9 +1,9 @@
 import { heal } from "../../engine/healing.ts"
 import { type Property, replay } from "../../engine/index.ts"
+import { checkAfterHealing, isExemptIn, newPropertyChecker } from "../../engine/property-checker.ts"
 import { listGuaranteedProperties } from "../../formats/spec/known-bugs.ts"
 import { checkPropertyAt, healingStepsMax } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { cached } from "../../support/collections.ts"
 import { invariant } from "../../support/errors.ts"
 
 /**
@@ -18,16 +18,11 @@ export function checkAllProperties(
   const last = states.at(-1) as object
   const all = listGuaranteedProperties([], system, config)
   const safety = all.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
-  const liveness = all.flatMap((one) =>
-    checksLiveness && one.kind === "afterHealing" && !one.isExempt?.(last) ? one : [],
-  )
-  const healed = new Map<boolean, object>()
-  const findStall = (): Property<object> | undefined =>
-    liveness.find(
-      (one) =>
-        one.broken(cached(healed, one.faultsStay === true, () => heal(model, last, healingStepsMax, one).state)) !==
-        null,
-    )
+  const liveness = all.filter((one) => checksLiveness && one.kind === "afterHealing" && !isExemptIn(one, last))
+  const findStall = (): Property<object> | undefined => {
+    const stall = checkAfterHealing(newPropertyChecker(liveness), (mode) => heal(model, last, healingStepsMax, mode))
+    return liveness.find(({ name }) => name === stall?.broken.property)
+  }
   let violated: Property<object> | undefined
   for (let at = 0; at < states.length && violated === undefined; at += 1)
     violated = safety.find((one) => checkPropertyAt(one, states[at] as object, states[at - 1], steps[at - 1]) !== null)

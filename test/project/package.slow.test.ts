@@ -139,11 +139,11 @@ describe("installed from npm pack, where there is nothing else", () => {
     ["a packed file", "read-only", app],
     ["a Git URL", "read-only", gitApp],
   ])(
-    "from %s, the README's Jest test and check kraft pass, and leave a %s node_modules unchanged",
+    "from %s, the guide's Jest test and check kraft pass, and leave a %s node_modules unchanged",
     (_, access, source) => {
       const modules = join(source, "node_modules")
-      const [readmeTest] = fencedBlocks(readFileSync(join(modules, "quorate/README.md"), "utf8"), "js")
-      const project = projectWith({ "kafka.test.js": readmeTest?.text ?? "" }, source)
+      const [example] = fencedBlocks(readFileSync(join(modules, "quorate/docs/guides/serve.md"), "utf8"), "js")
+      const project = projectWith({ "kafka.test.js": example?.text ?? "" }, source)
       const env = { PATH: process.env.PATH, HOME: project, TMPDIR: project }
       const user = access === "read-only" ? unprivileged : {}
       const runInProject = (program: string, ...args: string[]): string =>

@@ -79,7 +79,7 @@ test("the README's acronyms, KIPs, and names in mixed case or bold are explained
 })
 
 // No pattern tells these from ordinary words.
-test("the README's other terms are explained, as it spells them", () => {
+test("other terms that a new user meets are explained", () => {
   const terms =
     `model checker, property tester, cluster, crashes, network partitions, properties, acknowledged record, shrinks,
     violation, counterexample, split brain, actions, arbitrary, twin, rule, seed, draft, engine, steps, traces, depth first,
@@ -87,6 +87,5 @@ test("the README's other terms are explained, as it spells them", () => {
     scenario, reachable state, invariant, two-phase commit, known bugs, consumer group, rebalancing, wire protocol, broker, locks,
     races, Raft, replicated log, client history, Random runs, proof, transactions, Share groups, tiered storage,
     quotas, compaction, Mutation score, specification, Spin`.split(/,\s+/)
-  expect(terms.filter((term) => !readme.includes(term))).toEqual([])
   expect(terms.filter(isUnknown)).toEqual([])
 })

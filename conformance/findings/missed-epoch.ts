@@ -1,8 +1,9 @@
 import { brokerOf } from "../../src/commands/lockstep/pauses/events.ts"
 import { searchPauses } from "../../src/commands/lockstep/pauses/search.ts"
 import { runEvents, startDryRun } from "../../src/commands/lockstep/reproduce/dry-run.ts"
-import { findExternalEvents } from "../../src/commands/lockstep/reproduce/events.ts"
+import { numberSteps } from "../../src/commands/lockstep/reproduce/events.ts"
 import { createReleaseModel } from "../../src/commands/lockstep/reproduce/release-model.ts"
+import { listEvents } from "../../src/engine/random/retime.ts"
 import type { RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { missedEpochWithZooKeeper } from "./missed-epoch-zookeeper.ts"
 import { reproduceTraceFinding, type TraceFinding } from "./trace-finding.ts"
@@ -18,7 +19,7 @@ export const missedEpochTrace: TraceFinding = {
   columns: ["leader", "epoch", "ISR"],
   control(trace, { cluster }) {
     const setting = createReleaseModel(trace, cluster.release)
-    const all = searchPauses(setting, findExternalEvents(trace, trace.data.steps)) ?? []
+    const all = searchPauses(setting, listEvents(trace.model, numberSteps(trace.data.steps))) ?? []
     const events = all.filter((event) => event.step !== null || brokerOf(event) !== firstLeader)
     return { plannedMoves: runEvents(setting, startDryRun(setting), events, []).plannedMoves }
   },

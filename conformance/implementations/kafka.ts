@@ -2,12 +2,7 @@ import { parseArgs } from "node:util"
 import { toWriteResult } from "../../src/adapters/cluster/partition-model.ts"
 import { exitCodes } from "../../src/cli/exit.ts"
 import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
-import type {
-  LockstepMove,
-  PartitionView,
-  RecordWrite,
-  ServerEvent,
-} from "../../src/commands/lockstep/recording/recording.ts"
+import type { LockstepMove, PartitionView, RecordWrite, ServerEvent } from "../../src/driver/instance/recording.ts"
 import {
   type PartitionImplementation,
   type PartitionSetup,

@@ -1,5 +1,5 @@
-import { shrink } from "../../src/commands/lockstep/shrink.ts"
 import { record } from "./record.ts"
+import { shrink } from "./shrink.ts"
 import type { DifferenceLocation, DifferenceOf, LockstepSubject, LockstepTypes, RecordingOf } from "./subject.ts"
 
 /** How differences are run again. */

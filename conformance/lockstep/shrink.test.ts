@@ -1,13 +1,8 @@
 import { describe, expect, test } from "vitest"
-import type {
-  LockstepMove,
-  RecordedRound,
-  ServerEvent,
-  TopicRequest,
-} from "../../src/commands/lockstep/recording/recording.ts"
-import { findOutages } from "../../src/commands/lockstep/shrink.ts"
+import type { LockstepMove, RecordedRound, ServerEvent, TopicRequest } from "../../src/driver/instance/recording.ts"
 import { findRecurring, shrinkRecording } from "./examine.ts"
 import { type KafkaLockstepTypes, kafka } from "./kafka/subject.ts"
+import { findOutages } from "./shrink.ts"
 import type { DifferenceLocation, LockstepSubject } from "./subject.ts"
 
 const cluster = { release: "kafka-4.4.0", mode: "kraft", brokers: 4, quorum: 1 } as const

@@ -3,6 +3,7 @@
 // Invariants: a run depends only on the plan and its number. Workers take the runs in order, and results are counted in order, up to
 // the first failure. So with a deterministic adapter, the number of workers changes no result.
 
+import { invariant } from "../support/errors.ts"
 import { describeFileError } from "../support/file.ts"
 import { formatCount } from "../support/text.ts"
 import { listCheckedOperations } from "./cluster/events.ts"
@@ -158,6 +159,7 @@ export class AdapterCheck {
       if (number > failedAt || (shouldStop() && finished.failure instanceof AdapterError)) return
       if (finished.failure) failedAt = number
       isOver ||= finished.failure !== undefined || performance.now() > deadline
+      invariant(number >= this.#runCount, "a run was counted before it had finished")
       uncounted.set(number, finished)
       for (let next = uncounted.get(this.#runCount); next && !next.failure; next = uncounted.get(this.#runCount)) {
         uncounted.delete(this.#runCount)
@@ -184,6 +186,7 @@ export class AdapterCheck {
       else if (!shouldStop()) errors.push(error)
     }
     await Promise.all(connections.map((connection) => work(connection).catch(giveUp)))
+    invariant(this.#runCount <= failedAt, "a run was counted after the first failure")
     const failed = [...uncounted].sort(([a], [b]) => a - b).find(([, { failure }]) => failure)?.[1]
     if (failed === undefined && errors.length > 0) throw errors[0]
     if (failed && connections[1]?.isSibling && begun > firstNumber + 1) return this.#confirmAlone(failed, begun)

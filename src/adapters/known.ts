@@ -5,7 +5,7 @@
 import { readdirSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { groupBy } from "../support/collections.ts"
-import { QuorateError } from "../support/errors.ts"
+import { invariant, QuorateError } from "../support/errors.ts"
 import { describeFileError } from "../support/file.ts"
 import { formatList } from "../support/text.ts"
 import type { AdapterRun, FinishedAdapterRun } from "./finished-run.ts"
@@ -135,6 +135,7 @@ export class KnownFailures {
     for (const entry of this.#entries) {
       if (files.includes(entry.file)) entry.runs += 1
       if (endedBy.includes(entry.file)) entry.cutShort += 1
+      invariant(entry.replayed.failure || entry.runs === 0, "a known run that passes has matched a failure")
     }
   }
 

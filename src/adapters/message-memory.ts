@@ -3,6 +3,7 @@
 // Invariants: while messages are large, a batch goes in several requests, and the newer runs wait for the older ones. Neither changes a
 // run. Some request is always under way while another waits.
 
+import { invariant } from "../support/errors.ts"
 import { formatNumber, truncateLine } from "../support/text.ts"
 import { TooLarge } from "./connection.ts"
 import { type KeepMessage, MessageText } from "./exact-json.ts"
@@ -142,5 +143,6 @@ export class MessageMemory {
       this.#requestsUnderWay += 1
       this.#waiting.shift()?.resume()
     }
+    invariant(this.#waiting.length === 0 || this.#requestsUnderWay > 0, "a request waits, but none is under way")
   }
 }

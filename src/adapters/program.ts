@@ -5,6 +5,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises"
 import * as z from "zod"
+import { invariant } from "../support/errors.ts"
 import { describeFileError } from "../support/file.ts"
 import { formatNumber, truncateLine } from "../support/text.ts"
 import { type ProcessGroup, startGroup } from "../wire/process-group.ts"
@@ -189,6 +190,7 @@ export class AdapterProgram {
   }
 
   #passTurn({ writtenAt }: ProgramRequest): void {
+    invariant(this.#timer || !Number.isFinite(this.#seconds), "the oldest request was not on the clock")
     this.#turnBeganAt = performance.now()
     const isPrompt = this.#turnBeganAt - writtenAt < promptShare * 1000 * this.#seconds
     if (!isPrompt) this.#pendingMax = Math.max(1, this.#pendingMax - 1)

@@ -3,6 +3,7 @@
 // Invariants: the caller reports things in the order in which they happened. Values are unique, so the committed log is the only order
 // that a linearization can have, and no search is needed. Each method throws a `RuleViolation`, unless its rule is skipped.
 
+import { invariant } from "../support/errors.ts"
 import { type AdapterRule, RuleViolation } from "./rules.ts"
 import type { WriteResult } from "./types.ts"
 import { formatValues, startsWithValues } from "./values.ts"
@@ -69,6 +70,7 @@ export class QuorumHistory {
   }
 
   beginWrite(value: number): void {
+    invariant(!this.#writes.has(value), "two writes have the same value")
     this.#writes.set(value, this.beginRead())
   }
 
@@ -79,7 +81,8 @@ export class QuorumHistory {
   }
 
   endWrite(value: number, result: WriteResult): void {
-    const write = this.#writes.get(value) as WriteRecord
+    const write = this.#writes.get(value)
+    invariant(write && write.result === undefined, "a write has ended that was not under way")
     write.result = result
     if (result === "acknowledged") this.acknowledged.push(value)
     if (result === "rejected" && !write.mayRepeat && this.committed.includes(value))

@@ -1,4 +1,4 @@
-import { shrink } from "../commands/lockstep/shrink.ts"
+import { dropChunks } from "../support/drop-chunks.ts"
 import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "./finished-run.ts"
 import { haveSameSymptom } from "./symptom.ts"
 
@@ -9,22 +9,26 @@ export interface ShrinkBudget {
   tryRun(run: AdapterRun): Promise<FinishedAdapterRun | undefined>
 }
 
-const listSingles = (events: AdapterEvents): readonly AdapterEvents[] => events.map((event) => [event])
-
 /** The shortest and simplest run that fails in the same way. */
 export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: ShrinkBudget): Promise<FinishedAdapterRun> {
   let best = failed
   const tried = new Set<string>()
   const withEvents = (events: AdapterEvents): AdapterRun => ({ ...best.run, events }) as AdapterRun
 
-  async function attempt(run: AdapterRun, isSimpler = false): Promise<AdapterEvents | undefined> {
+  async function attempt(run: AdapterRun, isSimpler = false): Promise<boolean> {
     const key = JSON.stringify(run)
-    if (tried.has(key) || budget.isSpent()) return undefined
+    if (tried.has(key) || budget.isSpent()) return false
     tried.add(key)
     const finished = await budget.tryRun(run)
-    if (finished === undefined || !haveSameSymptom(finished, best)) return undefined
+    if (finished === undefined || !haveSameSymptom(finished, best)) return false
     if (isSimpler || finished.run.events.length < best.run.events.length) best = finished
-    return finished.run.events
+    return true
+  }
+
+  /** The last event shows the failure, so it stays. */
+  async function dropEvents(spelling: number): Promise<void> {
+    const listEvents = (): AdapterEvents => best.listSpellings()[spelling] ?? []
+    for (const { kept } of dropChunks(listEvents, { keepsLast: true })) await attempt(withEvents(kept))
   }
 
   /** One pass. After a success it continues at the same place, since the earlier changes have just failed. */
@@ -45,11 +49,9 @@ export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: Shrin
             return
   }
 
-  const runner = { parts: listSingles, run: (events: AdapterEvents) => attempt(withEvents(events)) }
   for (let before: FinishedAdapterRun | undefined; before !== best; ) {
     before = best
-    for (const at of best.listSpellings().keys())
-      await shrink(best.listSpellings()[at] ?? [], runner, Number.POSITIVE_INFINITY)
+    for (const spelling of best.listSpellings().keys()) await dropEvents(spelling)
     await simplify()
     if (before === best) await dropPair()
   }

@@ -1,7 +1,9 @@
-import { posix } from "node:path"
+import { readFileSync } from "node:fs"
+import { join, posix } from "node:path"
 import { expect, test } from "vitest"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { projectFiles } from "../helpers/project-files.ts"
-import { layers } from "./table.ts"
+import { core, layers } from "./table.ts"
 
 type Import = readonly [from: string, to: string]
 
@@ -60,6 +62,44 @@ test.each([
   ["examples/a/a.ts", 'import "../../src/index.ts"'],
 ])("%s cannot say %j", (path, text) => {
   expect(refused(importsIn(path, text))).toHaveLength(1)
+})
+
+// The suites are tests, which use the package as its users do.
+const isInCore = (path: string) => core.some((part) => isIn(path, part)) && !isIn(path, "properties/suites")
+const isOurs = (name: string) => name === "quorate" || rowsOf(name).length > 0
+
+/** A way from the core to another part has a step that leaves the core, however many parts it passes. */
+const leavingCore = (all: readonly Import[]) =>
+  all.filter(([from, to]) => isInCore(from) && isOurs(to) && !isInCore(to))
+
+test("the core imports only the core, and the table allows it nothing else", () => {
+  const allowed = layers.flatMap(([part, row]) => namesIn(row).map((name): Import => [part, name]))
+  expect(leavingCore([...imports, ...allowed])).toEqual([])
+})
+
+test.each<Import>([
+  ["adapters", "commands/lockstep"],
+  ["driver/served/a.ts", "serve/index.ts"],
+  ["model/kraft", "cli"],
+  ["search", "library"],
+  ["properties/kafka/a.ts", "quorate"],
+])("%s leaves the core with %s", (...step) => {
+  expect(leavingCore([step])).toEqual([step])
+})
+
+test("the diagram in layers.md shows each folder above those that it imports, and marks the core", () => {
+  const page = readFileSync(join(packageRoot, "docs/internals/layers.md"), "utf8")
+  const lines = /```text\n(.*?)```/s.exec(page)?.[1]?.split("\n") ?? []
+  const folderOf = (path: string) => path.replace(/[/.].*/, "")
+  // The names end where the description begins, with a capital letter.
+  const lineOf = (path: string) =>
+    lines.findIndex((line) => namesIn(line.replace(/[A-Z].*/, "")).includes(folderOf(path)))
+  const folders = [...new Set(projectFiles("src").map(({ path }) => folderOf(short(path)))), "properties"]
+  const edge = lines.findIndex((line) => line.includes("The core"))
+  expect(folders.filter((folder) => lineOf(folder) < 0)).toEqual([])
+  expect(folders.filter((folder) => lineOf(folder) > edge).toSorted()).toEqual(core.toSorted())
+  const between = imports.filter(([from, to]) => folderOf(from) !== folderOf(to) && folders.includes(folderOf(to)))
+  expect(between.filter(([from, to]) => lineOf(from) >= lineOf(to))).toEqual([])
 })
 
 /** The imports that are part of a cycle, or lead from one cycle to another. */

@@ -7,7 +7,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["support", "node yaml zod", "Errors, text, encodings, and YAML with positions"],
   [
     "engine",
-    "support/collections support/errors support/similar-names fast-check pure-rand immer",
+    "support/collections support/drop-chunks support/errors support/similar-names fast-check pure-rand immer",
     "Runs and searches any model",
   ],
   ["model", "engine support/errors immer zod", "Budgets, choices and schedules, which all models share"],
@@ -52,11 +52,20 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["search", "engine formats support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
   ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],
-  ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
+  [
+    "driver",
+    "engine model properties formats/spec support",
+    "Applies an event to a model, lets it settle, and compares it with a recording",
+  ],
   [
     "wire",
     "support node node-forge zstddec cross-spawn",
     "The protocols, the recording client, and the listener, relay, port allocator, process groups and orphan guard",
+  ],
+  [
+    "adapters",
+    "driver engine formats/picture model support wire node zod fast-check",
+    "The oracle for other implementations: `test --adapter`",
   ],
   ["real-servers", "wire support node", "Downloads real releases, and starts them"],
   [
@@ -74,19 +83,14 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/replay", "driver formats model properties", "Settles an incident, and names what a trace has lost"],
   ["commands/knockout", "formats", "Disables one rule at a time"],
   ["commands/survive", "driver model formats wire", "Reads a cluster, and tries its failures"],
-  ["commands/lockstep", "driver model formats real-servers wire", "Recordings, and `replay --real`"],
+  ["commands/lockstep", "driver model formats real-servers wire", "The files of recordings, and `replay --real`"],
   ["commands/test", "oracle wire", "Tests a running server"],
   ["commands/chaos", "serve/index real-servers wire", "Runs an application under random faults"],
   ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],
-  [
-    "adapters",
-    "commands/lockstep driver engine formats/picture model support wire node zod fast-check",
-    "The oracle for other implementations: `test --adapter`",
-  ],
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
     "cli",
-    "adapters commands engine formats model oracle page properties search serve real-servers support wire node yaml jiti",
+    "adapters commands driver/instance engine formats model oracle page properties search serve real-servers support wire node yaml jiti",
     "Parses, prints and exits",
   ],
   [
@@ -97,4 +101,21 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["index", "adapters commands engine formats library model oracle properties search serve support", "The library"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
   ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],
+]
+
+/**
+ * The model, the engine, the search, the properties, the trace formats and the oracles, with all that they import.
+ * No row of these parts may name a part outside them.
+ */
+export const core: readonly string[] = [
+  "support",
+  "engine",
+  "model",
+  "oracle",
+  "formats",
+  "search",
+  "properties",
+  "driver",
+  "wire",
+  "adapters",
 ]

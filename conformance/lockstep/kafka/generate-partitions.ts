@@ -1,9 +1,4 @@
-import type {
-  ClusterShape,
-  PartitionView,
-  RecordWrite,
-  ServerEvent,
-} from "../../../src/commands/lockstep/recording/recording.ts"
+import type { ClusterShape, PartitionView, RecordWrite, ServerEvent } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { pickWeighted } from "../chance.ts"

@@ -1,4 +1,4 @@
-import type { PartitionView, TopicRequest } from "../../../src/commands/lockstep/recording/recording.ts"
+import type { PartitionView, TopicRequest } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { pickSome, pickWeighted, type WeightedValues } from "../chance.ts"
 

@@ -5,7 +5,7 @@ import {
   upOf,
   whyUnrunnable,
 } from "../../../src/commands/lockstep/real/runnable.ts"
-import type { ServerEvent } from "../../../src/commands/lockstep/recording/recording.ts"
+import type { ServerEvent } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { pickWeighted } from "../chance.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { PartitionView, RecordedRound } from "../../../src/commands/lockstep/recording/recording.ts"
+import type { PartitionView, RecordedRound } from "../../../src/driver/instance/recording.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { chanceFrom } from "../chance.ts"
 import { kafka } from "./subject.ts"

@@ -1,10 +1,5 @@
 import { hasQuorum, statusesAfter, upOf } from "../../../src/commands/lockstep/real/runnable.ts"
-import type {
-  ClusterShape,
-  LockstepMove,
-  RecordedRound,
-  TopicRequest,
-} from "../../../src/commands/lockstep/recording/recording.ts"
+import type { ClusterShape, LockstepMove, RecordedRound, TopicRequest } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { EpisodeSize } from "../subject.ts"

@@ -1,4 +1,4 @@
-import type { LockstepMove } from "../../../src/commands/lockstep/recording/recording.ts"
+import type { LockstepMove } from "../../../src/driver/instance/recording.ts"
 import { chanceFrom } from "../chance.ts"
 
 /** With more topics, a round takes much longer. */

@@ -1,4 +1,4 @@
-import { findOutages } from "../../../src/commands/lockstep/shrink.ts"
+import { findOutages } from "../shrink.ts"
 import type { LockstepSubject } from "../subject.ts"
 import { compareEnsemble, type EnsembleComparison } from "./compare.ts"
 import { generateEnsembleEpisode, generateEnsemblePartitions } from "./generate.ts"

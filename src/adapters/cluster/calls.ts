@@ -1,8 +1,7 @@
 import * as z from "zod"
 import { type AdapterConnection, AdapterError, callAdapter, parseResult } from "../connection.ts"
 import type { ImplementationRun, LeadershipClaim, ReadResult, WriteResult } from "../types.ts"
-import type { ResolvedEvent } from "./events.ts"
-import { describeAdapterEvent, formatOperation, getEventArguments } from "./events.ts"
+import { describeAdapterEvent, formatOperation, getEventArguments, type ResolvedEvent } from "./events.ts"
 
 /** No length of `settle` is enough for every random election. A run that passes seldom pays for these calls. */
 export const furtherSettlesMax = 20

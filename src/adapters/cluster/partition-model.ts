@@ -1,19 +1,13 @@
 import * as z from "zod"
-import type { TopicModel } from "../../commands/lockstep/instance/instance.ts"
-import { getTopicModel, modelTopic } from "../../commands/lockstep/instance/instance.ts"
-import { sendRequest } from "../../commands/lockstep/instance/requests.ts"
-import { settleWithSchedule } from "../../commands/lockstep/instance/schedules.ts"
-import { applyServerEvent } from "../../commands/lockstep/instance/servers.ts"
-import { viewPartitions } from "../../commands/lockstep/instance/view.ts"
-import type { ActiveCut } from "../../commands/lockstep/recording/cuts.ts"
-import type {
-  ClusterShape,
-  PartitionView,
-  ServerEvent,
-  TopicRequest,
-} from "../../commands/lockstep/recording/recording.ts"
 import { applyEvent } from "../../driver/apply.ts"
 import type { DriverState } from "../../driver/driver.ts"
+import type { ActiveCut } from "../../driver/instance/cuts.ts"
+import { getTopicModel, modelTopic, type TopicModel } from "../../driver/instance/instance.ts"
+import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../driver/instance/recording.ts"
+import { sendRequest } from "../../driver/instance/requests.ts"
+import { settleWithSchedule } from "../../driver/instance/schedules.ts"
+import { applyServerEvent } from "../../driver/instance/servers.ts"
+import { viewPartitions } from "../../driver/instance/view.ts"
 import { findReleaseProfile } from "../../driver/release.ts"
 import { applyEffect } from "../../engine/index.ts"
 import { removeLaggingFollowers } from "../../model/broker/actions/replication/shrink-isr.ts"
@@ -25,8 +19,7 @@ import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
 import { invariant, QuorateError } from "../../support/errors.ts"
 import type { WriteResult } from "../types.ts"
-import type { ResolvedEvent } from "./events.ts"
-import { listEventNodes } from "./events.ts"
+import { listEventNodes, type ResolvedEvent } from "./events.ts"
 
 export interface ReferenceClusterOptions {
   /** The number of brokers, from 2 to 7. Each has a replica at the start, and broker 1 leads. Default: 3. */

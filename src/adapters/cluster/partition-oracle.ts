@@ -4,21 +4,32 @@ import type { AdapterRule } from "../rules.ts"
 import type { ComparisonRow, ImplementationRun, WriteResult } from "../types.ts"
 import { formatValues } from "../values.ts"
 import type { AdapterCalls } from "./calls.ts"
-import type { ResolvedEvent } from "./events.ts"
 import {
   describeAdapterEvent,
   isCutEvent,
   listEventNodes,
   noActiveFaults,
+  type ResolvedEvent,
   updateFaults,
   whyEventImpossible,
 } from "./events.ts"
-import type { SubjectOracle } from "./oracle.ts"
-import { TooManyOutcomes } from "./oracle.ts"
-import type { PartitionModel, SettledPartition } from "./partition-model.ts"
-import { getPartitionModel, readCommitted, referenceDefaults, toWriteResult } from "./partition-model.ts"
-import type { ObservedEvent, PartitionObservation } from "./partition-outcomes.ts"
-import { countAgreements, findViolatedRule, getOutcomeKey, listOutcomes } from "./partition-outcomes.ts"
+import { type SubjectOracle, TooManyOutcomes } from "./oracle.ts"
+import {
+  getPartitionModel,
+  type PartitionModel,
+  readCommitted,
+  referenceDefaults,
+  type SettledPartition,
+  toWriteResult,
+} from "./partition-model.ts"
+import {
+  countAgreements,
+  findViolatedRule,
+  getOutcomeKey,
+  listOutcomes,
+  type ObservedEvent,
+  type PartitionObservation,
+} from "./partition-outcomes.ts"
 
 /** Each unobserved choice multiplies the model's states. This many for one event take about a minute. */
 const outcomesMax = 1000

@@ -1,4 +1,4 @@
-import { separatesBrokers } from "../../commands/lockstep/recording/cuts.ts"
+import { separatesBrokers } from "../../driver/instance/cuts.ts"
 import { sameData } from "../../engine/data.ts"
 import { committedVersion } from "../../model/kraft/metadata-log.ts"
 import type { KraftCluster } from "../../model/kraft/state.ts"
@@ -6,8 +6,7 @@ import type { AdapterRule } from "../rules.ts"
 import type { WriteResult } from "../types.ts"
 import { startsWithValues } from "../values.ts"
 import type { ResolvedEvent } from "./events.ts"
-import type { PartitionModel, SettledPartition } from "./partition-model.ts"
-import { readCommitted, toWriteResult } from "./partition-model.ts"
+import { type PartitionModel, readCommitted, type SettledPartition, toWriteResult } from "./partition-model.ts"
 
 /** What an implementation showed after an event. Undefined where the adapter cannot say. */
 export interface PartitionObservation {

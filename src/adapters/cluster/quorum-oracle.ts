@@ -6,8 +6,14 @@ import type { AdapterRule } from "../rules.ts"
 import type { ComparisonRow, ImplementationRun, LeadershipClaim, WriteResult } from "../types.ts"
 import { formatValues } from "../values.ts"
 import type { AdapterCalls } from "./calls.ts"
-import type { ResolvedEvent } from "./events.ts"
-import { describeAdapterEvent, listEventNodes, noActiveFaults, updateFaults, whyEventImpossible } from "./events.ts"
+import {
+  describeAdapterEvent,
+  listEventNodes,
+  noActiveFaults,
+  type ResolvedEvent,
+  updateFaults,
+  whyEventImpossible,
+} from "./events.ts"
 import type { SubjectOracle } from "./oracle.ts"
 
 interface FinishedWrite {

@@ -3,10 +3,16 @@ import { QuorateError } from "../../support/errors.ts"
 import { formatData } from "../../support/text.ts"
 import { checkOptions } from "../../support/validate.ts"
 import type { WriteResult } from "../types.ts"
-import type { ResolvedEvent } from "./events.ts"
-import { listEventNodes, noActiveFaults, updateFaults, whyEventImpossible } from "./events.ts"
-import type { PartitionModel, ReferenceClusterOptions, SettledPartition } from "./partition-model.ts"
-import { clusterSizeSchema, getPartitionModel, readCommitted, toWriteResult } from "./partition-model.ts"
+import { listEventNodes, noActiveFaults, type ResolvedEvent, updateFaults, whyEventImpossible } from "./events.ts"
+import {
+  clusterSizeSchema,
+  getPartitionModel,
+  type PartitionModel,
+  type ReferenceClusterOptions,
+  readCommitted,
+  type SettledPartition,
+  toWriteResult,
+} from "./partition-model.ts"
 
 /** It accepts the `seed` of an adapter's setup, although it has no randomness. */
 const optionsSchema = z

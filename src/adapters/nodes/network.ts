@@ -5,6 +5,7 @@
 
 import { mixHash } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
+import { invariant } from "../../support/errors.ts"
 import type { MessageName, NodeStatus } from "./types.ts"
 
 export interface SentMessage extends Omit<MessageName, "position"> {
@@ -31,6 +32,8 @@ export class Network {
   #moving: SentMessage[] = []
   /** Without those that were dropped. */
   readonly #byReceiver = new Map<number, SentMessage[]>()
+  /** For each ordered link, the serial of the last message that it has delivered. */
+  readonly #lastDelivered = new Map<string, number>()
   readonly #isOrdered: boolean
 
   constructor(isOrdered: boolean) {
@@ -45,6 +48,15 @@ export class Network {
     this.#all.push(message)
     this.#moving.push(message)
     cached(this.#byReceiver, message.to, (): SentMessage[] => []).push(message)
+  }
+
+  markDelivered(message: SentMessage): void {
+    message.fate = "delivered"
+    if (!this.#isOrdered) return
+    const link = `${message.from} ${message.to}`
+    const last = this.#lastDelivered.get(link) ?? -1
+    invariant(message.serial > last, "an ordered link has repeated or reordered a message")
+    this.#lastDelivered.set(link, message.serial)
   }
 
   hasSentSince(node: number, serial: number): boolean {

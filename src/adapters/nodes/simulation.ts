@@ -5,6 +5,7 @@
 
 import { hashName, mixHash } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
+import { invariant } from "../../support/errors.ts"
 import { truncateLine } from "../../support/text.ts"
 import { type AdapterConnection, AdapterError, callAdapter, formatFound } from "../connection.ts"
 import { type AdapterRunLimits, addCount, newRunCounts } from "../finished-run.ts"
@@ -149,6 +150,7 @@ export class Simulation {
   async take(steps: readonly NodeStep[], messages: readonly SentMessage[] = []): Promise<void> {
     const [first] = steps
     if (first === undefined) return
+    invariant(steps.length === 1 || !steps.some((step) => "request" in step), "a client's request shares its batch")
     if (this.splitsBatches && steps.length > 1) {
       for (const [at, step] of steps.entries()) await this.take([step], messages.slice(at, at + 1))
       return
@@ -182,7 +184,7 @@ export class Simulation {
     if (message === undefined) return
     const receiver = this.node(message.to)
     const isRepeat = message.fate === "delivered"
-    message.fate = "delivered"
+    this.network.markDelivered(message)
     receiver.newestReceived = Math.max(receiver.newestReceived, message.serial)
     this.#record.deliveries.push({ message, isRepeat })
     addCount(this.counts.messages, message.type)

@@ -1,11 +1,3 @@
-import type { TopicObservation } from "../../commands/lockstep/instance/difference.ts"
-import { describeMove, formatObservation } from "../../commands/lockstep/instance/format.ts"
-import type {
-  ClusterShape,
-  PartitionView,
-  ServerEvent,
-  TopicRequest,
-} from "../../commands/lockstep/recording/recording.ts"
 import type { TopicDeviation } from "../../commands/lockstep/reproduce/expectation.ts"
 import {
   isObstacle,
@@ -16,6 +8,9 @@ import {
   stillOpen,
 } from "../../commands/lockstep/reproduce/plan.ts"
 import type { ExecutedMove, ReproductionResult } from "../../commands/lockstep/reproduce/run-plan.ts"
+import type { TopicObservation } from "../../driver/instance/difference.ts"
+import { describeMove, formatObservation } from "../../driver/instance/format.ts"
+import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../driver/instance/recording.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import { unreachable } from "../../support/errors.ts"

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { retryIfDisturbed } from "../../commands/lockstep/real/errors.ts"
-import type { RecordedRound } from "../../commands/lockstep/recording/recording.ts"
 import {
   isObstacle,
   newObstacle,
@@ -9,6 +8,7 @@ import {
 } from "../../commands/lockstep/reproduce/plan.ts"
 import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/lockstep/reproduce/run-plan.ts"
 import { planOrSubstitute } from "../../commands/lockstep/reproduce/substitute.ts"
+import type { RecordedRound } from "../../driver/instance/recording.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { wrapText } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"

@@ -1,29 +1,15 @@
-import type { EnabledStep } from "../model.ts"
+import { dropChunks } from "../../support/drop-chunks.ts"
 import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /**
- * Delta debugging (Zeller): removes chunks of steps, then single steps, until none can be removed. Steps that are not enabled
- * without a removed one are removed with it.
+ * Removes chunks of steps, then single steps, until none can be removed. Steps that are not enabled without a removed
+ * one are removed with it. It begins at the end, because other steps depend least on late ones.
  */
 export function dropSteps<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   let best = trace
-  for (let size = Math.ceil(best.steps.length / 2); size > 0; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    let hasDropped = true
-    while (hasDropped && !tester.isOver()) {
-      const shorter = dropChunks(tester, best, size)
-      hasDropped = size === 1 && shorter.steps.length < best.steps.length
-      best = shorter
-    }
-  }
-  return best
-}
-
-/** Begins at the end, because other steps depend least on late ones. */
-function dropChunks<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>, size: number): FailingTrace<S> {
-  let best = trace
-  for (let end = best.steps.length; end > 0 && !tester.isOver(); end = Math.min(end - size, best.steps.length)) {
-    const without = [...best.steps.slice(0, Math.max(0, end - size)), ...best.steps.slice(end)]
-    best = shorterOf(best, tester.test(without))
+  for (const { kept } of dropChunks(() => best.steps, { from: "end" })) {
+    if (tester.isOver()) break
+    best = shorterOf(best, tester.test(kept))
   }
   return best
 }
@@ -33,7 +19,7 @@ export function dropPairs<S extends object>(tester: TraceTester<S>, trace: Faili
   let best = trace
   for (let first = 0; first < best.steps.length; first += 1) {
     for (let second = first + 1; second < best.steps.length && !tester.isOver(); second += 1) {
-      best = shorterOf(best, tester.test(without(best.steps, first, second)))
+      best = shorterOf(best, tester.test(best.steps.toSpliced(second, 1).toSpliced(first, 1)))
     }
   }
   return best
@@ -53,12 +39,4 @@ export function cutWhereUnhealed<S extends object>(tester: TraceTester<S>, trace
 
 export function shorterOf<S extends object>(best: FailingTrace<S>, other: FailingTrace<S> | null): FailingTrace<S> {
   return other !== null && other.steps.length < best.steps.length ? other : best
-}
-
-function without<S extends object>(
-  steps: readonly EnabledStep<S>[],
-  first: number,
-  second: number,
-): readonly EnabledStep<S>[] {
-  return steps.filter((_step, index) => index !== first && index !== second)
 }

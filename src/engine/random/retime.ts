@@ -1,5 +1,5 @@
-// Keeps the events of a trace (its faults, requests and repairs) in their order, and generates the protocol's steps
-// between them anew.
+// Keeps the events of a trace (its faults, requests and repairs) in their order, and generates new protocol steps
+// between them.
 import { sameData } from "../data.ts"
 import { isPlainRecord } from "../intern.ts"
 import type { EnabledStep, Model, Step } from "../model.ts"
@@ -34,7 +34,10 @@ export interface Timing<S> {
 }
 
 /** The steps of a trace that are no steps of the protocol. */
-export const listEvents = <S extends object>({ actions }: Model<S>, steps: readonly Step[]): readonly Step[] =>
+export const listEvents = <S extends object, T extends Step>(
+  { actions }: Model<S>,
+  steps: readonly T[],
+): readonly T[] =>
   steps.filter(({ action }) => actions.some(({ name, kind }) => name === action && kind !== "protocol"))
 
 /**

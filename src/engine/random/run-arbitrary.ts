@@ -1,4 +1,5 @@
 import * as fc from "fast-check"
+import { dropChunks } from "../../support/drop-chunks.ts"
 import type { EnabledStep } from "../model.ts"
 import { takeEnabledSteps } from "../walk.ts"
 import { checkRun } from "./check-run.ts"
@@ -100,12 +101,8 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
 
   /** The run without a half, a quarter, … of its steps, and without those that are no longer enabled then. */
   *#smaller(steps: readonly EnabledStep<S>[]): IterableIterator<fc.Value<Run>> {
-    for (let size = steps.length; size > 0; size = Math.floor(size / 2)) {
-      for (let from = 0; from < steps.length; from += size) {
-        const left = takeEnabledSteps(this.#setup.model, [...steps.slice(0, from), ...steps.slice(from + size)])
-        yield this.#runValue(this.#judged(left), "drawn", steps.length)
-      }
-    }
+    for (const { kept } of dropChunks(() => steps))
+      yield this.#runValue(this.#judged(takeEnabledSteps(this.#setup.model, kept)), "drawn", steps.length)
   }
 
   /** Fewer steps can violate a property that the whole run kept. */

@@ -1,4 +1,4 @@
-import type { ServerEvent } from "../recording/recording.ts"
+import type { ServerEvent } from "../../../driver/instance/recording.ts"
 
 /** Measures for how long brokers are paused or dead. */
 export class DowntimeTracker {

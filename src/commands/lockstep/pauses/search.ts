@@ -1,7 +1,7 @@
+import { listDelays } from "../../../driver/instance/schedules.ts"
 import { sameData, toCanonicalJson } from "../../../engine/data.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { upTo } from "../../../model/up-to.ts"
-import { listDelays } from "../instance/schedules.ts"
 import { type DryRun, finishDryRun, runEvent, startDryRun } from "../reproduce/dry-run.ts"
 import type { ExternalEvent } from "../reproduce/events.ts"
 import type { ReleaseModel } from "../reproduce/release-model.ts"

@@ -1,8 +1,8 @@
+import type { RecordWrite } from "../../../driver/instance/recording.ts"
 import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import type { TopicPartitionName } from "../../../wire/recorder/kafka/calls/call.ts"
 import { produce } from "../../../wire/recorder/kafka/calls/logs.ts"
 import { type BrokerConnector, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
-import type { RecordWrite } from "../recording/recording.ts"
 
 /** A write that has no response from Kafka, because its connection broke. */
 const isLost = (error: string): boolean => error === "NETWORK_EXCEPTION" || error === "BROKER_NOT_AVAILABLE"

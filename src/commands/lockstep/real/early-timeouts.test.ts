@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { TopicRequest } from "../recording/recording.ts"
+import type { TopicRequest } from "../../../driver/instance/recording.ts"
 import { resolveEarlyTimeouts } from "./early-timeouts.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 

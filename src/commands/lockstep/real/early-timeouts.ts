@@ -1,4 +1,4 @@
-import type { TopicRequest } from "../recording/recording.ts"
+import type { TopicRequest } from "../../../driver/instance/recording.ts"
 import type { RequestsByTopic, ResponsesByTopic } from "./requests.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 

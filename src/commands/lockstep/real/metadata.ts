@@ -1,7 +1,6 @@
+import { type ActiveCut, reachesController } from "../../../driver/instance/cuts.ts"
+import type { PartitionView } from "../../../driver/instance/recording.ts"
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
-import type { ActiveCut } from "../recording/cuts.ts"
-import { reachesController } from "../recording/cuts.ts"
-import type { PartitionView } from "../recording/recording.ts"
 import { type MetadataByBroker, sortIds } from "./quorum.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 

@@ -1,6 +1,6 @@
+import type { PartitionView } from "../../../driver/instance/recording.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
-import type { PartitionView } from "../recording/recording.ts"
 
 /** A partition as the controller has it. One that never had a leader has the epoch -1 with ZooKeeper. */
 export type AssignedPartition = Omit<PartitionView, "logs" | "end">

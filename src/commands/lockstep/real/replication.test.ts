@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { PartitionView } from "../recording/recording.ts"
+import type { PartitionView } from "../../../driver/instance/recording.ts"
 import { listPendingWork, type ReplicationContext } from "./replication.ts"
 
 const healthy: PartitionView = {

@@ -1,6 +1,6 @@
+import type { RecordWrite, TopicRequest } from "../../../driver/instance/recording.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import { writeBatch } from "../../../wire/kafka/records.ts"
-import type { RecordWrite, TopicRequest } from "../recording/recording.ts"
 import { administer, type TopicResponse } from "./admin-requests.ts"
 import { ask, produceTimeoutMs } from "./ask.ts"
 import { InconclusiveRoundError } from "./errors.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { LockstepMove, ServerEvent } from "../recording/recording.ts"
+import type { LockstepMove, ServerEvent } from "../../../driver/instance/recording.ts"
 import { type ServerStatuses, whyUnrunnable } from "./runnable.ts"
 
 const steady: ServerStatuses = { broker: ["up", "paused", "down"], quorum: ["up", "up", "up"] }

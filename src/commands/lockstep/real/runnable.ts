@@ -1,6 +1,5 @@
-import type { ActiveCut } from "../recording/cuts.ts"
-import { findActiveCut } from "../recording/cuts.ts"
-import type { ClusterShape, LockstepMove, ServerEvent } from "../recording/recording.ts"
+import { type ActiveCut, findActiveCut } from "../../../driver/instance/cuts.ts"
+import type { ClusterShape, LockstepMove, ServerEvent } from "../../../driver/instance/recording.ts"
 
 export type ServerStatus = "up" | "paused" | "down"
 

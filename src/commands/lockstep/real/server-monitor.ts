@@ -1,9 +1,9 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs"
 import { join } from "node:path"
+import { isCutFromQuorum, separatesBrokers } from "../../../driver/instance/cuts.ts"
+import type { ServerEvent } from "../../../driver/instance/recording.ts"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { parseReleaseLine } from "../../../real-servers/releases.ts"
-import { isCutFromQuorum, separatesBrokers } from "../recording/cuts.ts"
-import type { ServerEvent } from "../recording/recording.ts"
 import { InconclusiveRoundError } from "./errors.ts"
 import {
   countSessions,

@@ -1,6 +1,6 @@
+import type { ClusterShape } from "../../../driver/instance/recording.ts"
 import type { RealClusterPlan } from "../../../real-servers/kafka-settings.ts"
 import type { ServerProperties } from "../../../real-servers/server-processes.ts"
-import type { ClusterShape } from "../recording/recording.ts"
 
 /** What a run may set differently. */
 export interface RealClusterOptions extends Pick<RealClusterPlan, "settings" | "features" | "classes"> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
+import type { KafkaRecording, PartitionView } from "../../../driver/instance/recording.ts"
 import { parseRecording } from "./read.ts"
-import type { KafkaRecording, PartitionView } from "./recording.ts"
 import { formatRecording } from "./write.ts"
 
 const fresh: PartitionView = {

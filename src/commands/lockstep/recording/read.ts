@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
 import type * as z from "zod"
+import { applyChanges, ofTopic, type RecordedTopics } from "../../../driver/instance/changes.ts"
+import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "../../../driver/instance/recording.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { readText } from "../../../support/file.ts"
 import { formatPath, inputError } from "../../../support/problem.ts"
 import { validateData } from "../../../support/validate.ts"
-import { applyChanges, ofTopic, type RecordedTopics } from "./changes.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
-import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "./recording.ts"
 
 /** A day of recording is smaller. */
 const bytesMax = 256 * 1024 * 1024

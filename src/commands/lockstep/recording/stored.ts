@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"
+import { systemOf } from "../../../driver/instance/recording.ts"
 import { readHead } from "./read.ts"
-import type { ClusterShape } from "./recording.ts"
 
 /** A recording that the package keeps. The tests compare the model with it. */
 export interface StoredRecording {
@@ -18,9 +18,6 @@ export interface StoredRecording {
 const head = z.object({
   cluster: z.object({ release: z.string(), mode: z.enum(["kraft", "zookeeper"]).optional() }),
 })
-
-/** The model that has a mode of Kafka. */
-export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
 
 export function listStoredRecordings(root: string): readonly StoredRecording[] {
   const folder = join(root, "spec", "tapes")

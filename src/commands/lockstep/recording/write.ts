@@ -1,7 +1,7 @@
+import { diffTopics, ofTopic, type RecordedTopics } from "../../../driver/instance/changes.ts"
+import type { KafkaRecording, RecordedRound } from "../../../driver/instance/recording.ts"
 import { invariant } from "../../../support/errors.ts"
-import { diffTopics, ofTopic, type RecordedTopics } from "./changes.ts"
 import { recordingFormat } from "./lines.ts"
-import type { KafkaRecording, RecordedRound } from "./recording.ts"
 
 /** A recording as JSON lines: the cluster, and then one line for each round. */
 export function formatRecording({ cluster, seed, rounds }: KafkaRecording): string {

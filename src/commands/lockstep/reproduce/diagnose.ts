@@ -1,11 +1,11 @@
 import { heal, runFairly } from "../../../engine/healing.ts"
 import { replay, type Step } from "../../../engine/index.ts"
+import { listEvents } from "../../../engine/random/retime.ts"
 import { applyStep, initialState } from "../../../engine/walk.ts"
 import { withValue } from "../../../formats/spec/profiled-config.ts"
 import { checkPropertyAt } from "../../../formats/trace/judge.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
-import { findExternalEvents } from "./events.ts"
 import { newObstacle, type ReproductionObstacle } from "./plan.ts"
 import type { ConfigDifference } from "./release-model.ts"
 
@@ -22,7 +22,7 @@ function violatesWhenSettled(
   const start = initialState(model)
   let state = rest(replay(model, steps.slice(0, exact)).states.at(-1) ?? start)
   if (checkPropertyAt(property, state, start, steps[exact - 1]) !== null) return true
-  for (const event of findExternalEvents({ model }, steps.slice(exact))) {
+  for (const event of listEvents(model, steps.slice(exact))) {
     const before = state
     state = rest(applyStep(model, before, event) ?? before)
     if (checkPropertyAt(property, state, before, event) !== null) return true

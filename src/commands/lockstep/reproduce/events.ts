@@ -1,5 +1,4 @@
 import type { Step } from "../../../engine/index.ts"
-import type { Trace } from "../../../formats/trace/read.ts"
 import { brokerProcess } from "../../../model/broker/index.ts"
 import { controllerProcess } from "../../../model/kraft/names.ts"
 import { linkName } from "../../../model/network/state.ts"
@@ -10,11 +9,9 @@ export interface ExternalEvent extends Step {
   readonly step: number | null
 }
 
-/** The outside events among some steps of a trace, which count from 1. */
-export function findExternalEvents({ model }: Pick<Trace, "model">, steps: readonly Step[]): readonly ExternalEvent[] {
-  const inside = new Set(model.actions.filter(({ kind }) => kind === "protocol").map(({ name }) => name))
-  return steps.flatMap(({ action, choice }, index) => (inside.has(action) ? [] : [{ action, choice, step: index + 1 }]))
-}
+/** Gives the steps of a trace their numbers, which count from 1. */
+export const numberSteps = (steps: readonly Step[]): readonly ExternalEvent[] =>
+  steps.map(({ action, choice }, index) => ({ action, choice, step: index + 1 }))
 
 const ofController = (action: string, { step }: ExternalEvent): ExternalEvent => ({
   action,

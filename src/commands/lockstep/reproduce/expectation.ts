@@ -1,9 +1,14 @@
+import { ofTopic } from "../../../driver/instance/changes.ts"
+import type { ActiveCut } from "../../../driver/instance/cuts.ts"
+import {
+  findMismatch,
+  type ObservationMismatch,
+  observeTopic,
+  type TopicObservation,
+} from "../../../driver/instance/difference.ts"
+import type { RecordedRound } from "../../../driver/instance/recording.ts"
+import { findLockedOut, viewPartitions } from "../../../driver/instance/view.ts"
 import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
-import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "../instance/difference.ts"
-import { findLockedOut, viewPartitions } from "../instance/view.ts"
-import { ofTopic } from "../recording/changes.ts"
-import type { ActiveCut } from "../recording/cuts.ts"
-import type { RecordedRound } from "../recording/recording.ts"
 import type { ReproductionRound } from "./plan.ts"
 import type { ReleaseModel } from "./release-model.ts"
 

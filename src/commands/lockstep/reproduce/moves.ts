@@ -1,8 +1,8 @@
+import type { LockstepMove, ServerEvent, TopicRequest } from "../../../driver/instance/recording.ts"
 import type { Step } from "../../../engine/index.ts"
 import { indexOf, type StoredMetadata, topicOf } from "../../../model/broker/index.ts"
 import { invariant } from "../../../support/errors.ts"
 import { brokerOf } from "../pauses/events.ts"
-import type { LockstepMove, ServerEvent, TopicRequest } from "../recording/recording.ts"
 import { networkAction } from "./partitions.ts"
 
 /** The fields of the actions that can run on real servers. Each action has only some of them. */

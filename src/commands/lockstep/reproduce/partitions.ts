@@ -1,7 +1,7 @@
+import type { ServerEvent } from "../../../driver/instance/recording.ts"
 import type { Step } from "../../../engine/index.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
 import { brokerOf } from "../pauses/events.ts"
-import type { ServerEvent } from "../recording/recording.ts"
 import type { ExternalEvent } from "./events.ts"
 import { isObstacle, newObstacle, type ReproductionObstacle } from "./plan.ts"
 

@@ -1,4 +1,4 @@
-import type { ClusterShape, LockstepMove, RecordedRound } from "../recording/recording.ts"
+import type { ClusterShape, LockstepMove, RecordedRound } from "../../../driver/instance/recording.ts"
 
 /** One move on real servers, and the cluster that the model expects after it. */
 export interface PlannedMove {

@@ -7,11 +7,11 @@ import {
   uncleanElection,
   type WrittenStep,
 } from "../../../../test/lockstep/reproduction-traces.ts"
+import { describeMove } from "../../../driver/instance/format.ts"
 import { findTrace } from "../../../formats/trace/find-trace.ts"
 import { readTrace, type Trace } from "../../../formats/trace/read.ts"
 import type { KraftCluster } from "../../../model/kraft/index.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { describeMove } from "../instance/format.ts"
 import type { ReproductionPlan } from "./plan.ts"
 import { createPlan } from "./planner.ts"
 

@@ -1,3 +1,5 @@
+import type { KafkaConfig } from "../../../driver/instance/kafka-model.ts"
+import { listEvents } from "../../../engine/random/retime.ts"
 import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { profileIn } from "../../../formats/spec/configuration.ts"
 import { judgeTrace } from "../../../formats/trace/judge.ts"
@@ -5,11 +7,10 @@ import type { Trace } from "../../../formats/trace/read.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { formatData, formatList } from "../../../support/text.ts"
-import type { KafkaConfig } from "../instance/kafka-model.ts"
 import { searchPauses } from "../pauses/search.ts"
 import { findNeededDifferences, findTimingObstacle } from "./diagnose.ts"
 import { type DryRun, runInModel } from "./dry-run.ts"
-import { type ExternalEvent, findExternalEvents, withOneController } from "./events.ts"
+import { type ExternalEvent, numberSteps, withOneController } from "./events.ts"
 import { whyNoMove } from "./moves.ts"
 import { networkAction, withPartitions } from "./partitions.ts"
 import {
@@ -80,7 +81,7 @@ const widerCutNote =
 
 function extractEvents(trace: Trace, length: number): readonly ExternalEvent[] {
   const config = trace.config as KafkaConfig
-  const events = findExternalEvents(trace, trace.data.steps.slice(0, length))
+  const events = listEvents(trace.model, numberSteps(trace.data.steps.slice(0, length)))
   return hasOneController(config) ? withOneController(events, upTo(config.kafka.brokers)) : events
 }
 

@@ -1,3 +1,5 @@
+import { createKafkaModel, type KafkaConfig, type KafkaModel, modeIn } from "../../../driver/instance/kafka-model.ts"
+import type { ClusterShape } from "../../../driver/instance/recording.ts"
 import { withReleaseRules } from "../../../driver/release.ts"
 import { isObject, sameData } from "../../../engine/data.ts"
 import type { Property } from "../../../engine/index.ts"
@@ -7,8 +9,6 @@ import { propertiesByName } from "../../../formats/spec/system.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { partAt } from "../../../support/validate.ts"
-import { createKafkaModel, type KafkaConfig, type KafkaModel, modeIn } from "../instance/kafka-model.ts"
-import type { ClusterShape } from "../recording/recording.ts"
 
 /** The cluster of a trace as a real release runs it. */
 export interface ReleaseModel extends KafkaModel {

@@ -1,5 +1,5 @@
+import type { RecordedRound } from "../../../driver/instance/recording.ts"
 import { sameData } from "../../../engine/data.ts"
-import type { RecordedRound } from "../recording/recording.ts"
 import { findDeviations, type TopicDeviation } from "./expectation.ts"
 import {
   newObstacle,

@@ -1,5 +1,11 @@
 import { applyEvent, withQuorum } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
+import { type ActiveCut, findActiveCut } from "../../../driver/instance/cuts.ts"
+import { finalResponse } from "../../../driver/instance/kafka-model.ts"
+import type { LockstepMove, RecordedRound, ServerEvent } from "../../../driver/instance/recording.ts"
+import { sendRecord } from "../../../driver/instance/requests.ts"
+import { listDelays, type SettleSchedule, settleWithSchedule } from "../../../driver/instance/schedules.ts"
+import { withPartition } from "../../../driver/instance/servers.ts"
 import { deepFreeze } from "../../../engine/data.ts"
 import { applyEffect } from "../../../engine/index.ts"
 import {
@@ -10,13 +16,6 @@ import {
   type StoredMetadata,
   topicOf,
 } from "../../../model/broker/index.ts"
-import { finalResponse } from "../instance/kafka-model.ts"
-import { sendRecord } from "../instance/requests.ts"
-import { listDelays, type SettleSchedule, settleWithSchedule } from "../instance/schedules.ts"
-import { withPartition } from "../instance/servers.ts"
-import type { ActiveCut } from "../recording/cuts.ts"
-import { findActiveCut } from "../recording/cuts.ts"
-import type { LockstepMove, RecordedRound, ServerEvent } from "../recording/recording.ts"
 import type { ExternalEvent } from "./events.ts"
 import { findDeviations, observeCluster } from "./expectation.ts"
 import { translateStep } from "./moves.ts"

@@ -1,5 +1,5 @@
+import type { ClusterShape, LockstepMove } from "../../../driver/instance/recording.ts"
 import { canDescribe, statusesAfter, whyUnrunnable } from "../real/runnable.ts"
-import type { ClusterShape, LockstepMove } from "../recording/recording.ts"
 import { newObstacle, type PlannedMove, type ReproductionObstacle } from "./plan.ts"
 
 /** Whether a client can read the metadata after some moves. */

@@ -1,7 +1,7 @@
+import type { PartitionView, RecordWrite } from "../../../driver/instance/recording.ts"
 import { sameData } from "../../../engine/data.ts"
 import type { Where } from "../../../engine/index.ts"
 import { indexOf, partitionName, topicOf } from "../../../model/broker/index.ts"
-import type { PartitionView, RecordWrite } from "../recording/recording.ts"
 import type { ReproductionRound, SymptomDetector } from "./plan.ts"
 
 /** One partition after the last round, and the writes to it since its topic was created. */

@@ -1,5 +1,6 @@
 import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
 import type { CommandCall, CommandGenerator } from "../../../oracle/strict/core/feature.ts"
+import { dropChunks } from "../../../support/drop-chunks.ts"
 
 type Commands = ReadonlyMap<string, CommandGenerator>
 
@@ -23,11 +24,6 @@ export async function shrink(
     best = shorter ?? best
     return shorter !== undefined
   }
-  const dropCalls = async (): Promise<void> => {
-    for (let size = best.length - 1; size >= 1; size >>= 1)
-      // The last call got the wrong response, so it stays.
-      for (let at = 0; at + size < best.length; ) if (!(await improves(best.toSpliced(at, size)))) at += size
-  }
   const simplifyCall = async (at: number): Promise<boolean> => {
     const call = best[at]
     const command = call && commands.get(call.command)
@@ -39,7 +35,9 @@ export async function shrink(
   }
   for (let before: typeof best | undefined; before !== best; ) {
     before = best
-    await dropCalls()
+    // The last call got the wrong response, so it stays. Often it is enough.
+    await improves(best.slice(-1))
+    for (const { kept } of dropChunks(() => best, { keepsLast: true })) await improves(kept)
     await improves(best.map((call) => ({ ...call, age: 0 })))
     for (let at = 0; at < best.length; ) if (!(await simplifyCall(at))) at += 1
   }

@@ -1,3 +1,4 @@
+import { dropChunks } from "../../../support/drop-chunks.ts"
 import { listCertain, type RegisterAccess, type RegisterHistory } from "./access.ts"
 import { relaxHistory } from "./relax.ts"
 import { type PreparedHistory, prepareHistory } from "./search/prepare.ts"
@@ -78,16 +79,14 @@ export function shrinkConflict(
   let core = conflict
   let rest = relaxHistory(core, history)
   let allowance = shrinkAllowance + 2 * history.all.length
-  for (let size = core.length >> 1; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
-    for (let start = 0; start < core.length - 1 && allowance > 0 && !options.shouldStop(); ) {
-      const fewer = core.toSpliced(start, Math.min(size, core.length - 1 - start))
-      const shorter = relaxHistory(fewer, rest)
-      allowance -= rest.all.length
-      if (isImpossible(shorter, options, usualStepLimit)) {
-        core = fewer
-        rest = shorter
-      } else start += size
-    }
+  for (const { kept } of dropChunks(() => core, { keepsLast: true })) {
+    if (allowance <= 0 || options.shouldStop()) break
+    const shorter = relaxHistory(kept, rest)
+    allowance -= rest.all.length
+    if (!isImpossible(shorter, options, usualStepLimit)) continue
+    core = kept
+    rest = shorter
+  }
   return core
 }
 

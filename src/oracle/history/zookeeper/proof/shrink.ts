@@ -1,3 +1,4 @@
+import { dropChunks } from "../../../../support/drop-chunks.ts"
 import type { OrderingProblem } from "../search/search.ts"
 import { pathsOf } from "../steps/preconditions.ts"
 import { isHidden, type OrderingStep, withoutResponse } from "../steps/step.ts"
@@ -26,14 +27,12 @@ export function shrinkProof({ excerpt, line, effort }: ImpossibilityProof): Orde
   /** Takes the responses from halves, quarters and so on of some steps. */
   function withLess(start: OrderingProblem, isMeant: (step: OrderingStep) => boolean): OrderingProblem {
     let now = start
-    for (let size = start.steps.length; size > 1; ) {
-      const meant = now.steps.filter((step) => !isHidden(step) && step.line !== line && isMeant(step))
-      size = Math.ceil(Math.min(size, meant.length) / 2)
-      for (let first = 0; first < meant.length && !isSpent(); first += size) {
-        const some = new Set(meant.slice(first, first + size))
-        const less = { ...now, steps: now.steps.flatMap((step) => (some.has(step) ? weaker(step) : step)) }
-        if (isStillImpossible(less)) now = less
-      }
+    const listMeant = () => now.steps.filter((step) => !isHidden(step) && step.line !== line && isMeant(step))
+    for (const { dropped } of dropChunks(listMeant)) {
+      if (isSpent()) break
+      const some = new Set(dropped)
+      const less = { ...now, steps: now.steps.flatMap((step) => (some.has(step) ? weaker(step) : step)) }
+      if (isStillImpossible(less)) now = less
     }
     return now
   }

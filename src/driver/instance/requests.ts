@@ -1,5 +1,4 @@
-import type { DriverState } from "../../../driver/driver.ts"
-import { applyEffect } from "../../../engine/index.ts"
+import { applyEffect } from "../../engine/index.ts"
 import {
   type BrokerId,
   brokerProcess,
@@ -7,14 +6,15 @@ import {
   type DataPlane,
   type PartitionName,
   partitionName,
-} from "../../../model/broker/index.ts"
-import { isUp } from "../../../model/broker/liveness.ts"
-import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
-import { send } from "../../../model/network/channels.ts"
-import { linkName } from "../../../model/network/state.ts"
-import type { PartitionView, RecordWrite, TopicRequest } from "../recording/recording.ts"
+} from "../../model/broker/index.ts"
+import { isUp } from "../../model/broker/liveness.ts"
+import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
+import { send } from "../../model/network/channels.ts"
+import { linkName } from "../../model/network/state.ts"
+import type { DriverState } from "../driver.ts"
 import { modelTopic, type TopicModel } from "./instance.ts"
 import { finalResponse } from "./kafka-model.ts"
+import type { PartitionView, RecordWrite, TopicRequest } from "./recording.ts"
 import { errorName, viewPartitions } from "./view.ts"
 
 /** A request on its way. Its response is known once the cluster is at rest. */

@@ -1,6 +1,6 @@
-import { sameData } from "../../../engine/data.ts"
-import { changedFields, ofTopic } from "../recording/changes.ts"
-import type { PartitionView, RecordedRound } from "../recording/recording.ts"
+import { sameData } from "../../engine/data.ts"
+import { changedFields, ofTopic } from "./changes.ts"
+import type { PartitionView, RecordedRound } from "./recording.ts"
 
 /** What one side shows of one topic after a round. */
 export interface TopicObservation {

@@ -1,5 +1,5 @@
-import type { LockstepMove, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../recording/recording.ts"
 import type { TopicObservation } from "./difference.ts"
+import type { LockstepMove, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "./recording.ts"
 
 /** A move in a few words, such as `kill broker 2`. Requests are not named by their topics. */
 export const describeMove = ({ server, requests }: LockstepMove): string =>

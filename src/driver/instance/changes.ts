@@ -1,4 +1,4 @@
-import { sameData } from "../../../engine/data.ts"
+import { sameData } from "../../engine/data.ts"
 import type { PartitionView, RecordedRound } from "./recording.ts"
 
 export type RecordedTopics = NonNullable<RecordedRound["topics"]>

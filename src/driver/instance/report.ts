@@ -1,4 +1,4 @@
-import { groupBy } from "../../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import type { RecordingComparison } from "./compare.ts"
 import { sumCounts } from "./counts.ts"
 import { type LockstepDifference, observeTopic, signatureOf } from "./difference.ts"

@@ -1,7 +1,7 @@
-import type { KafkaRecording } from "../recording/recording.ts"
 import { type ComparisonCounts, countResults } from "./counts.ts"
 import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import type { RuleSelection } from "./instance.ts"
+import type { KafkaRecording } from "./recording.ts"
 import { followTopics, type TopicRoundResult } from "./topics.ts"
 
 export interface CompareOptions extends RuleSelection {

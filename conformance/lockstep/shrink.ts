@@ -1,10 +1,12 @@
+import { dropChunks } from "../../src/support/drop-chunks.ts"
+
 /** A move of any system, as far as shrinking must know it. */
-export interface AnyMove {
+interface AnyMove {
   readonly server?: { readonly is: string; readonly role?: string; readonly id: number }
 }
 
 /** Where the timelines of one difference are tried. */
-export interface ShrinkRunner<Move> {
+interface ShrinkRunner<Move> {
   /** Groups of moves that can be left out. Leaving one out costs a run. */
   parts(timeline: readonly Move[]): readonly (readonly Move[])[]
   /** Runs a timeline on a new cluster. If the difference shows, returns the fewest of its moves that showed it. */
@@ -29,19 +31,12 @@ export async function shrink<Move>(
   }
   // The last move is the one after which the difference showed.
   const parts = () => bench.parts(best).filter((part) => part.every((move) => move !== best.at(-1)))
-  for (let size = Math.ceil(parts().length / 2); size > 0; size = Math.floor(size / 2)) {
-    for (const chunk of splitIntoChunks(parts(), size)) {
-      const candidate = best.filter((move) => !chunk.includes(move))
-      if (candidate.length < best.length) await improves(candidate)
-    }
-  }
+  for (const { dropped } of dropChunks(parts))
+    await improves(best.filter((move) => !dropped.some((part) => part.includes(move))))
   let isShorter = true
   while (isShorter) isShorter = await improves(best)
   return best
 }
-
-const splitIntoChunks = <Move>(parts: readonly (readonly Move[])[], size: number): readonly (readonly Move[])[] =>
-  Array.from({ length: Math.ceil(parts.length / size) }, (_, at) => parts.slice(at * size, (at + 1) * size).flat())
 
 /** Each failure of a server, with the event that ends it. Without both, the other moves can still be played. */
 export function findOutages<Move extends AnyMove>(timeline: readonly Move[]): readonly (readonly Move[])[] {

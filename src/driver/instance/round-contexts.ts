@@ -1,7 +1,7 @@
-import type { BrokerId } from "../../../model/broker/index.ts"
-import type { RecordedTopics } from "../recording/changes.ts"
-import type { ActiveCut } from "../recording/cuts.ts"
-import type { KafkaRecording, RecordedRound, ServerEvent } from "../recording/recording.ts"
+import type { BrokerId } from "../../model/broker/index.ts"
+import type { RecordedTopics } from "./changes.ts"
+import type { ActiveCut } from "./cuts.ts"
+import type { KafkaRecording, RecordedRound, ServerEvent } from "./recording.ts"
 
 /** A round, with what follows from the rounds around it. All topics share it. */
 export interface RecordedRoundContext {

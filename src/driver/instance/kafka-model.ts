@@ -1,10 +1,10 @@
-import { type ClusterDriver, newDriver } from "../../../driver/driver.ts"
-import type { DataPlane } from "../../../model/broker/index.ts"
-import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
-import * as kraft from "../../../model/kraft/index.ts"
-import type { Rules } from "../../../model/rules.ts"
-import * as zk from "../../../model/zk-mode/index.ts"
-import type { ClusterShape } from "../recording/recording.ts"
+import type { DataPlane } from "../../model/broker/index.ts"
+import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
+import * as kraft from "../../model/kraft/index.ts"
+import type { Rules } from "../../model/rules.ts"
+import * as zk from "../../model/zk-mode/index.ts"
+import { type ClusterDriver, newDriver } from "../driver.ts"
+import type { ClusterShape } from "./recording.ts"
 import type { ViewOptions } from "./view.ts"
 
 export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig

@@ -1,4 +1,4 @@
-import type { AdminRequest } from "../../../model/broker/requests.ts"
+import type { AdminRequest } from "../../model/broker/requests.ts"
 
 /** What happened on real servers, round by round. The model follows it later, without Java. */
 export interface KafkaRecording {
@@ -20,6 +20,9 @@ export interface ClusterShape {
   /** The servers reach each other through relays, so links can be cut. */
   readonly hasRelays?: true
 }
+
+/** The model that has a mode of Kafka. */
+export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
 
 /** `stop` is a controlled shutdown. `start-empty` has a new disk. A `pause` outlasts the session, and ends with `resume`. */
 export interface ServerEvent {

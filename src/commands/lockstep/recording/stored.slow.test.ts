@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest"
 import { knownDifferences } from "../../../../test/lockstep/known-differences.ts"
 import { testRecordings } from "../../../../test/lockstep/stored-recordings.ts"
+import { compareRecording, listTopics } from "../../../driver/instance/compare.ts"
+import type { RuleSelection } from "../../../driver/instance/instance.ts"
+import type { KafkaRecording } from "../../../driver/instance/recording.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { readRecording } from "../recording/read.ts"
-import type { KafkaRecording } from "../recording/recording.ts"
-import { listStoredRecordings } from "../recording/stored.ts"
-import { compareRecording, listTopics } from "./compare.ts"
-import type { RuleSelection } from "./instance.ts"
+import { readRecording } from "./read.ts"
+import { listStoredRecordings } from "./stored.ts"
 
 const tapes = listStoredRecordings(packageRoot).filter(({ system }) => system !== "zookeeper")
 

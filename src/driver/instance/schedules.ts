@@ -1,8 +1,8 @@
-import type { ClusterDriver, DriverState, StepHistory } from "../../../driver/driver.ts"
-import { settle } from "../../../driver/settle.ts"
-import type { EnabledStep } from "../../../engine/index.ts"
-import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
-import { splitWords } from "../../../model/schedule.ts"
+import type { EnabledStep } from "../../engine/index.ts"
+import type { BrokerId, DataPlane } from "../../model/broker/index.ts"
+import { splitWords } from "../../model/schedule.ts"
+import type { ClusterDriver, DriverState, StepHistory } from "../driver.ts"
+import { settle } from "../settle.ts"
 import { controllerIn, type ViewOptions } from "./view.ts"
 
 type Step = EnabledStep<DataPlane>

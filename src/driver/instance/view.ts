@@ -1,4 +1,4 @@
-import type { BrokerBehaviour } from "../../../model/broker/config.ts"
+import type { BrokerBehaviour } from "../../model/broker/config.ts"
 import {
   type BrokerId,
   type CommittedPartition,
@@ -8,16 +8,15 @@ import {
   replicaName,
   type StoredMetadata,
   type TopicName,
-} from "../../../model/broker/index.ts"
-import { isUp } from "../../../model/broker/liveness.ts"
-import { latestOffset } from "../../../model/broker/replica/serve-consumer.ts"
-import { committedVersion, type KraftCluster, metadataInLog } from "../../../model/kraft/index.ts"
-import { assignmentIn } from "../../../model/zk-mode/controller/assignments.ts"
-import { type ClusterState, metadataInZooKeeper, paths, type StoredTopic } from "../../../model/zk-mode/index.ts"
-import { authoritativeTree } from "../../../model/zookeeper/index.ts"
-import type { ActiveCut } from "../recording/cuts.ts"
-import { isCutFromQuorum, withStaleLeaders } from "../recording/cuts.ts"
-import type { ClusterShape, PartitionView } from "../recording/recording.ts"
+} from "../../model/broker/index.ts"
+import { isUp } from "../../model/broker/liveness.ts"
+import { latestOffset } from "../../model/broker/replica/serve-consumer.ts"
+import { committedVersion, type KraftCluster, metadataInLog } from "../../model/kraft/index.ts"
+import { assignmentIn } from "../../model/zk-mode/controller/assignments.ts"
+import { type ClusterState, metadataInZooKeeper, paths, type StoredTopic } from "../../model/zk-mode/index.ts"
+import { authoritativeTree } from "../../model/zookeeper/index.ts"
+import { type ActiveCut, isCutFromQuorum, withStaleLeaders } from "./cuts.ts"
+import type { ClusterShape, PartitionView } from "./recording.ts"
 
 /** What it takes to read the state of a model. */
 export interface ViewOptions {

@@ -1,5 +1,5 @@
-import { sameData } from "../../../engine/data.ts"
-import { ofTopic } from "../recording/changes.ts"
+import { sameData } from "../../engine/data.ts"
+import { ofTopic } from "./changes.ts"
 import type { TopicRoundResult } from "./topics.ts"
 
 /**

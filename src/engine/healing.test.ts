@@ -76,7 +76,8 @@ test.each([40, 100, 101, 5_000])("a loop is completed to %i steps as if each had
   expect(healed).toEqual(runFairly(model.actions, initialState(model), stepsMax, { until: () => false }))
 })
 
-test("a limit on healing applies only within its work", () => {
-  const countSteps = () => heal(turns(1_000), initialState(turns(1_000)), 50).steps.length
-  expect([withHealingLimit(5, countSteps), countSteps()]).toEqual([5, 50])
+test("a limit on healing applies only to the model that has it", () => {
+  const model = turns(1_000)
+  const models = [withHealingLimit(model, 5), model, withHealingLimit(model, 70)]
+  expect(models.map((one) => heal(one, initialState(one), 50).steps.length)).toEqual([5, 50, 50])
 })

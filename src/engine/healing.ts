@@ -18,25 +18,19 @@ export interface HealingResult<S> {
  * heals under this one may not heal under them.
  */
 export function heal<S extends object>(
-  model: Model<S>,
+  model: LimitedModel<S>,
   from: S,
   stepsMax: number,
   ending: HealingMode = withHealing,
 ): HealingResult<S> {
-  return runFairly(model.actions.filter(isFairIn(ending)), from, Math.min(stepsMax, healingLimit))
+  return runFairly(model.actions.filter(isFairIn(ending)), from, Math.min(stepsMax, model.healingLimit ?? stepsMax))
 }
 
-let healingLimit = Number.POSITIVE_INFINITY
+type LimitedModel<S extends object> = Model<S> & { readonly healingLimit?: number | undefined }
 
-/** Runs work in which no healing has more than so many steps. What it finds in an unsettled state is only a suspicion. */
-export function withHealingLimit<T>(stepsMax: number, work: () => T): T {
-  const outer = healingLimit
-  healingLimit = stepsMax
-  try {
-    return work()
-  } finally {
-    healingLimit = outer
-  }
+/** A model in which `heal` takes at most so many steps. A violation in an unsettled state is then only a suspicion. */
+export function withHealingLimit<S extends object>(model: Model<S>, healingLimit: number | undefined): LimitedModel<S> {
+  return { ...model, healingLimit }
 }
 
 /** Limits for a fair run: the steps that may happen, and when to stop. */

@@ -1,5 +1,4 @@
 import { check } from "../commands/check/check.ts"
-import { pickGivenSettings } from "../commands/check/options.ts"
 import type { CheckResult } from "../commands/check/outcome.ts"
 import type { Property, Step } from "../engine/index.ts"
 import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
@@ -7,6 +6,7 @@ import { storyText } from "../formats/trace/story-text.ts"
 import { describeShortfall } from "../search/changed-rules.ts"
 import type { SearchOptions } from "../search/plan.ts"
 import type { SearchReport } from "../search/report.ts"
+import { omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { applyChanges, foreignProperties } from "./changed-scenario.ts"
@@ -112,7 +112,7 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
 /** Options that only random runs have replace the scenario's engine. */
 function chooseRunSettings({ run }: Scenario, { runs, seed, depth, isEndless }: SearchOptions): RunSettings {
   const isRandom = run.engine !== "exhaustive" || runs !== undefined || seed !== undefined || isEndless
-  return pickGivenSettings(
+  return omitUndefined<RunSettings>(
     isRandom ? { engine: "random", strategy: run.strategy ?? "mixed", runs, seed, depth } : { depth },
   )
 }

@@ -1,16 +1,17 @@
 import { addedActions } from "../formats/spec/extension.ts"
 import { cached } from "../support/collections.ts"
-import { type BuiltCluster, type ClusterBuilder, listSpendableBudgets, newClusterBuilder } from "./clusters/build.ts"
+import type { BuiltCluster, ClusterBuilders } from "./clusters/build.ts"
+import { listSpendableBudgets, newClusterBuilders, requireCluster, scenarioSpec } from "./clusters/build.ts"
 import { newSweep, type Sweep } from "./exhaustive/sweep.ts"
 import type { SearchPlan } from "./plan.ts"
 import { newSchedule, type Schedule } from "./schedule.ts"
 import { chooseMode } from "./strategies.ts"
 import { type FittedTraces, newFittedTraces } from "./traces/fit.ts"
+
 /** A plan, and what one thread builds from it. Everything here is a cache, so it changes the speed of a job and never its result. */
-export interface SearchContext {
+export interface SearchContext extends ClusterBuilders {
   readonly plan: SearchPlan
   readonly schedule: Schedule
-  readonly build: ClusterBuilder
   readonly traces: FittedTraces
   readonly shouldStop: () => boolean
   /** The scenario as it is written. */
@@ -23,20 +24,21 @@ export interface SearchContext {
 }
 
 export function newSearchContext(plan: SearchPlan, shouldStop: () => boolean = () => false): SearchContext {
-  const build = newClusterBuilder(plan)
+  const { build, buildWithHistory } = newClusterBuilders(plan)
   const sweeps = new Map<string, Sweep>()
   const quorums = new WeakMap<BuiltCluster, readonly string[] | undefined>()
   return {
     plan,
     schedule: newSchedule(plan, chooseMode(plan)),
     build,
+    buildWithHistory,
     traces: newFittedTraces(plan),
     shouldStop,
-    ownCluster: () => build({ picks: [], fixedBugs: [] }, true) as BuiltCluster,
-    sweep: (of) => cached(sweeps, of, () => newSweep(plan, build, of)),
+    ownCluster: () => requireCluster(buildWithHistory, scenarioSpec()),
+    sweep: (of) => cached(sweeps, of, () => newSweep(plan, buildWithHistory, of)),
     quorumActions: (cluster) => cached(quorums, cluster, () => plan.system.quorum?.(cluster.config)?.actions),
     specialBudgets(cluster) {
-      const usual = build({ picks: plan.variations.map(() => 0), fixedBugs: [] }, true)
+      const usual = buildWithHistory({ picks: plan.variations.map(() => 0), fixedBugs: [] })
       const ofUsual = usual ? listSpendableBudgets(usual) : []
       return [...listSpendableBudgets(cluster).filter((name) => !ofUsual.includes(name)), ...addedActions(plan.system)]
     },

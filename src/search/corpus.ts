@@ -7,7 +7,7 @@
 import { type Chance, mixHash } from "../engine/index.ts"
 import type { Step } from "../engine/step.ts"
 import { cached } from "../support/collections.ts"
-import type { ClusterSpec } from "./clusters/build.ts"
+import { type ClusterSpec, sizeOf } from "./clusters/build.ts"
 import { hashFact } from "./coverage/input-features.ts"
 
 /**
@@ -48,7 +48,7 @@ export interface CorpusEntry {
 /** An entry, and the features for which it is the cheapest one. */
 interface Holder {
   readonly entry: CorpusEntry
-  readonly niche: string
+  readonly clusterType: string
   /** The entry's length plus its penalties. */
   cost: number
   readonly features: Set<Feature>
@@ -79,26 +79,29 @@ function weigh({ features, cost }: Holder): number {
   return 1 / rarest ** 2 / (1 + (cost / halvingCost) ** 4)
 }
 
-/** The size and the timing of a cluster. A difference that is harmless in one niche may do harm in another, so none may crowd out the rest. */
-const nicheOf = ({ picks, settings }: ClusterSpec): string => `${picks[0]} ${[settings?.prompt].flat().sort()}`
+/**
+ * A cluster's type is its size and its timing. A difference that is harmless in one type may do harm in another, so no
+ * type may crowd out the rest.
+ */
+const clusterTypeOf = (spec: ClusterSpec): string => `${sizeOf(spec)} ${[spec.settings?.prompt].flat().sort()}`
 
 export class Corpus {
   readonly #holders = new Map<FeatureKind, Set<Holder>>()
   readonly #features = new Map<number, Feature>()
   /** By the hash of a whole list. An input has hundreds of features, and most inputs come again. */
   readonly #featureLists = new Map<number, readonly Feature[]>()
-  readonly #drawsByNiche = new Map<string, number>()
+  readonly #drawsByClusterType = new Map<string, number>()
 
   add({ run, observations, events, lengthBeforeLoss }: RunCoverage): void {
     for (const { kind, features, length } of observations.filter((one) => one.features.length > 0)) {
       const holders = cached(this.#holders, kind, () => new Set<Holder>())
-      const niche = kind === "difference" ? nicheOf(run.spec) : ""
+      const clusterType = kind === "difference" ? clusterTypeOf(run.spec) : ""
       const followsLoss = length >= lengthBeforeLoss
       const eventCount = events.filter((position) => position <= length).length
       const cost = length + eventCount * penalties.event + (followsLoss ? penalties.allowedLoss : 0)
-      const offer: Holder = { entry: { kind, run, length }, niche, cost, features: new Set() }
-      // Features are counted apart after an allowed loss, and differences also in each niche.
-      for (const feature of this.#lookUp(features, hashFact(`${kind} ${followsLoss} ${niche}`))) {
+      const offer: Holder = { entry: { kind, run, length }, clusterType, cost, features: new Set() }
+      // Features are counted apart after an allowed loss, and differences also in each cluster type.
+      for (const feature of this.#lookUp(features, hashFact(`${kind} ${followsLoss} ${clusterType}`))) {
         if (feature.lastSeenIn !== run) feature.timesSeen += 1
         feature.lastSeenIn = run
         const { holder } = feature
@@ -115,11 +118,11 @@ export class Corpus {
   /** Draws `count` entries, or none from an empty corpus. Each draw picks a kind of feature by these weights first. */
   draw(count: number, weights: Readonly<Record<FeatureKind, number>>, chance: Chance): readonly CorpusEntry[] {
     const kinds = [...this.#holders].filter(([, holders]) => holders.size > 0)
-    const draws = (niche: string): number => this.#drawsByNiche.get(niche) ?? 1
+    const draws = (clusterType: string): number => this.#drawsByClusterType.get(clusterType) ?? 1
     return Array.from({ length: kinds.length === 0 ? 0 : count }, () => {
       const [, holders] = chance.weighted(kinds, ([kind]) => weights[kind])
-      const holder = chance.weighted([...holders], (one) => weigh(one) / draws(one.niche))
-      this.#drawsByNiche.set(holder.niche, draws(holder.niche) + 1)
+      const holder = chance.weighted([...holders], (one) => weigh(one) / draws(one.clusterType))
+      this.#drawsByClusterType.set(holder.clusterType, draws(holder.clusterType) + 1)
       holder.cost += penalties.draw
       for (const feature of holder.features) feature.timesSeen += sightingsPerDraw
       return holder.entry

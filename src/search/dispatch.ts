@@ -1,13 +1,13 @@
 // Divides the jobs of a search among threads, and puts their results back in order.
 //
-// Invariants: each round creates its jobs in order, and has learned exactly the results that a job needs when it creates that job.
+// It keeps invariants 2 and 3 of `search.ts`.
 // The calling thread never waits. If it has nothing else to do, it repeats the job whose result is due.
 
 import { cached } from "../support/collections.ts"
 import { invariant } from "../support/errors.ts"
 import type { SearchContext } from "./context.ts"
 import { type Job, type JobResult, runJob } from "./job.ts"
-import { type JobRange, jobsInRound } from "./schedule.ts"
+import { type JobRange, jobsInRound, nextJob } from "./schedule.ts"
 
 /** Other threads that do jobs. */
 export interface JobPool {
@@ -49,17 +49,14 @@ export function newDispatcher(
 
   /** Yields the results of a range in order, up to the first violation. It also does the earlier jobs that they need. */
   function* run(range: JobRange): Iterable<JobResult> {
-    const { to, skippedJobs = 0 } = range
     let due = range.from
-    for (let made = 0; due < to && due <= firstViolation; ) {
+    for (let made = 0; due < range.to && due <= firstViolation; ) {
       const result = roundOf(due).results.get(due)
       if (result !== undefined) {
         yield result
         made += 1
-        due += 1
-        if (due % jobsInRound !== 0) continue
-        rounds.delete(due - jobsInRound)
-        due += skippedJobs
+        if ((due + 1) % jobsInRound === 0) rounds.delete(firstOfRound(due))
+        due = nextJob(range, due)
       } else if (context.shouldStop()) {
         for (const { results } of rounds.values()) yield* [...results.values()].filter(({ number }) => number > due)
         return
@@ -102,7 +99,9 @@ export function newDispatcher(
         results.set(round.learned, { ...result, coverage: [] })
       }
       if (round.learned < needed || round.created >= end) continue
+      invariant(round.learned === needed, "a round has learned exactly the results that its next job needs")
       const job = round.createJob(round.created)
+      invariant(!round.unfinished.has(job.number) && !results.has(job.number), "each job is created once")
       round.unfinished.set(job.number, job)
       round.created += 1
       return job

@@ -185,8 +185,15 @@ describe("guided runs", () => {
     const fixedBugs = ["forgotten-epoch"]
     const entries = [{ kind: "difference" as const, length: 0, run: { steps: [], spec: { picks: [], fixedBugs } } }]
     const context = newSearchContext(plan)
-    const tasks = digits.flatMap((turn) =>
-      createTasks(context, { number: 100 + turn, strategy: "fromDifferences", turn, runs: 1, fixedBugs, entries }),
+    const tasks = digits.flatMap((index) =>
+      createTasks(context, {
+        number: 100 + index,
+        strategy: "fromDifferences",
+        numberInStrategy: index,
+        runs: 1,
+        fixedBugs,
+        entries,
+      }),
     ) as RunBatch[]
     expect(new Set(tasks.map(({ spec }) => spec.fixedBugs.join()))).toEqual(new Set(["", ...fixedBugs]))
   })

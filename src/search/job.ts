@@ -1,20 +1,19 @@
 // Does one job: makes its runs, replays and exhaustive searches, and decides whether a violation is a known bug.
 
-import type { Violation } from "../engine/index.ts"
-import { newSampler, type RunRecipe } from "../engine/random/sample.ts"
-import type { Step } from "../engine/step.ts"
+import type { RunTally, Step, Violation } from "../engine/index.ts"
+import { newSampler, type RunRecipe, type Sampler } from "../engine/random/sample.ts"
 import { followSteps, newPath, type RunPath } from "../engine/walk.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
 import { observeCalls, type RuleCall } from "../formats/spec/rule-decisions.ts"
-import { invariant } from "../support/errors.ts"
 import { isGuided, listChangedRules } from "./changed-rules.ts"
-import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
+import { type BuiltCluster, type ClusterSpec, requireCluster, type SearchFinding } from "./clusters/build.ts"
 import type { SearchContext } from "./context.ts"
 import type { CorpusEntry, Observation, RunCoverage } from "./corpus.ts"
-import { newProbe, type RuleObservation, withoutObservation } from "./coverage/probe.ts"
-import { runBoundedSearch } from "./exhaustive/bounded-search.ts"
-import type { BoundedSearch } from "./exhaustive/sweep.ts"
+import { newProbe, type Probe, type RuleObservation, withoutObservation } from "./coverage/probe.ts"
+import { type BoundedSearch, runBoundedSearch } from "./exhaustive/bounded-search.ts"
 import { blame } from "./known-bugs/blame.ts"
+import { isSafety } from "./plan.ts"
+import { type ObservedPath, prefixLengthOf, type RunStart, restorePrefix, toFocus } from "./run-start.ts"
 import type { Slot } from "./schedule.ts"
 import { createTasks } from "./strategies.ts"
 import { addTallies, emptyTally, type SearchTally, tallyRuns } from "./tally.ts"
@@ -36,19 +35,20 @@ export interface JobResult {
 }
 
 export interface PlannedRun extends RunRecipe {
-  /** It begins in the state after so many `parentSteps`. If it begins with an event, then right after the last difference among those. */
-  readonly prefixLength?: number
+  readonly start: RunStart
 }
 
 /** A few random runs in one cluster. */
 export interface RunBatch {
+  /**
+   * `planned` runs are those that `--runs` counts. `directed` runs come on top, and only look for inputs on which a
+   * changed rule differs from its original. They do not heal at their end, and so check no liveness property.
+   */
+  readonly kind: "planned" | "directed"
   readonly spec: ClusterSpec
   readonly runs: readonly PlannedRun[]
-  readonly parentSteps?: readonly Step[]
-  /** Set if the corpus has not seen those steps in this cluster. */
-  readonly isParentNew?: boolean
-  /** Directed runs check no liveness property, and are counted apart from the plan's runs. */
-  readonly isDirected?: true
+  /** The parent of runs from the corpus. It is not in the corpus yet if it was moved here from another cluster. */
+  readonly parent?: { readonly steps: readonly Step[]; readonly isInCorpus: boolean }
 }
 
 /** Runs, an exhaustive search, or the name of a stored trace to replay. */
@@ -56,12 +56,13 @@ export type Task = RunBatch | BoundedSearch | { readonly trace: string }
 
 /** Does the tasks of a job up to the first new violation. After a known bug, the task continues with that bug fixed. */
 export function runJob(context: SearchContext, job: Job, tasks = createTasks(context, job)): JobResult {
-  const { plan, build, traces, shouldStop } = context
+  const { plan, build, buildWithHistory, traces, shouldStop } = context
+  const hasChangedRule = listChangedRules(plan).length > 0
   const states: BigUint64Array[] = []
   const coverage: RunCoverage[] = []
   let tally = emptyTally
   const count = (more: Partial<SearchTally>): void => {
-    tally = addTallies(tally, { ...emptyTally, ...more })
+    tally = addTallies(tally, more)
   }
 
   /** Counts a violation. If it is a known bug, returns the cluster with its fix. */
@@ -77,10 +78,10 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   }
 
   /** With 0 runs, it only notes that these rules have an effect. */
-  function countDifferences(observations: readonly RuleObservation[], runs: number, isNew = false): void {
+  function countDifferences(observations: readonly RuleObservation[], runs: number, start?: RunStart): void {
     const rules = observations.filter(({ kind }) => kind === "difference").map(({ rule }) => [rule, runs])
     const differingRuns = Object.fromEntries(rules)
-    if (rules.length > 0) count({ differingRuns, differingNewRuns: isNew ? differingRuns : {} })
+    if (rules.length > 0) count({ differingRuns, differingNewRuns: start?.from === "initial" ? differingRuns : {} })
   }
 
   function addCoverage(spec: ClusterSpec, path: RunPath<object>, observations: readonly Observation[]): void {
@@ -95,58 +96,70 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   function observeSteps(spec: ClusterSpec, { model }: BuiltCluster, steps: readonly Step[]): void {
     if (!isGuided(plan)) return
     const path = newPath(model)
-    const observations = newProbe(context, spec, false)(path, () => followSteps(model, steps, path))
+    const observations = newProbe(plan, build, spec)(path, () => followSteps(model, steps, path))
     countDifferences(observations, 0)
     addCoverage(spec, path, observations)
   }
 
-  function makeRuns(batch: RunBatch): void {
-    const { spec, runs, parentSteps = [], isDirected } = batch
-    const cluster = build(spec, true)
-    invariant(cluster, "a job has settings that fit together")
-    const { model } = cluster
-    const observe = newProbe(context, spec, true)
-    const hasChangedRule = listChangedRules(plan).length > 0
-    const all = hasChangedRule ? cluster.properties.map(withoutObservation) : cluster.properties
-    const properties = all.filter(({ kind }) => !isDirected || kind === "always" || kind === "alwaysNext")
+  /** Follows the parent of a batch once for all its runs. One that the corpus lacks is offered to it as a whole. */
+  function restoreParent({ spec, runs, parent }: RunBatch, { model }: BuiltCluster, observe: Probe): ObservedPath {
+    const path = newPath(model)
+    if (parent === undefined) return { path, observations: [] }
+    const longestPrefix = Math.max(0, ...runs.map(({ start }) => prefixLengthOf(start)))
+    const steps = parent.isInCorpus ? parent.steps.slice(0, longestPrefix) : parent.steps
+    const observations = steps.length === 0 ? [] : observe(path, () => followSteps(model, steps, path))
+    if (!parent.isInCorpus) addCoverage(spec, path, observations)
+    return { path, observations }
+  }
+
+  function newBatchSampler({ kind, spec }: RunBatch, { model, properties }: BuiltCluster): Sampler<object> {
+    const checked = kind === "planned" ? properties : properties.filter(isSafety)
     // A walk that remembers results would hide the calls of a rule.
     const isFrequent = !hasChangedRule && plan.variations.length === 0 && spec.budgets === undefined
-    const sampler = newSampler(model, properties, { shouldStop, isFrequent })
-    const parent = newPath(model)
-    const longestPrefix = Math.max(0, ...runs.map(({ prefixLength = 0 }) => prefixLength))
-    const shared = batch.isParentNew ? parentSteps : parentSteps.slice(0, longestPrefix)
-    const inherited = shared.length === 0 ? [] : observe(parent, () => followSteps(model, shared, parent))
-    if (batch.isParentNew) addCoverage(spec, parent, inherited)
+    return newSampler(model, hasChangedRule ? checked.map(withoutObservation) : checked, { shouldStop, isFrequent })
+  }
+
+  /** Makes runs up to the first violation, and notes their coverage. */
+  function sampleBatch(batch: RunBatch, cluster: BuiltCluster, sampler: Sampler<object>): Violation | undefined {
+    const observe = newProbe(plan, buildWithHistory, batch.spec)
+    const parent = restoreParent(batch, cluster, observe)
     let violation: Violation | undefined
-    for (const { prefixLength: planned = 0, ...recipe } of runs) {
+    for (const { start, focus, ...recipe } of batch.runs) {
       if (violation !== undefined || shouldStop()) break
-      const struck = inherited.findLast(({ kind, length }) => kind === "difference" && length < planned)
-      const prefixLength = recipe.focus.beginsWithEvent && struck ? struck.length + 1 : planned
-      const path = { steps: parent.steps.slice(0, prefixLength), states: parent.states.slice(0, prefixLength + 1) }
+      const { path, observations: ofPrefix } = restorePrefix(parent, start)
       const observations = observe(path, () => {
-        violation = sampler.run(recipe, hasChangedRule ? path : undefined)
+        violation = sampler.run(
+          { ...recipe, focus: { ...focus, ...toFocus(start) } },
+          hasChangedRule ? path : undefined,
+        )
       })
-      const ofPrefix = inherited.filter(({ length }) => length < prefixLength)
-      countDifferences(
-        [...ofPrefix, ...observations],
-        isDirected ? 0 : 1,
-        !recipe.focus.isContinuation && !recipe.focus.opening,
-      )
-      if (violation === undefined) addCoverage(spec, path, observations)
+      countDifferences([...ofPrefix, ...observations], batch.kind === "planned" ? 1 : 0, start)
+      if (violation === undefined) addCoverage(batch.spec, path, observations)
     }
-    const made = sampler.tally()
+    return violation
+  }
+
+  function countRuns({ kind, spec }: RunBatch, cluster: BuiltCluster, made: RunTally): void {
     const counts = tallyRuns(cluster, spec, made)
-    count(isDirected ? { spent: counts.spent, directedRuns: made.runs } : counts)
+    count(kind === "planned" ? counts : { spent: counts.spent, directedRuns: made.runs })
     const salt = saltOf(spec.picks)
-    if (!isDirected && made.states !== null) states.push(made.states.map((hash) => hash ^ salt))
+    if (kind === "planned" && made.states !== null) states.push(made.states.map((hash) => hash ^ salt))
+  }
+
+  function makeRuns(batch: RunBatch): void {
+    const { spec, runs } = batch
+    const cluster = requireCluster(buildWithHistory, spec)
+    const sampler = newBatchSampler(batch, cluster)
+    const violation = sampleBatch(batch, cluster, sampler)
+    const made = sampler.tally()
+    countRuns(batch, cluster, made)
     const fixed = violation && attribute({ spec, violation })
     if (fixed) makeRuns({ ...batch, spec: fixed, runs: runs.slice(made.runs) })
   }
 
   function searchExhaustively(search: BoundedSearch): void {
     const { spec } = search
-    const cluster = build(spec)
-    invariant(cluster, "a job has settings that fit together")
+    const cluster = requireCluster(build, spec)
     const noteEffect = ({ rule, differs }: RuleCall): void => {
       if (differs && !(rule in tally.differingRuns)) count({ differingRuns: { [rule]: 0 } })
     }

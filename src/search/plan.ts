@@ -1,6 +1,6 @@
 import { checkOptions } from "../engine/check-options.ts"
-import type { Property, Watch } from "../engine/index.ts"
-import { type Chance, hashName, mixHash, newChance, newSeededRandom } from "../engine/index.ts"
+import type { Chance, Property, Watch } from "../engine/index.ts"
+import { hashName, mixHash, newChance, newSeededRandom } from "../engine/index.ts"
 import type { ChangedRule } from "../formats/spec/chosen.ts"
 import { goalToProperty } from "../formats/spec/goal.ts"
 import { selectByNames, withNotices, withOwnNames } from "../formats/spec/property-names.ts"
@@ -86,6 +86,8 @@ export function createPlan(scenario: PlannedScenario, options: PlanOptions = {})
 }
 
 export const listKnownBugs = ({ knownDefects }: SearchPlan): readonly string[] => knownDefects.map(({ id }) => id)
+
+export const isSafety = ({ kind }: Property<object>): boolean => kind === "always" || kind === "alwaysNext"
 
 /** The properties that are checked in a cluster. */
 export function selectPlanProperties(plan: SearchPlan, config: unknown): readonly Property<object>[] {

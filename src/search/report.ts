@@ -11,10 +11,10 @@ import { countRoots } from "../engine/initial-states.ts"
 import type { DistinctStates } from "../engine/random/distinct-states.ts"
 import { buildRandomReport } from "../engine/random/random-report.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
-import { invariant } from "../support/errors.ts"
 import { partAt } from "../support/validate.ts"
 import { type ChangedRuleReport, listRareRules, reportChangedRules } from "./changed-rules.ts"
-import { type BuiltCluster, listClusterSettings, listFixSettings, type SearchFinding } from "./clusters/build.ts"
+import type { BuiltCluster, SearchFinding } from "./clusters/build.ts"
+import { listClusterSettings, listFixSettings, requireCluster } from "./clusters/build.ts"
 import type { SearchContext } from "./context.ts"
 import type { SweepReport } from "./exhaustive/sweep.ts"
 import { dropNeedlessFixes, withOwnBudgets } from "./shrink/shrink.ts"
@@ -90,9 +90,7 @@ export interface SearchReport extends RandomReport {
 
 export function buildCounterexample({ plan, build }: SearchContext, found: SearchFinding): Counterexample {
   const { spec, violation } = found
-  const cluster = build(spec)
-  invariant(cluster, "a finding has settings that fit together")
-  const { config, model, properties } = cluster
+  const { config, model, properties } = requireCluster(build, spec)
   const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan.knownDefects, spec.fixedBugs)]
     .filter(({ path }, at, all) => all.slice(at + 1).every((later) => !sameData(later.path, path)))
     .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))
@@ -180,13 +178,13 @@ function reportRandomRuns(
 }
 
 /** The properties of the scenario's own cluster, the properties of the others, and their goals as far as runs have reached them. */
-function collectProperties({ ownCluster, build }: SearchContext, tally: SearchTally): readonly Property<object>[] {
+function collectProperties(context: SearchContext, tally: SearchTally): readonly Property<object>[] {
   const { specByProperty, checked } = tally
-  const own = ownCluster()
+  const own = context.ownCluster()
   const others = Object.entries(specByProperty)
     .filter(([name]) => own.properties.every((one) => one.name !== name))
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, spec]) => build(spec, true)?.properties.filter((one) => one.name === name) ?? [])
+    .flatMap(([name, spec]) => context.buildWithHistory(spec)?.properties.filter((one) => one.name === name) ?? [])
   return [...own.properties, ...others.filter(({ name, kind }) => kind !== "sometimes" || (checked[name] ?? 0) > 0)]
 }
 

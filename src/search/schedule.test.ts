@@ -69,6 +69,16 @@ test.each(
   expect([1, 2, 3].flatMap((index) => run(plan, work, index, 3)).slice(0, alone.length)).toEqual(alone)
 })
 
+test("a round that has learned more than a job needs is a bug", () => {
+  const context = newSearchContext(unguided)
+  const forgetful: typeof newRound = (_, first) => ({
+    ...newRound(context, first),
+    needsJobsBelow: (number) => (number === 5 ? 0 : number),
+  })
+  const runJobs = newDispatcher(context, forgetful, undefined, (_, job) => workUntil()(job))
+  expect(() => [...runJobs({ from: 0, to: 9 })]).toThrow("has learned exactly the results")
+})
+
 test("a frequent bug is soon fixed, and a rare one can be hit to the end", () => {
   const fixed = run(unguided).map((job) => job.fixedBugs.join())
   expect([5, 8, jobsInRound].map((number) => fixed[number])).toEqual(["", "often", ""])
@@ -87,7 +97,7 @@ test.each(["single", "varied", "guided", "extended", "goals"] as const)(
     for (const runs of [1, 12, 13, 1_130, 5_000]) {
       const { length, slotAt } = newSchedule({ ...unguided, runs }, mode)
       const slots = Array.from({ length }, (_, number) => slotAt(number)).filter(
-        (one) => !strategies[one.strategy].isExtra,
+        (one) => !strategies[one.strategy].makesNoPlannedRuns,
       )
       expect(slots.reduce((sum, slot) => sum + slot.runs, 0)).toBe(runs)
     }

@@ -15,7 +15,7 @@ export interface Slot {
   readonly number: number
   readonly strategy: StrategyName
   /** How many earlier jobs have the same strategy. */
-  readonly turn: number
+  readonly numberInStrategy: number
   /** Its part of the plan's runs. */
   readonly runs: number
 }
@@ -31,23 +31,23 @@ export function newSchedule(plan: SearchPlan, mode: SearchMode): Schedule {
   const names = plan.onlyStrategy === undefined ? strategyNames : [plan.onlyStrategy]
   const cycle = names
     .flatMap((strategy) => {
-      const { shares, isExtra } = strategies[strategy]
+      const { shares, makesNoPlannedRuns } = strategies[strategy]
       const share = shares[mode] ?? 0
       // Even a short check has each type of runs, but no sweep.
-      const delay = isExtra ? 0.5 : 0
-      return Array.from({ length: share }, (_, turn) => ({ strategy, share, turn, time: (turn + delay) / share }))
+      const delay = makesNoPlannedRuns ? 0.5 : 0
+      return Array.from({ length: share }, (_, index) => ({ strategy, share, index, time: (index + delay) / share }))
     })
     .toSorted((a, b) => a.time - b.time)
-  const withRuns = cycle.flatMap(({ strategy }, position) => (strategies[strategy].isExtra ? [] : position))
+  const withRuns = cycle.flatMap(({ strategy }, position) => (strategies[strategy].makesNoPlannedRuns ? [] : position))
   const fullJobs = Math.ceil(plan.runs / runsInJob) - 1
   const last = Math.floor(fullJobs / withRuns.length) * cycle.length + (withRuns[fullJobs % withRuns.length] ?? 0)
   const length = plan.isEndless ? Number.POSITIVE_INFINITY : last + 1
   return {
     length,
     slotAt(number) {
-      const { strategy, share, turn } = cycle[number % cycle.length] as (typeof cycle)[number]
+      const { strategy, share, index } = cycle[number % cycle.length] as (typeof cycle)[number]
       const runs = number === length - 1 ? plan.runs - fullJobs * runsInJob : runsInJob
-      return { number, strategy, turn: Math.floor(number / cycle.length) * share + turn, runs }
+      return { number, strategy, numberInStrategy: Math.floor(number / cycle.length) * share + index, runs }
     },
   }
 }
@@ -59,7 +59,10 @@ export interface JobRange {
   readonly skippedJobs?: number
 }
 
-/** The jobs of a shard. An endless search cannot be cut into parts, so its shards take rounds in turn. */
+export const nextJob = ({ skippedJobs = 0 }: JobRange, number: number): number =>
+  number + 1 + ((number + 1) % jobsInRound === 0 ? skippedJobs : 0)
+
+/** The jobs of a shard. An endless search cannot be cut into parts, so its shards take alternate rounds. */
 export const selectJobs = ({ length }: Schedule, { index, count }: Shard = { index: 1, count: 1 }): JobRange =>
   Number.isFinite(length)
     ? { from: Math.floor((length * (index - 1)) / count), to: Math.floor((length * index) / count) }

@@ -14,6 +14,7 @@
 
 import { isNotice, type Shard, type Watch } from "../engine/index.ts"
 import { newDistinctStates } from "../engine/random/distinct-states.ts"
+import { invariant } from "../support/errors.ts"
 import { differsInNewRuns, isGuided, listChangedRules, listRareRules } from "./changed-rules.ts"
 import { newSearchContext, type SearchContext } from "./context.ts"
 import { Corpus } from "./corpus.ts"
@@ -21,7 +22,7 @@ import { type JobPool, newDispatcher, type Round } from "./dispatch.ts"
 import { type Job, type JobResult, runJob } from "./job.ts"
 import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
 import { reportSearch, type SearchResult, statesSeenMax } from "./report.ts"
-import { newSchedule, selectJobs } from "./schedule.ts"
+import { type JobRange, newSchedule, nextJob, selectJobs } from "./schedule.ts"
 import { shrinkFinding } from "./shrink/shrink.ts"
 import { strategies } from "./strategies.ts"
 import { addTallies, emptyTally, type NumberedFinding } from "./tally.ts"
@@ -55,8 +56,18 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
     watch.onProgress?.({ runs, steps, depth, distinct: states.count(), generated: runs + steps, frontier: 0 })
   }
 
+  const dispatch = newDispatcher(context, newRound, pool)
+  function* runJobs(range: JobRange): Iterable<JobResult> {
+    let due = range.from
+    for (const result of dispatch(range)) {
+      invariant(isStopped || result.number === due, "results are counted in the order of their jobs")
+      invariant(isStopped || tally.finding === null, "no result is counted after a violation")
+      yield result
+      due = nextJob(range, due)
+    }
+  }
+
   // First the planned jobs. `runJobs` ends at a violation. The merged shards of an endless search are in no order, so all of them count.
-  const runJobs = newDispatcher(context, newRound, pool)
   for (const result of results ?? runJobs(selectJobs(schedule, shard))) {
     count(result)
     if (tally.finding !== null && !plan.isEndless) break
@@ -114,16 +125,16 @@ export function newRound({ plan, schedule }: SearchContext, first: number): Roun
     },
     createJob(number: number): Job {
       const slot = schedule.slotAt(number)
-      const { isExtra, drawEntries } = strategies[slot.strategy]
+      const { makesNoPlannedRuns, drawEntries } = strategies[slot.strategy]
       const chance = deriveChance(plan.seed, "round", number)
       // Attributing a violation to a known bug costs dozens of runs, so a bug that was hit is fixed in the model. The others stay in, because a
       // pass should name them. Late in a round, half of the jobs fix those too, but no sweep does, since it is not repeated.
       // Runs from traces and from the corpus choose their own fixes.
-      const fixesAll = number - first >= 2 * teachingJobs && chance.happens(0.5) && !isExtra
+      const fixesAll = number - first >= 2 * teachingJobs && chance.happens(0.5) && !makesNoPlannedRuns
       const fixedBugs = listKnownBugs(plan).filter((id) => fixesAll || id in learned.knownBugs)
       // Directed runs need entries. They get none once new runs find differences on their own, unless the user has given time for them.
       const isNeedless =
-        isExtra && !plan.isEndless && listChangedRules(plan).every((rule) => differsInNewRuns(learned, rule))
+        makesNoPlannedRuns && !plan.isEndless && listChangedRules(plan).every((rule) => differsInNewRuns(learned, rule))
       const entries = isNeedless ? [] : (drawEntries?.(corpus, chance) ?? [])
       return { ...slot, fixedBugs, entries }
     },

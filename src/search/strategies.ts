@@ -2,22 +2,29 @@
 // The steps of a run are then drawn by a generator of the engine: `events` lets the protocol settle between a few faults and requests,
 // `races` interrupts it again and again, and `swarm` delays any message. BENCHMARKS.md has what each strategy finds for its time.
 //
-// A budget limits how often one fault or request happens in a run. A run ends with its healing: the faults stop, the cluster settles, and the
-// liveness properties are checked. A directed run skips the healing, so it finds no stall, and does not count towards the plan's runs.
-// `build(spec)` returns a cluster's model, or nothing if its settings contradict each other. `true` adds the history that random runs report on.
-// The `turn` of a job counts the earlier jobs of its strategy.
+// A budget limits how often one fault or request happens in a run. An event is such a fault or request.
 
 import type { Chance, RunFocus } from "../engine/index.ts"
 import { followSteps } from "../engine/walk.ts"
 import { addedActions, replacedRules } from "../formats/spec/extension.ts"
 import { isGuided } from "./changed-rules.ts"
-import { type BuiltCluster, budgetsIn, countSpentBudgets } from "./clusters/build.ts"
+import {
+  type BuiltCluster,
+  budgetsIn,
+  countSpentBudgets,
+  listSizes,
+  picksOfSize,
+  requireCluster,
+  scenarioSpec,
+  sizeList,
+} from "./clusters/build.ts"
 import { pickAlternatives, pickCluster, withPromptTiming } from "./clusters/pick.ts"
 import type { SearchContext } from "./context.ts"
 import type { Corpus, CorpusEntry } from "./corpus.ts"
 import { planShortSearch } from "./exhaustive/bounded-search.ts"
 import type { Job, PlannedRun, RunBatch, Task } from "./job.ts"
 import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
+import type { AfterPrefix, RunStart } from "./run-start.ts"
 import { expandSubsteps } from "./shrink/timing.ts"
 
 /**
@@ -34,8 +41,8 @@ export function chooseMode(plan: SearchPlan): SearchMode {
 interface SearchStrategy {
   /** Its jobs out of 100. */
   readonly shares: Readonly<Partial<Record<SearchMode, number>>>
-  /** Set if its jobs make none of the plan's runs, and so lengthen the schedule. */
-  readonly isExtra?: true
+  /** Set if its jobs make only directed runs (see `RunBatch`) or exhaustive searches. They lengthen the schedule. */
+  readonly makesNoPlannedRuns?: true
   /** Called when the job is created, because only the first thread has the corpus. The numbers weigh the kinds of features. */
   drawEntries?(corpus: Corpus, chance: Chance): readonly CorpusEntry[]
   createTasks(context: SearchContext, job: Job, chance: Chance): readonly Task[]
@@ -68,14 +75,18 @@ const table = {
   /** Directed runs from a rare input of the changed rule, to find new differences. It waits until the corpus has an entry. */
   fromRareInputs: {
     shares: { guided: 38, extended: 23 },
-    isExtra: true,
+    makesNoPlannedRuns: true,
     drawEntries: (corpus, chance) => corpus.draw(entriesInJob, { difference: 1.5, nearMiss: 1, input: 1.5 }, chance),
     createTasks: (context, job, chance) =>
-      job.entries.length === 0 ? [] : corpusRuns(context, job, chance).map((task) => ({ ...task, isDirected: true })),
+      job.entries.length === 0 ? [] : corpusRuns(context, job, chance).map((task) => ({ ...task, kind: "directed" })),
   },
   /** A tiny exhaustive search of a few fault types, for bugs that need one exact order. It costs about five jobs of runs. */
-  sweep: { shares: { single: 5, varied: 4, guided: 1, extended: 1 }, isExtra: true, createTasks: sweepOf("faults") },
-  quorumSweep: { shares: { single: 2, varied: 2 }, isExtra: true, createTasks: sweepOf("quorum") },
+  sweep: {
+    shares: { single: 5, varied: 4, guided: 1, extended: 1 },
+    makesNoPlannedRuns: true,
+    createTasks: sweepOf("faults"),
+  },
+  quorumSweep: { shares: { single: 2, varied: 2 }, makesNoPlannedRuns: true, createTasks: sweepOf("quorum") },
 } satisfies Record<string, SearchStrategy>
 
 export type StrategyName = keyof typeof table
@@ -112,9 +123,9 @@ const probabilities = {
   otherSize: 0.5,
   otherSetting: 0.25,
   /** A run from an entry inserts events in its past, and repeats the later steps. That leads to the same call with a slightly different input. */
-  splice: { nearMiss: 0.6, difference: 0.2, input: 0.15 },
+  insert: { nearMiss: 0.6, difference: 0.2, input: 0.15 },
   /** Otherwise, it injects a fault right after the difference. A rule that decides too early does harm only until the protocol has caught up. */
-  strike: { difference: 0.35, nearMiss: 0, input: 0 },
+  fault: { difference: 0.35, nearMiss: 0, input: 0 },
   /** Otherwise, it begins before the rare state, to vary how that state comes about. */
   beginsEarlier: 0.4,
   /** A run from an entry prefers the faults and requests that led to its state. */
@@ -124,25 +135,23 @@ const probabilities = {
 } as const
 
 function drawSizeHint(corpus: Corpus, chance: Chance): readonly CorpusEntry[] {
-  return corpus.draw(
-    chance.happens(probabilities.sizeFromCorpus) ? 1 : 0,
-    { difference: 1, nearMiss: 1, input: 1 },
-    chance,
-  )
+  const count = chance.happens(probabilities.sizeFromCorpus) ? 1 : 0
+  return corpus.draw(count, { difference: 1, nearMiss: 1, input: 1 }, chance)
 }
 
 function newRuns(plan: SearchPlan, count: number, strategy: RunKind, focus: RunFocus, chance: Chance): PlannedRun[] {
   const depth = plan.depth ?? depths[strategy]
-  return Array.from({ length: count }, () => ({ strategy, focus, depth, seed: drawSeed(chance) }))
+  const start = { from: "initial" } as const
+  return Array.from({ length: count }, () => ({ start, strategy, focus, depth, seed: drawSeed(chance) }))
 }
 
 /** The cluster has one alternative from each list of `vary`. The jobs of a strategy cover them evenly, and favour the first ones. */
 function runsOf(strategy: RunKind): SearchStrategy["createTasks"] {
   return (context, job, chance) => {
-    const isPrompt = isGuided(context.plan) && chance.happens(probabilities.prompt)
-    const spec = pickCluster(context, job, isPrompt, chance)
-    const focus = drawFocus(context, strategy, context.build(spec, true) as BuiltCluster, chance)
-    return [{ spec, runs: newRuns(context.plan, job.runs, strategy, focus, chance) }]
+    const timing = isGuided(context.plan) && chance.happens(probabilities.prompt) ? "prompt" : "own"
+    const spec = pickCluster(context, job, timing, chance)
+    const focus = drawFocus(context, strategy, requireCluster(context.buildWithHistory, spec), chance)
+    return [{ kind: "planned", spec, runs: newRuns(context.plan, job.runs, strategy, focus, chance) }]
   }
 }
 
@@ -150,7 +159,7 @@ function runsOf(strategy: RunKind): SearchStrategy["createTasks"] {
 function chainRuns(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
   const added = addedActions(context.plan.system)
   const runs = newRuns(context.plan, job.runs, "races", { added, favoured: added }, chance)
-  return [{ spec: pickCluster(context, job, false, chance), runs }]
+  return [{ kind: "planned", spec: pickCluster(context, job, "own", chance), runs }]
 }
 
 const drawSeed = (chance: Chance): number => chance.below(2 ** 31)
@@ -164,12 +173,12 @@ function drawFocus(context: SearchContext, strategy: RunKind, cluster: BuiltClus
 }
 
 function ownRuns(context: SearchContext, { fixedBugs, runs }: Job, chance: Chance): readonly Task[] {
-  return [{ spec: { picks: [], fixedBugs }, runs: newRuns(context.plan, runs, "swarm", {}, chance) }]
+  return [{ kind: "planned", spec: scenarioSpec(fixedBugs), runs: newRuns(context.plan, runs, "swarm", {}, chance) }]
 }
 
 /** The runs get most faults of the trace and a few others. Known bugs are fixed, since many traces lead straight to one. */
 function runsFromTrace(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
-  const { plan, traces, build } = context
+  const { plan, traces, buildWithHistory } = context
   const fitted = traces.names().length === 0 ? undefined : traces.fitted(chance.pick(traces.names()))
   const ofTrace = fitted?.spec.budgets ?? {}
   const more = Object.entries(budgetsIn(plan.config)).filter(([name, times]) =>
@@ -177,23 +186,24 @@ function runsFromTrace(context: SearchContext, job: Job, chance: Chance): readon
   )
   const budgets = { ...ofTrace, ...Object.fromEntries(more) }
   const spec = fitted && { ...fitted.spec, budgets, fixedBugs: listKnownBugs(plan) }
-  if (!fitted || !spec || !build(spec, true)) return runsOf(drawRunKind(chance))(context, job, chance)
-  const focus = { favoured: Object.keys(ofTrace), opening: fitted.trace.steps }
-  return [{ spec, runs: newRuns(plan, job.runs, "events", focus, chance) }]
+  if (!fitted || !spec || !buildWithHistory(spec)) return runsOf(drawRunKind(chance))(context, job, chance)
+  const start: RunStart = { from: "trace", steps: fitted.trace.steps }
+  const runs = newRuns(plan, job.runs, "events", { favoured: Object.keys(ofTrace) }, chance)
+  return [{ kind: "planned", spec, runs: runs.map((run) => ({ ...run, start })) }]
 }
 
 /** The runs of one entry share the work of restoring its states. */
 const entriesInJob = 3
 
 /**
- * In steps from the rare state of an entry: how far before or after it a run begins at most, and how far beyond it the run goes. A guard may
- * differ some steps before its step is taken, so a run that strikes looks for that step within `struck`.
+ * In steps from the rare state of an entry: how far before or after it a run begins at most, and how far beyond it the
+ * run goes. A guard may differ some steps before its step is taken, so the place of a fault is sought within `fault`.
  */
-const reach = { spliced: 40, before: [4, 12, 40], after: [2, 2, 12], struck: [2, 8], beyond: [20, 30, 50] } as const
+const reach = { insert: 40, before: [4, 12, 40], after: [2, 2, 12], fault: [2, 8], beyond: [20, 30, 50] } as const
 
 /** Divides the runs of a job among its entries of the corpus. While the corpus is empty, they are new runs. */
 function corpusRuns(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
-  const { plan, build } = context
+  const { plan, buildWithHistory } = context
   if (job.entries.length === 0) return runsOf(drawRunKind(chance))(context, job, chance)
   return job.entries.map((drawn, index): RunBatch => {
     const entry = chance.happens(probabilities.moved[drawn.kind]) ? moveEntry(context, drawn, chance) : drawn
@@ -201,23 +211,23 @@ function corpusRuns(context: SearchContext, job: Job, chance: Chance): readonly 
     const { budgets: _, ...parent } = entry.run.spec
     const fixedBugs = chance.happens(probabilities.unfixed) ? [] : listKnownBugs(plan)
     const widened = { ...parent, fixedBugs }
-    const spec = build(widened, true) ? widened : entry.run.spec
+    const spec = buildWithHistory(widened) ? widened : entry.run.spec
     const count = Math.floor((job.runs + index) / job.entries.length)
-    const cluster = build(spec, true) as BuiltCluster
+    const cluster = requireCluster(buildWithHistory, spec)
     const runs = Array.from({ length: count }, () => continueEntry(context, cluster, entry, chance))
-    return { spec, parentSteps: entry.run.steps, isParentNew: entry !== drawn, runs }
+    return { kind: "planned", spec, runs, parent: { steps: entry.run.steps, isInCorpus: entry === drawn } }
   })
 }
 
 /** Repeats the steps of an entry with another timing and often in another size, as far as they are possible there. */
-function moveEntry({ plan, build, quorumActions }: SearchContext, entry: CorpusEntry, chance: Chance): CorpusEntry {
+function moveEntry(context: SearchContext, entry: CorpusEntry, chance: Chance): CorpusEntry {
+  const { plan, build, buildWithHistory, quorumActions } = context
   const { spec: old, steps } = entry.run
   const others = pickAlternatives(plan.variations, drawSeed(chance), 0)
-  const picks = old.picks.map((pick, list) =>
-    chance.happens(list === 0 ? probabilities.otherSize : probabilities.otherSetting) ? (others[list] ?? pick) : pick,
-  )
+  const probabilityOf = (list: number): number => probabilities[list === sizeList ? "otherSize" : "otherSetting"]
+  const picks = old.picks.map((pick, list) => (chance.happens(probabilityOf(list)) ? (others[list] ?? pick) : pick))
   const spec = withPromptTiming(plan, { picks, fixedBugs: listKnownBugs(plan) }, chance)
-  const [from, to] = [build(old), build(spec, true)]
+  const [from, to] = [build(old), buildWithHistory(spec)]
   // The steps of a quorum mean nothing in a cluster without one, and the reverse.
   if (!from || !to || !quorumActions(from) !== !quorumActions(to)) return entry
   const path = followSteps(to.model, expandSubsteps(build, old, steps.slice(0, entry.length + 1)))
@@ -226,49 +236,46 @@ function moveEntry({ plan, build, quorumActions }: SearchContext, entry: CorpusE
 
 function continueEntry(context: SearchContext, cluster: BuiltCluster, entry: CorpusEntry, chance: Chance): PlannedRun {
   const { run, length, kind } = entry
-  const splices = chance.happens(probabilities.splice[kind])
-  const strikes = !splices && chance.happens(probabilities.strike[kind])
-  const strategy = splices ? "events" : strikes ? "races" : drawRunKind(chance)
-  const prefixLength = strikes ? length + chance.pick(reach.struck) : drawPrefixLength(length, splices, chance)
+  const next = (["insert", "fault"] as const).find((one) => chance.happens(probabilities[one][kind])) ?? "continue"
+  const strategy = next === "continue" ? drawRunKind(chance) : next === "insert" ? "events" : "races"
+  const prefixLength = drawPrefixLength(length, next, chance)
   const spent = countSpentBudgets(cluster.model, run.steps.slice(0, length + 1))
   const favoured = chance.happens(probabilities.sameFaults) && { favoured: [...spent.keys()] }
-  const opening = splices && { opening: run.steps.slice(prefixLength, length + 1) }
-  const focus: RunFocus = {
-    ...drawFocus(context, strategy, cluster, chance),
-    ...favoured,
-    ...opening,
-    ...(strikes && { beginsWithEvent: true }),
-    isContinuation: true,
-  }
+  const focus = { ...drawFocus(context, strategy, cluster, chance), ...favoured }
   const end = Math.max(length, prefixLength) + chance.pick(reach.beyond)
   const depth = Math.min(end, context.plan.depth ?? depths[strategy])
-  return { strategy, focus, prefixLength: Math.min(prefixLength, depth - 1), depth, seed: drawSeed(chance) }
+  const after: AfterPrefix = next === "insert" ? { next, steps: run.steps.slice(prefixLength, length + 1) } : { next }
+  const start: RunStart = { from: "corpus", prefixLength: Math.min(prefixLength, depth - 1), ...after }
+  return { start, strategy, focus, depth, seed: drawSeed(chance) }
 }
 
-function drawPrefixLength(length: number, splices: boolean, chance: Chance): number {
-  if (!splices && !chance.happens(probabilities.beginsEarlier)) return length + chance.below(chance.pick(reach.after))
-  return length - chance.below(1 + Math.min(length, splices ? reach.spliced : chance.pick(reach.before)))
+function drawPrefixLength(length: number, next: AfterPrefix["next"], chance: Chance): number {
+  const stepBack = (most: number): number => length - chance.below(1 + Math.min(length, most))
+  if (next === "fault") return length + chance.pick(reach.fault)
+  if (next === "insert") return stepBack(reach.insert)
+  if (chance.happens(probabilities.beginsEarlier)) return stepBack(chance.pick(reach.before))
+  return length + chance.below(chance.pick(reach.after))
 }
 
 function sweepOf(of: "faults" | "quorum"): SearchStrategy["createTasks"] {
-  return ({ sweep, build }, { turn, fixedBugs }) => {
-    const search = sweep(of).searchAt(turn, fixedBugs)
+  return ({ sweep, build }, { numberInStrategy, fixedBugs }) => {
+    const search = sweep(of).searchAt(numberInStrategy, fixedBugs)
     return search && build(search.spec) ? [search] : []
   }
 }
 
 const sizeSurvey = { sizesInJob: 4, runs: 2 } as const
 
-/** A user's rule may matter in one cluster size only, which the weighted picks would reach late. The sizes are the first list of `vary`. */
+/** A user's rule may matter in one cluster size only, which the weighted picks would reach late. */
 function tryEachSize(context: SearchContext, { number }: Job, chance: Chance): readonly Task[] {
-  const { plan, build, specialBudgets } = context
-  const sizes = replacedRules(plan.system).length === 0 ? [] : [...(plan.variations[0] ?? []).keys()]
+  const { plan, buildWithHistory, specialBudgets } = context
+  const sizes = replacedRules(plan.system).length === 0 ? [] : listSizes(plan.variations)
   return sizes.slice(number * sizeSurvey.sizesInJob, (number + 1) * sizeSurvey.sizesInJob).flatMap((size) => {
-    const spec = { picks: plan.variations.map((_, list) => (list === 0 ? size : 0)), fixedBugs: listKnownBugs(plan) }
-    const cluster = build(spec, true)
+    const spec = { picks: picksOfSize(plan.variations, size), fixedBugs: listKnownBugs(plan) }
+    const cluster = buildWithHistory(spec)
     if (cluster === undefined) return []
     const runs = newRuns(plan, sizeSurvey.runs, "events", { favoured: specialBudgets(cluster) }, chance)
-    return { spec, runs, isDirected: true }
+    return { kind: "directed", spec, runs }
   })
 }
 
@@ -283,7 +290,6 @@ function replayTraces({ traces, schedule }: SearchContext, { number }: Job): rea
 
 /** An exhaustive search of the scenario as it is written. With a small `--runs`, the search ends before it. */
 function shortSearch({ plan, schedule }: SearchContext, { number, fixedBugs }: Job): readonly Task[] {
-  const isDue =
-    number === (plan.mayAddRuns ? Math.min(firstJobs.shortSearchJob, schedule.length - 1) : firstJobs.shortSearchJob)
-  return isDue ? [planShortSearch(plan, fixedBugs)] : []
+  const latest = plan.mayAddRuns ? schedule.length - 1 : Number.POSITIVE_INFINITY
+  return number === Math.min(firstJobs.shortSearchJob, latest) ? [planShortSearch(plan, fixedBugs)] : []
 }

@@ -80,7 +80,8 @@ export const emptyTally: SearchTally = {
   finding: null,
 }
 
-export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
+export function addTallies(a: SearchTally, more: Partial<SearchTally>): SearchTally {
+  const b = { ...emptyTally, ...more }
   return {
     runs: a.runs + b.runs,
     steps: a.steps + b.steps,

@@ -30,3 +30,7 @@ export function* mapLazily<T, U>(items: Iterable<T>, change: (item: T) => U): It
 /** Whether a value is an object with named entries. */
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value)
+
+/** Leaves out the options that were not given, so that they replace no default. */
+export const omitUndefined = <T extends object>(options: { readonly [K in keyof T]?: T[K] | undefined }): T =>
+  Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T

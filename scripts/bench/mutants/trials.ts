@@ -10,7 +10,7 @@ import { applyOverrides, parseOverrides } from "../../../src/formats/spec/overri
 import { readScenario } from "../../../src/formats/spec/scenario.ts"
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
-import { newClusterBuilder } from "../../../src/search/clusters/build.ts"
+import { newClusterBuilders } from "../../../src/search/clusters/build.ts"
 import { newSearchContext } from "../../../src/search/context.ts"
 import { runJob } from "../../../src/search/job.ts"
 import { reproduceIn } from "../../../src/search/known-bugs/blame.ts"
@@ -60,7 +60,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
 
   function run(number: number, fixedBugs: readonly string[]): TrialResult {
     const job = { ...schedule.slotAt(number), fixedBugs, entries: [] }
-    const { tally, states } = runJob({ ...context, build: newClusterBuilder(plan) }, job)
+    const { tally, states } = runJob({ ...context, ...newClusterBuilders(plan) }, job)
     const { finding: broken, boundedSearches, knownBugs: met, healed } = tally
     return {
       digest: `${digestOf(states)} ${healed.steps} ${boundedSearches[0]?.states}`,
@@ -70,7 +70,7 @@ export function trialsOfCheck(name: string, seed: number): Trials {
           ? undefined
           : {
               property: broken.violation.property,
-              isBrokenAgain: () => reproduceIn(newClusterBuilder(plan), broken, {}) !== undefined,
+              isBrokenAgain: () => reproduceIn(newClusterBuilders(plan).build, broken, {}) !== undefined,
             },
     }
   }

@@ -6,7 +6,6 @@ import { type CheckResult, violationsOf } from "../../commands/check/outcome.ts"
 import { encodeShard, type ShardOrigin } from "../../commands/check/shard-json.ts"
 import { prepareTimings, type TraceEvents } from "../../commands/check/trace-events.ts"
 import { checkPastUnlistedBugs } from "../../commands/check/unlisted-bugs.ts"
-import { withHealingLimit } from "../../engine/healing.ts"
 import type { Model } from "../../engine/index.ts"
 import { estimateHealingSteps } from "../../engine/random/sample.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
@@ -183,10 +182,8 @@ function withExplanations(
   const explained = violationsOf(report).map((violation) => {
     if (violation.unsettledAfter === undefined) return explainViolation(violation, scenario, bugs)
     // Each fix is tried, and most leave the cluster unsettled. One that helps lets it settle in the usual time.
-    const withoutHealing = { ...violation, healing: [] }
-    return withHealingLimit(estimateHealingSteps(scenario.model), () =>
-      explainViolation(withoutHealing, scenario, bugs),
-    )
+    const healingLimit = estimateHealingSteps(scenario.model)
+    return explainViolation({ ...violation, healing: [] }, { ...scenario, healingLimit }, bugs)
   })
   return { checked: { ...checked, seconds: seconds + io.now() - start }, explained }
 }

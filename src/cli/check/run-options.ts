@@ -1,7 +1,8 @@
-import { type CheckOptions, pickGivenSettings } from "../../commands/check/options.ts"
+import type { CheckOptions } from "../../commands/check/options.ts"
 import { workersMax } from "../../commands/check/threads/jobs.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { checkStrategies } from "../../formats/spec/scenario-schema.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import {
   parse,
@@ -98,7 +99,7 @@ export function parseCheckRequest(args: readonly string[]): CheckRequest | "help
     properties: parseNames(values.property),
     module: parseModuleOption(values.module),
     goal: values.goal,
-    run: pickGivenSettings({
+    run: omitUndefined<CheckOptions["run"]>({
       engine,
       strategy,
       runs: parseWholeNumber("runs", values.runs, 1),

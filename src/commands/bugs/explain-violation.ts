@@ -1,3 +1,4 @@
+import { withHealingLimit } from "../../engine/healing.ts"
 import { propertiesNamed, retrace, type Step, type Violation } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
 import { findFix } from "../../formats/spec/known-bugs.ts"
@@ -15,6 +16,7 @@ interface ViolationSteps extends Pick<Violation, "property" | "steps"> {
 interface ConfiguredSystem {
   readonly system: System
   readonly config: unknown
+  readonly healingLimit?: number
 }
 
 /** A known bug that explains a violation, and the rules with which the same steps do no harm. */
@@ -50,7 +52,7 @@ export function explainViolation(
 /** Whether the steps of a violation break nothing under the corrected rules. */
 function isHarmless(
   { property: name, steps, healing, loop }: ViolationSteps,
-  { system, config }: ConfiguredSystem,
+  { system, config, healingLimit }: ConfiguredSystem,
   fixes: readonly Override[],
 ): boolean {
   const changed = applyOverrides(system, config, fixes)
@@ -66,7 +68,7 @@ function isHarmless(
     loop: plain(loop),
   }
   const trace = { file: "", notes: [], system, data, property, overrides: fixes }
-  const model = system.model(changed)
+  const model = withHealingLimit(system.model(changed), healingLimit)
   if (judgeTrace({ ...trace, config: changed, model }).kind !== "fixed") return false
   // A correction that only adds messages leaves a trace of single messages stuck, and removes no harm.
   return retrace(model, [property], { property: name, steps }) === undefined

@@ -1,6 +1,6 @@
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
-import { listFixSettings } from "../../search/clusters/build.ts"
+import { listFixSettings, scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
 import { createPlan } from "../../search/plan.ts"
@@ -42,7 +42,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     const violations = violationsOf(outcome.report).filter(({ property }) =>
       checked.some(({ name }) => name === property),
     )
-    const blamed = violations.map((violation) => blame(search, { spec: { picks: [], fixedBugs }, violation }))
+    const blamed = violations.map((violation) => blame(search, { spec: scenarioSpec(fixedBugs), violation }))
     const more = knownDefects.flatMap((one) => {
       const found = blamed.find(({ knownBug }) => knownBug === one.id)
       return found === undefined ? [] : [reportKnownBugHit(search, one, found)]
@@ -59,7 +59,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
       const unfixed = runWith([], noShrinking, [name])
       const { violation } = unfixed.report
       if (violation === undefined) continue
-      const { knownBug } = blame(search, { spec: { picks: [], fixedBugs: [] }, violation })
+      const { knownBug } = blame(search, { spec: scenarioSpec(), violation })
       if (knownBug === undefined) return { ...unfixed, met }
       ownViolations[name] = knownBug
     }

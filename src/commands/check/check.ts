@@ -2,6 +2,7 @@ import { compareSampleOfRuns, type Report, type Verdict, type Violation } from "
 import { listContradictedProperties, replacedRules } from "../../formats/spec/extension.ts"
 import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
+import { isSafety } from "../../search/plan.ts"
 import { mapLazily } from "../../support/collections.ts"
 import { runBeyondKnownBugs } from "./beyond-known-bugs.ts"
 import { selectProperties } from "./chosen-properties.ts"
@@ -98,8 +99,7 @@ function runSafetyFirst(scenario: Scenario, context: CheckContext): EngineResult
   const run = isRandom && settings.strategy === "mixed" ? runMixed : runBeyondKnownBugs
   if (!isRandom || request.shard !== undefined || replacedRules(scenario.system).length === 0)
     return run(scenario, context)
-  const hasSafety = (): boolean =>
-    selectProperties(scenario, request.properties).some(({ kind }) => kind === "always" || kind === "alwaysNext")
+  const hasSafety = (): boolean => selectProperties(scenario, request.properties).some(isSafety)
   let safety: (EngineResult & Pick<CheckResult, "stalled">) | undefined
   function isSuperseded({ property, healing }: Violation): boolean {
     if (safety === undefined && healing !== undefined && hasSafety() && !watch.shouldStop()) {

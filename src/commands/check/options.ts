@@ -42,34 +42,20 @@ interface SearchRequest {
   readonly verify?: boolean | undefined
 }
 
-type Loose<T> = { readonly [K in keyof T]: T[K] | undefined }
-
-/** Only the settings that were given, so that they can replace those of the scenario. */
-export function pickGivenSettings(settings: Loose<RunSettings>): RunSettings {
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined))
-}
-
-const rejectedOptions = {
-  random: ["maxStates"],
-  exhaustive: ["runs", "seed", "strategy"],
-} as const satisfies Record<"random" | "exhaustive", readonly (keyof RunSettings)[]>
-
-const flagNames = { maxStates: "max-states", runs: "runs", seed: "seed", strategy: "strategy" } as const
-
 /** The settings of a run: those of the command line, then those of the scenario. Options of the other engine are rejected. */
 export function resolveRunSettings(scenario: Scenario, request: CheckOptions): RunSettings {
-  const engine = request.run.engine ?? scenario.run.engine ?? "random"
+  const { run, known, shard, checkpoint } = request
+  const { symmetry, all, verify } = request.search
+  const engine = run.engine ?? scenario.run.engine ?? "random"
   const other = engine === "random" ? "exhaustive" : "random"
-  const conflictingFlag = [
-    ...rejectedOptions[engine].filter((option) => request.run[option] !== undefined).map((option) => flagNames[option]),
-    ...(engine === "exhaustive" && request.known !== undefined ? ["known"] : []),
-    ...(engine === "exhaustive" && request.shard !== undefined ? ["shard"] : []),
-    ...(engine === "random" && request.checkpoint !== undefined ? ["checkpoint"] : []),
-    ...(engine === "random" ? searchOptions.filter((option) => isGiven(request.search[option])) : []),
-  ][0]
+  const flags = {
+    random: { runs: run.runs, seed: run.seed, strategy: run.strategy, known, shard },
+    exhaustive: { "max-states": run.maxStates, checkpoint, symmetry: symmetry === "on", all, verify },
+  }
+  const conflictingFlag = Object.entries(flags[other]).find(([, value]) => value !== undefined && value !== false)?.[0]
   if (conflictingFlag !== undefined)
     throw new QuorateError("USAGE", `--${conflictingFlag} is for --engine ${other}, and this run is ${engine}`)
-  const settings = { ...scenario.run, ...request.run, engine }
+  const settings = { ...scenario.run, ...run, engine }
   return engine === "random" ? { ...settings, strategy: chooseStrategy(scenario, settings, request) } : settings
 }
 
@@ -90,10 +76,6 @@ function chooseStrategy(
   if (strategy === undefined) return fits ? "mixed" : "swarm"
   return strategy === "mixed" && conflictingFlag ? "swarm" : strategy
 }
-
-const searchOptions = ["symmetry", "all", "verify"] as const satisfies readonly (keyof SearchRequest)[]
-
-const isGiven = (value: unknown): boolean => value !== undefined && value !== "off" && value !== false
 
 /** Whether the user asked for runs that check nothing. */
 export const isNone = (names: readonly string[] | undefined): boolean => names?.length === 1 && names[0] === "none"

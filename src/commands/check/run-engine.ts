@@ -11,12 +11,11 @@ import {
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { listConditional } from "../../formats/spec/property-names.ts"
-import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import type { Scenario } from "../../formats/spec/scenario.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { selectProperties, withNoticeTracking } from "./chosen-properties.ts"
 import { negateGoal, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
-import type { CheckHost } from "./host.ts"
-import type { CheckOptions } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import {
   isFormerSearch,
@@ -61,7 +60,7 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const tallies = shards?.tallies
   const walked =
     settings.engine === "exhaustive"
-      ? searchAll(host, scenario, properties, settings, request, watch, saving?.checkpoint)
+      ? searchAll(context, scenario, properties, saving?.checkpoint)
       : explore(
           model,
           properties,
@@ -76,12 +75,9 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
 }
 
 function searchAll(
-  host: CheckHost,
+  { host, settings, request, watch }: CheckContext,
   scenario: Scenario,
   properties: readonly Property<object>[],
-  { depth, maxStates }: RunSettings,
-  request: CheckOptions,
-  watch: Pick<ExploreOptions, "shouldStop" | "onProgress">,
   checkpoint: Checkpoint | undefined,
 ): Report {
   const { model } = scenario
@@ -90,37 +86,25 @@ function searchAll(
   // Other threads know the properties of the model only.
   const workers = request.goal === undefined ? (search.workers ?? 1) : 1
   const symmetry = search.symmetry === "on"
-  const crew =
-    workers > 1
-      ? newSearchPool(host, scenario, workers, {
-          symmetry,
-          verify: verify === true,
-          conditional: listConditional(properties),
-        })
-      : undefined
+  const how = { symmetry, verify: verify === true, conditional: listConditional(properties) }
+  const options = omitUndefined<ExhaustiveOptions>({
+    shouldStop: watch.shouldStop,
+    onProgress: watch.onProgress,
+    depth: settings.depth,
+    maxStates: settings.maxStates,
+    all,
+    verify,
+    sample: hasOwnCode(scenario.system),
+    symmetry,
+    crew: workers > 1 ? newSearchPool(host, scenario, workers, how) : undefined,
+    memoryLeft: (needed) => bytesLeft(host, request, needed),
+  })
   const searchFrom = (place: Checkpoint | undefined): Report =>
-    withFileName(file, () =>
-      exhaustive(
-        model,
-        properties,
-        omitUndefined<ExhaustiveOptions>({
-          ...watch,
-          depth,
-          maxStates,
-          all,
-          verify,
-          sample: hasOwnCode(scenario.system),
-          symmetry,
-          crew,
-          checkpoint: place,
-          memoryLeft: (needed) => bytesLeft(host, request, needed),
-          of: resolveSearchIdentity(
-            scenario,
-            place?.load === undefined || file === undefined ? undefined : openSavedSearch(host, file),
-          ),
-        }),
-      ),
-    )
+    withFileName(file, () => {
+      const saved = place?.load === undefined || file === undefined ? undefined : openSavedSearch(host, file)
+      const of = resolveSearchIdentity(scenario, saved)
+      return exhaustive(model, properties, { ...options, ...(place && { checkpoint: place }), of })
+    })
   try {
     return searchFrom(checkpoint)
   } catch (error) {
@@ -131,9 +115,4 @@ function searchAll(
     )
     return searchFrom(omitUndefined<Checkpoint>({ ...(checkpoint as Checkpoint), load: undefined }))
   }
-}
-
-/** Leaves out options that were not given, so that the defaults of the engine apply. */
-function omitUndefined<T extends object>(options: { readonly [K in keyof T]?: T[K] | undefined }): T {
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T
 }

@@ -18,14 +18,13 @@ export function runMixed(scenario: Scenario, context: CheckContext): EngineResul
   if (shard !== undefined) computeShardRange(shard, plan.runs)
   host.prepareRuns?.()
   const pool = newJobPool(host, request, plan)
-  let threads: number | undefined
   const searched = runSearch(plan, watch, {
     pool,
     shard,
     results: shards?.results,
     shouldShrink({ violation, trace }, runs) {
       // The caller may need the other threads.
-      threads = pool?.close()
+      pool?.close()
       if (isSuperseded?.(violation)) return false
       watch.end()
       const how = trace === undefined ? `after ${formatCount(runs, "run")}` : `by the stored trace ${trace}`
@@ -33,7 +32,7 @@ export function runMixed(scenario: Scenario, context: CheckContext): EngineResul
       return true
     },
   })
-  return { ...toEngineResult(scenario, plan, searched), workers: threads ?? pool?.close() ?? 1 }
+  return { ...toEngineResult(scenario, plan, searched), workers: pool?.close() ?? 1 }
 }
 
 /** The plan for the options of a check. */

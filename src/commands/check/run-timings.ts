@@ -1,10 +1,10 @@
-import { type Chance, isNotice, retrace, type Step } from "../../engine/index.ts"
+import { type Chance, isNotice, type Model, retrace, type Step } from "../../engine/index.ts"
 import { newDistinctStates } from "../../engine/random/distinct-states.ts"
 import type { EventScript } from "../../engine/random/retime.ts"
 import { newRetimer, type Retimer } from "../../engine/random/retimer.ts"
 import { observeCalls } from "../../formats/spec/rule-decisions.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
-import type { BuiltCluster, ClusterSpec } from "../../search/clusters/build.ts"
+import { type BuiltCluster, type ClusterSpec, requireCluster, scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { withoutObservation } from "../../search/coverage/probe.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
@@ -13,7 +13,6 @@ import { reportSearch, statesSeenMax } from "../../search/report.ts"
 import { shrinkTiming } from "../../search/shrink/shrink.ts"
 import { addTallies, emptyTally, type SearchTally, tallyRuns } from "../../search/tally.ts"
 import { cached } from "../../support/collections.ts"
-import { invariant } from "../../support/errors.ts"
 import { formatCount } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { CheckContext, EngineResult, TimingsReport } from "./outcome.ts"
@@ -21,7 +20,7 @@ import { planSearch, toEngineResult } from "./run-mixed.ts"
 import type { TraceEvents } from "./trace-events.ts"
 
 /** That a timing keeps the trace's own `prompt`, and that it then also keeps the timing of the trace's first steps. */
-const probabilities = { ownPrompt: 0.3, opening: 0.4 } as const
+const probabilities = { ownPrompt: 0.3, ownStart: 0.4 } as const
 
 /** The timings of one cluster. */
 interface ClusterTimings {
@@ -44,19 +43,15 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
   const counts = { tried: 0, complete: 0, settled: 0 }
   let tally = emptyTally
   const count = (more: Partial<SearchTally>): void => {
-    tally = addTallies(tally, { ...emptyTally, ...more })
+    tally = addTallies(tally, more)
   }
 
   function prepare(isLifted: boolean): ClusterTimings {
-    const spec = { picks: [], fixedBugs: Object.keys(tally.knownBugs), ...(isLifted && { settings: { prompt: [] } }) }
+    const spec = { ...scenarioSpec(Object.keys(tally.knownBugs)), ...(isLifted && { settings: { prompt: [] } }) }
     return cached(used, JSON.stringify(spec), () => {
-      const cluster = search.build(spec, true)
-      invariant(cluster, "fixes and delays fit every configuration")
-      return {
-        spec,
-        cluster,
-        retimer: newRetimer(cluster.model, cluster.properties.map(withoutObservation), statesSeenMax),
-      }
+      const cluster = requireCluster(search.buildWithHistory, spec)
+      const retimer = newRetimer(cluster.model, cluster.properties.map(withoutObservation), statesSeenMax)
+      return { spec, cluster, retimer }
     })
   }
 
@@ -64,7 +59,7 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const chance = deriveChance(plan.seed, "timing", number)
     const isOwn = number === 0 || chance.happens(probabilities.ownPrompt)
     const { spec, cluster, retimer } = prepare(liftsPrompt && !isOwn)
-    const kept = number === 0 ? trace.steps.length : isOwn ? drawOpeningLength(trace, chance) : 0
+    const kept = number === 0 ? trace.steps.length : isOwn ? drawKeptLength(trace, chance) : 0
     const differingRuns: Record<string, number> = {}
     const timing = observeCalls(
       ({ rule, differs }) => differs && Object.assign(differingRuns, { [rule]: 1 }),
@@ -72,7 +67,8 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     )
     count({ differingRuns, differingNewRuns: differingRuns })
     // Without `prompt`, the fault that delays a prompt channel does not exist, because every channel can be late.
-    const missed = timing.impossible.filter((step) => trace.events.includes(step) && !isNeedless(step, cluster))
+    const isNeedless = (step: Step): boolean => hasAction(scenario.model, step) && !hasAction(cluster.model, step)
+    const missed = timing.impossible.filter((step) => trace.events.includes(step) && !isNeedless(step))
     for (const event of missed) impossible.set(event, (impossible.get(event) ?? 0) + 1)
     counts.tried += 1
     counts.complete += Number(timing.isWhole && missed.length === 0)
@@ -85,11 +81,6 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const { knownBug, ...blamed } = blame(search, { spec, violation })
     const finding = { ...blamed, job: number }
     count(knownBug === undefined ? { finding } : { knownBugs: { [knownBug]: finding } })
-  }
-
-  function isNeedless({ action }: Step, { model }: BuiltCluster): boolean {
-    const isIn = ({ actions }: typeof model): boolean => actions.some(({ name }) => name === action)
-    return isIn(scenario.model) && !isIn(model)
   }
 
   while ((plan.isEndless || counts.tried < plan.runs) && tally.finding === null && !watch.shouldStop()) {
@@ -131,8 +122,10 @@ function planTimings(scenario: Scenario, context: CheckContext): SearchPlan {
   return { ...plan, propertyNames, withoutTraces: "all" }
 }
 
-const drawOpeningLength = ({ steps }: TraceEvents, chance: Chance): number =>
-  chance.happens(probabilities.opening) ? chance.below(steps.length) : 0
+const hasAction = ({ actions }: Model<object>, { action }: Step): boolean => actions.some(({ name }) => name === action)
+
+const drawKeptLength = ({ steps }: TraceEvents, chance: Chance): number =>
+  chance.happens(probabilities.ownStart) ? chance.below(steps.length) : 0
 
 /** The first steps of a trace as they are, and the events of the rest. */
 function writeScript({ steps, events }: TraceEvents, kept: number): EventScript {

@@ -31,17 +31,13 @@ export function resolveSearchIdentity(scenario: SearchTarget, load: Checkpoint["
 
 /** Whether a saved search is of the model and the configuration of a scenario. */
 function matchesScenario({ model: searched, of }: KnownStates, scenario: SearchTarget): boolean {
-  const { model, system, config } = scenario
-  if (searched !== model.name || parseRevision(of) !== revisionOf(scenario)) return false
+  if (searched !== scenario.model.name || parseRevision(of) !== revisionOf(scenario)) return false
   const written = parseConfig(of)
-  return (
-    written !== null &&
-    sameData(
-      dropIneffectiveChoices(system, upgradeConfiguration(system, written)),
-      dropIneffectiveChoices(system, config),
-    )
-  )
+  return written !== null && meansSameConfig(upgradeConfiguration(scenario.system, written), scenario)
 }
+
+const meansSameConfig = (written: unknown, { system, config }: SearchTarget): boolean =>
+  sameData(dropIneffectiveChoices(system, written), dropIneffectiveChoices(system, config))
 
 /** The configuration in the identity of a saved search, or null if it has none. */
 function parseConfig(of: string): unknown {
@@ -65,16 +61,10 @@ export function isFormerSearch(load: Checkpoint["load"], scenario: SearchTarget)
   const later = listLaterChoices(system)
   if (searched !== model.name || written === null) return false
   if (later.every(({ path }) => partAt(written, path) !== undefined))
-    return (
-      parseRevision(of) < revisionOf(scenario) &&
-      sameData(dropIneffectiveChoices(system, written), dropIneffectiveChoices(system, config))
-    )
+    return parseRevision(of) < revisionOf(scenario) && meansSameConfig(written, scenario)
   const changed = later.filter(({ path, before }) => (partAt(written, path) ?? before) === before)
   const current = changed.map(({ id, path }) => ({ text: id, path, value: partAt(config, path) }))
-  return sameData(
-    dropIneffectiveChoices(system, applyOverrides(system, written, current)),
-    dropIneffectiveChoices(system, config),
-  )
+  return meansSameConfig(applyOverrides(system, written, current), scenario)
 }
 
 /** Opens a saved search to read it, if the file exists. */
@@ -133,13 +123,6 @@ export function newCheckpointWriter(
   let resumable = place.load !== undefined
   let failure: string | null = null
 
-  function warn(message: string): void {
-    if (hasWarned) return
-    hasWarned = true
-    host.status("")
-    host.err(`note: ${message}. The search continues`)
-  }
-
   return {
     checkpoint: {
       ...place,
@@ -151,7 +134,10 @@ export function newCheckpointWriter(
         } catch (error) {
           if (!(error instanceof QuorateError && error.code === "FILE")) throw error
           failure = error.message
-          warn(failure)
+          if (hasWarned) return
+          hasWarned = true
+          host.status("")
+          host.err(`note: ${failure}. The search continues`)
         }
       },
     },

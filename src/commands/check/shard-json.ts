@@ -99,18 +99,10 @@ export interface ShardOrigin {
 /** The field `shard` for a finished check, if it was a shard. */
 export function encodeShard(
   { report, settings, stopped, searched }: CheckResult,
-  {
-    shard,
-    overrides,
-    run,
-    properties,
-    goal,
-    deadlock,
-    strict,
-    isEndless,
-  }: CheckOptions & { readonly overrides: readonly Override[] },
+  request: CheckOptions & { readonly overrides: readonly Override[] },
   { scenario, text, version }: ShardOrigin,
 ): ShardJson | undefined {
+  const { shard, overrides, run, properties, goal, deadlock, strict, isEndless } = request
   if (shard === undefined || report.engine !== "random") return undefined
   const tally = searched === undefined ? report.tally : encodeSearchTally(searched)
   if (tally === undefined) return undefined

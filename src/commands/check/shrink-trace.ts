@@ -2,7 +2,7 @@ import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import { createTrace } from "../../formats/trace/violation.ts"
-import type { SearchFinding } from "../../search/clusters/build.ts"
+import { type SearchFinding, scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { withoutNeedlessSteps } from "../../search/known-bugs/blame.ts"
 import { createPlan } from "../../search/plan.ts"
@@ -13,6 +13,8 @@ import { shrinkSteps, withOwnBudgets } from "../../search/shrink/shrink.ts"
 import { shortLength, shrinkByEvents, withPromptMessages } from "../../search/shrink/timing.ts"
 import { QuorateError } from "../../support/errors.ts"
 
+const usageError = (message: string): QuorateError => new QuorateError("USAGE", `--shrink: ${message}`)
+
 /** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
 export function shrinkTrace(
   { file, system, config, model, property, data }: Trace,
@@ -20,28 +22,23 @@ export function shrinkTrace(
 ): { readonly data: TraceData; readonly violation: Violation } {
   const { steps, healing = [], loop = [] } = data
   if (property.kind === "noDeadlock" || property.kind === "sometimes")
-    throw new QuorateError(
-      "USAGE",
-      `--shrink: expected the violation of a property, but ${file} leads to a goal or a deadlock`,
-    )
+    throw usageError(`expected the violation of a property, but ${file} leads to a goal or a deadlock`)
   if (property.kind === "leadsTo")
-    throw new QuorateError("USAGE", `--shrink: ${file} violates a leadsTo property, and such a trace cannot be shrunk`)
+    throw usageError(`${file} violates a leadsTo property, and such a trace cannot be shrunk`)
   const start = retrace(model, [property], { property: property.name, steps, healing, loop })
   if (start === undefined)
-    throw new QuorateError(
-      "USAGE",
-      `--shrink: expected a counterexample, but ${file} violates no property. Replay it without --shrink to see what it does`,
+    throw usageError(
+      `expected a counterexample, but ${file} violates no property. Replay it without --shrink to see what it does`,
     )
   const plan = createPlan({ system, config }, { propertyNames: [property.name] })
   const context = newSearchContext(plan, shouldStop)
-  const { build } = context
-  let best: SearchFinding = { spec: { picks: [], fixedBugs: [] }, violation: start }
+  let best: SearchFinding = { spec: scenarioSpec(), violation: start }
   // Each round of events costs twice as much as the one before, so single steps get their turn in between.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
-    best = withShortHealing(context, best, () => {
-      const retimed = withFewerEvents(context, best, { round: rounds })
-      const fewer = withOwnBudgets(build, withoutNeedlessSteps(context, shrinkByEvents(context, retimed, rounds)))
-      return shrinkSteps(context, withPromptMessages(plan, build, fewer))
+    best = withShortHealing(context, best, (limited) => {
+      const retimed = withFewerEvents(limited, best, { round: rounds })
+      const fewer = withoutNeedlessSteps(limited, shrinkByEvents(limited, retimed, rounds))
+      return shrinkSteps(limited, withPromptMessages(limited, withOwnBudgets(limited.build, fewer)))
     })
     const { length, shortest } = best.violation
     if (shortest === true || length <= shortLength) break

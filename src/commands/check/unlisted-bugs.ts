@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import type { KnownBug } from "../../formats/spec/known-bugs.ts"
-import { readKnownBugs } from "../../formats/spec/known-bugs.ts"
+import { type KnownBug, readKnownBugs } from "../../formats/spec/known-bugs.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
+import { scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
 import { createPlan } from "../../search/plan.ts"
@@ -67,8 +67,7 @@ function findHit(
 ): MetDefect | undefined {
   if (violation === undefined || violation.property === "no-deadlock" || knownDefects.length === 0) return undefined
   const plan = createPlan({ ...scenario, knownDefects }, { propertyNames: [violation.property] })
-  const found = { spec: { picks: [], fixedBugs: [] }, violation }
-  const { knownBug } = blame(newSearchContext(plan, host.isInterrupted), found)
+  const { knownBug } = blame(newSearchContext(plan, host.isInterrupted), { spec: scenarioSpec(), violation })
   const bug = knownDefects.find(({ id }) => id === knownBug)
   const { config, model } = scenario
   return bug && { id: bug.id, says: bug.says, config, model, properties, violation, settings: changed }

@@ -4,11 +4,11 @@ import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
 import { collectFixes, type KnownBug } from "../../formats/spec/known-bugs.ts"
 import { observeCalls } from "../../formats/spec/rule-decisions.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
-import { toOverrides, tryOverrides, type VaryAlternative } from "../../formats/spec/variations.ts"
+import { toOverrides, tryOverrides, type Variations, type VaryAlternative } from "../../formats/spec/variations.ts"
 import { cached } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { invariant, QuorateError } from "../../support/errors.ts"
 import { type SearchPlan, selectPlanProperties } from "../plan.ts"
-import { type ClusterFitter, newClusterFitter } from "./needs-quorum.ts"
+import { newClusterFitter } from "./needs-quorum.ts"
 
 type BudgetCounts = Readonly<Record<string, number>>
 
@@ -26,6 +26,20 @@ export interface ClusterSpec {
   readonly originalRules?: true
 }
 
+/** The scenario's own cluster, without an alternative of `vary`. */
+export const scenarioSpec = (fixedBugs: readonly string[] = []): ClusterSpec => ({ picks: [], fixedBugs })
+
+/** The search treats the first list of `vary` as the cluster sizes. A size is the number of an alternative there. */
+export const sizeList = 0
+
+export const listSizes = (variations: Variations): readonly number[] => [...(variations[sizeList] ?? []).keys()]
+
+export const sizeOf = ({ picks }: ClusterSpec): number | undefined => picks[sizeList]
+
+/** The picks for this size, and for the first alternative of each other list. */
+export const picksOfSize = (variations: Variations, size: number): readonly number[] =>
+  variations.map((_, list) => (list === sizeList ? size : 0))
+
 /** The model and the properties of a `ClusterSpec`. */
 export interface BuiltCluster {
   readonly config: unknown
@@ -41,56 +55,65 @@ export interface SearchFinding {
   readonly violation: Violation
 }
 
-/** Builds a cluster. Undefined where its settings do not fit together. `isWatched`: the model also remembers what notices need. */
-export type ClusterBuilder = (spec: ClusterSpec, isWatched?: boolean) => BuiltCluster | undefined
+/** Builds a cluster. Undefined where its settings do not fit together. */
+export type ClusterBuilder = (spec: ClusterSpec) => BuiltCluster | undefined
+
+export interface ClusterBuilders {
+  readonly build: ClusterBuilder
+  /** For random runs: the model also keeps the history that notices read, such as a record lost by design. */
+  readonly buildWithHistory: ClusterBuilder
+}
+
+/** Builds a cluster whose settings are known to fit together. */
+export function requireCluster(build: ClusterBuilder, spec: ClusterSpec): BuiltCluster {
+  const cluster = build(spec)
+  invariant(cluster, "the settings of a cluster in use fit together")
+  return cluster
+}
 
 /** The last clusters are kept, because shrinking and blaming return to them. */
 const keptMax = 48
 
-export function newClusterBuilder(plan: SearchPlan): ClusterBuilder {
+export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
+  const { allowedLosses, goal } = plan
   const hasReplacedRules = replacedRules(plan.system).length > 0
   const fitToCluster = newClusterFitter(plan)
   const kept = new Map<string, BuiltCluster | undefined>()
-  return (spec, isWatched = false) => {
+
+  const newBuilder = (history: "usual" | "forNotices") => (spec: ClusterSpec) => {
     const settings = listSettings(plan, spec)
-    const key = JSON.stringify([settings.map(({ text }) => text), isWatched, hasReplacedRules && spec.originalRules])
-    const cluster = cached(kept, key, () => {
-      const system = spec.originalRules ? withoutRules(plan.system) : plan.system
-      return buildCluster({ ...plan, system }, settings, isWatched, fitToCluster)
-    })
+    const key = JSON.stringify([settings.map(({ text }) => text), history, hasReplacedRules && spec.originalRules])
+    const cluster = cached(kept, key, () => buildCluster(spec, settings, history === "forNotices"))
     kept.delete(key)
     kept.set(key, cluster)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
     return cluster
   }
-}
 
-function buildCluster(
-  plan: SearchPlan,
-  settings: VaryAlternative,
-  isWatched: boolean,
-  fitToCluster: ClusterFitter,
-): BuiltCluster | undefined {
-  const { system, allowedLosses, goal } = plan
-  const plain = tryOverrides(system, plan.config, settings)
-  if (plain === undefined) return undefined
-  const watched = system.watched?.(plain) ?? plain
-  // The trace of a notice replays only in a model that remembers what it needs.
-  const isForNotice =
-    goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
-  const config = isForNotice ? watched : plain
-  try {
-    const startDifferences = new Set<string>()
-    const model = observeCalls(
-      ({ rule, differs }) => differs && startDifferences.add(rule),
-      () => system.model(isWatched && goal === undefined ? watched : config),
-    )
-    const properties = fitToCluster(config, model, selectPlanProperties(plan, config))
-    return { config, model, startDifferences, properties: withAllowedLosses(system, model, properties, allowedLosses) }
-  } catch (error) {
-    if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
-    throw error
+  function buildCluster(spec: ClusterSpec, settings: VaryAlternative, isWatched: boolean): BuiltCluster | undefined {
+    const system = spec.originalRules ? withoutRules(plan.system) : plan.system
+    const plain = tryOverrides(system, plan.config, settings)
+    if (plain === undefined) return undefined
+    const watched = system.watched?.(plain) ?? plain
+    // The trace of a notice replays only in a model that remembers what it needs.
+    const isForNotice =
+      goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
+    const config = isForNotice ? watched : plain
+    try {
+      const startDifferences = new Set<string>()
+      const model = observeCalls(
+        ({ rule, differs }) => differs && startDifferences.add(rule),
+        () => system.model(isWatched && goal === undefined ? watched : config),
+      )
+      const fitted = fitToCluster({ config, model, properties: selectPlanProperties({ ...plan, system }, config) })
+      return { config, model, startDifferences, properties: withAllowedLosses(system, model, fitted, allowedLosses) }
+    } catch (error) {
+      if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
+      throw error
+    }
   }
+
+  return { build: newBuilder("usual"), buildWithHistory: newBuilder("forNotices") }
 }
 
 export const listFixSettings = (knownBugs: readonly KnownBug[], fixedBugs: readonly string[]): VaryAlternative =>
@@ -145,8 +168,6 @@ export function countSpentBudgets({ actions }: Model<object>, steps: readonly St
 
 /** A cluster in which only some actions run. Its traces replay in the whole one. */
 export function restrictActions(cluster: BuiltCluster, names: readonly string[] | undefined): BuiltCluster {
-  const { model } = cluster
-  return names === undefined
-    ? cluster
-    : { ...cluster, model: { ...model, actions: model.actions.filter(({ name }) => names.includes(name)) } }
+  const actions = cluster.model.actions.filter(({ name }) => names?.includes(name))
+  return names === undefined ? cluster : { ...cluster, model: { ...cluster.model, actions } }
 }

@@ -3,6 +3,7 @@
 import type { Model, Property, Where } from "../../engine/index.ts"
 import { applyEachAlternative } from "../../formats/spec/variations.ts"
 import type { SearchPlan } from "../plan.ts"
+import type { BuiltCluster } from "./build.ts"
 
 /** A module can load its own copy of the package, so the error is known by a field and not by its class. */
 const needsQuorum = (error: unknown): boolean => (error as { needsQuorum?: boolean } | null)?.needsQuorum === true
@@ -33,17 +34,13 @@ function skipVotes(property: Property<object>, { initial }: Model<object>): read
 }
 
 /** Adapts the user's properties among these to one cluster. */
-export type ClusterFitter = (
-  config: unknown,
-  model: Model<object>,
-  properties: readonly Property<object>[],
-) => readonly Property<object>[]
+type ClusterFitter = (cluster: Omit<BuiltCluster, "startDifferences">) => readonly Property<object>[]
 
 export function newClusterFitter({ system, config: scenarioConfig, variations }: SearchPlan): ClusterFitter {
   const own = system.extension?.properties ?? []
   const hasQuorum = (one: unknown): boolean => system.quorum?.(one) !== undefined
   const isNeeded = own.length > 0 && applyEachAlternative(system, scenarioConfig, variations).some(hasQuorum)
-  return (config, model, properties) =>
+  return ({ config, model, properties }) =>
     isNeeded && !hasQuorum(config)
       ? properties.flatMap((one) => (own.includes(one) ? skipVotes(one, model) : one))
       : properties

@@ -4,7 +4,7 @@ import { tryOverrides, type Variations } from "../../formats/spec/variations.ts"
 import type { SearchContext } from "../context.ts"
 import type { Job } from "../job.ts"
 import type { SearchPlan } from "../plan.ts"
-import { type ClusterSpec, listClusterSettings } from "./build.ts"
+import { type ClusterSpec, listClusterSettings, scenarioSpec, sizeList, sizeOf } from "./build.ts"
 
 /** The multiples of these numbers fill the range from 0 to 1 evenly, and independently of each other. */
 const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31].map(Math.sqrt)]
@@ -24,17 +24,18 @@ export const pickAlternatives = (variations: Variations, seed: number, number: n
 const triesMax = 20
 
 /** The next cluster of a job's strategy. If the job has an entry of the corpus, the cluster has that entry's size. */
-export function pickCluster({ plan, build }: SearchContext, job: Job, isPrompt: boolean, chance: Chance): ClusterSpec {
-  const { strategy, turn, fixedBugs, entries } = job
-  const size = entries[0]?.run.spec.picks[0]
+export function pickCluster(context: SearchContext, job: Job, timing: "own" | "prompt", chance: Chance): ClusterSpec {
+  const { plan, buildWithHistory } = context
+  const { strategy, numberInStrategy, fixedBugs, entries } = job
+  const size = entries[0] && sizeOf(entries[0].run.spec)
   const seed = mixHash(plan.seed, hashName(strategy))
   for (let tries = 0; tries < triesMax; tries += 1) {
-    const picks = pickAlternatives(plan.variations, seed, tries === 0 ? turn : chance.below(1_000_000))
-    const sized = { picks: size === undefined ? picks : picks.with(0, size), fixedBugs }
-    const spec = isPrompt ? withPromptTiming(plan, sized, chance) : sized
-    if (build(spec, true) !== undefined) return spec
+    const picks = pickAlternatives(plan.variations, seed, tries === 0 ? numberInStrategy : chance.below(1_000_000))
+    const sized = { picks: size === undefined ? picks : picks.with(sizeList, size), fixedBugs }
+    const spec = timing === "prompt" ? withPromptTiming(plan, sized, chance) : sized
+    if (buildWithHistory(spec) !== undefined) return spec
   }
-  return { picks: [], fixedBugs }
+  return scenarioSpec(fixedBugs)
 }
 
 /** Delivers those messages at once that the sweep always does, or that its first search does. A cluster with elections keeps its timing, since the order of the votes matters. */

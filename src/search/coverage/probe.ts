@@ -3,9 +3,9 @@ import type { RunPath } from "../../engine/walk.ts"
 import { observeCalls, type RuleCall } from "../../formats/spec/rule-decisions.ts"
 import { cached } from "../../support/collections.ts"
 import { formatChoice, undoChoice } from "../changed-rules.ts"
-import type { BuiltCluster, ClusterSpec } from "../clusters/build.ts"
-import type { SearchContext } from "../context.ts"
+import { type ClusterBuilder, type ClusterSpec, requireCluster } from "../clusters/build.ts"
 import type { Observation } from "../corpus.ts"
+import type { SearchPlan } from "../plan.ts"
 import { findDifferences } from "./differences.ts"
 import { hashFact, hashWithPairs, listEdits, listInputFeatures } from "./input-features.ts"
 
@@ -15,12 +15,12 @@ export interface RuleObservation extends Observation {
 }
 
 /** Calls `extend`, which adds steps to the path, and returns the observations of those steps. */
-type Probe = (path: RunPath<object>, extend: () => void) => readonly RuleObservation[]
+export type Probe = (path: RunPath<object>, extend: () => void) => readonly RuleObservation[]
 
-export function newProbe({ plan, build }: SearchContext, spec: ClusterSpec, isWatched: boolean): Probe {
-  const { model, startDifferences } = build(spec, isWatched) as BuiltCluster
+export function newProbe(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSpec): Probe {
+  const { model, startDifferences } = requireCluster(build, spec)
   const featuresByCall = new Map<string, readonly Omit<RuleObservation, "length">[]>()
-  const originals = new Map(plan.chosenRules.map((one) => [formatChoice(one), build(undoChoice(spec, one), isWatched)]))
+  const originals = new Map(plan.chosenRules.map((one) => [formatChoice(one), build(undoChoice(spec, one))]))
   return (path, extend) => {
     const from = path.steps.length
     const observations: RuleObservation[] = []

@@ -1,8 +1,20 @@
 import { exhaustive, type Progress, type Violation } from "../../engine/index.ts"
-import { type BuiltCluster, restrictActions } from "../clusters/build.ts"
-import type { SearchPlan } from "../plan.ts"
+import { type BuiltCluster, type ClusterSpec, restrictActions, scenarioSpec } from "../clusters/build.ts"
+import { isSafety, type SearchPlan } from "../plan.ts"
 import type { BoundedSearchResult } from "../tally.ts"
-import type { BoundedSearch } from "./sweep.ts"
+
+/** One tiny exhaustive search, of a sweep or of the scenario as it is written. */
+export interface BoundedSearch {
+  readonly of: BoundedSearchResult["of"]
+  /** The only actions that run. All if it is absent. */
+  readonly actions?: readonly string[] | undefined
+  /** Its place in the sweep. */
+  readonly number: number
+  readonly spec: ClusterSpec
+  /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
+  readonly evaluationsMax: number
+  readonly statesMax: number
+}
 
 /**
  * Makes one small exhaustive search. A search that a violation or `shouldStop` has ended does not count as searched. Healing
@@ -14,7 +26,7 @@ export function runBoundedSearch(
   shouldStop: () => boolean,
 ): { readonly searched?: BoundedSearchResult; readonly violation?: Violation | undefined } {
   const { model, properties } = restrictActions(cluster, actions)
-  const judged = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
+  const judged = properties.filter(isSafety)
   const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
   if (judged.length + ofHealing.length === 0) return {}
   let level = 0
@@ -42,7 +54,7 @@ export function runBoundedSearch(
 export const planShortSearch = ({ variations }: SearchPlan, fixedBugs: readonly string[]): BoundedSearch => ({
   of: "scenario",
   number: 0,
-  spec: { picks: [], fixedBugs },
+  spec: scenarioSpec(fixedBugs),
   ...(variations.length > 0
     ? { evaluationsMax: 5_000, statesMax: 1_000 }
     : { evaluationsMax: 25_000, statesMax: 100_000 }),

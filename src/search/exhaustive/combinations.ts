@@ -19,9 +19,9 @@ export function listCombinations(kinds: number): readonly FaultCombination[] {
   if (kinds < 2) return [ranksBelow(kinds)]
   return ranksBelow(kinds)
     .flatMap((rank) => [
-      { turn: rank, some: pairsEndingIn(rank) },
-      { turn: (rank + 0.5) ** 2, some: triplesEndingIn(rank) },
+      { order: rank, some: pairsEndingIn(rank) },
+      { order: (rank + 0.5) ** 2, some: triplesEndingIn(rank) },
     ])
-    .toSorted((a, b) => a.turn - b.turn)
+    .toSorted((a, b) => a.order - b.order)
     .flatMap(({ some }) => some)
 }

@@ -1,30 +1,19 @@
 import { toCanonicalJson } from "../../engine/data.ts"
 import type { SweepSetup } from "../../formats/spec/system.ts"
 import { partAt } from "../../support/validate.ts"
+import type { ClusterBuilder, ClusterSpec } from "../clusters/build.ts"
 import {
   budgetsIn,
-  type ClusterBuilder,
-  type ClusterSpec,
   limitBudgets,
+  listSizes,
   listSpendableBudgets,
+  picksOfSize,
   restrictActions,
 } from "../clusters/build.ts"
 import type { SearchPlan } from "../plan.ts"
 import type { BoundedSearchResult } from "../tally.ts"
+import type { BoundedSearch } from "./bounded-search.ts"
 import { type FaultCombination, listCombinations } from "./combinations.ts"
-
-/** One tiny exhaustive search of the sweep. */
-export interface BoundedSearch {
-  readonly of: BoundedSearchResult["of"]
-  /** The only actions that run. All if it is absent. */
-  readonly actions?: readonly string[] | undefined
-  /** Its place in the sweep. */
-  readonly number: number
-  readonly spec: ClusterSpec
-  /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
-  readonly evaluationsMax: number
-  readonly statesMax: number
-}
 
 /** The coverage of a sweep: a series of small exhaustive searches, one per combination of fault types. It checks no liveness property. */
 export interface SweepReport {
@@ -67,7 +56,7 @@ const rounds = [
   { evaluationsMax: 50_000, statesMax: 1_000_000 },
 ] as const
 
-/** The sweep takes so many alternatives of the first list of `vary`, and the first one of each other list. */
+/** The sweep takes so many cluster sizes, each with the first alternative of the other lists of `vary`. */
 const clustersMax = 2
 
 /** A quorum has faults of its own in every search, so its sweep begins with single kinds. */
@@ -140,9 +129,10 @@ function listSweepClusters(plan: SearchPlan, build: ClusterBuilder, of: "faults"
   const { system, variations } = plan
   if (of === "quorum" && system.quorum === undefined) return []
   const clusters: (readonly SweepCluster[])[] = []
-  for (let first = 0; first < (variations[0]?.length ?? 1) && clusters.length < clustersMax; first += 1) {
-    const picks = variations.map((_, list) => (list === 0 ? first : 0))
-    const cluster = build({ picks, fixedBugs: [] }, true)
+  for (const size of variations.length === 0 ? [0] : listSizes(variations)) {
+    if (clusters.length === clustersMax) break
+    const picks = picksOfSize(variations, size)
+    const cluster = build({ picks, fixedBugs: [] })
     if (cluster === undefined) continue
     const setup: (SweepSetup & Pick<BoundedSearch, "actions">) | undefined =
       of === "quorum" ? system.quorum?.(cluster.config) : (system.sweep?.(cluster.config) ?? { work: {} })

@@ -3,11 +3,6 @@ import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/bui
 import type { SearchContext } from "../context.ts"
 import { failsWithOriginalRules } from "./control.ts"
 
-/** A finding, and the known bug that it belongs to, if it belongs to one. */
-export interface BlamedFinding extends SearchFinding {
-  readonly knownBug?: string
-}
-
 /** States that it may cost to remove the needless steps of a trace. */
 const droppingMax = 2_000
 
@@ -44,7 +39,7 @@ export function blame(
   context: SearchContext,
   found: SearchFinding,
   knownDefects = context.plan.knownDefects,
-): BlamedFinding {
+): SearchFinding & { readonly knownBug?: string } {
   const { build } = context
   const { fixedBugs } = found.spec
   const { property, healing } = found.violation

@@ -1,10 +1,8 @@
-import { type RunFocus, retrace, sampleRuns, type Violation } from "../../engine/index.ts"
-import type { Step } from "../../engine/step.ts"
+import { type RunFocus, retrace, type Step, sampleRuns, type Violation } from "../../engine/index.ts"
 import { hasStoredTrace, readStoredTrace } from "../../formats/trace/stored.ts"
 import { type BuiltCluster, type ClusterSpec, countSpentBudgets, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
-import { runBoundedSearch } from "../exhaustive/bounded-search.ts"
-import type { BoundedSearch } from "../exhaustive/sweep.ts"
+import { type BoundedSearch, runBoundedSearch } from "../exhaustive/bounded-search.ts"
 
 /**
  * The effort of one control, which has only the few faults of one counterexample. The first round takes about a second. The second is
@@ -38,10 +36,8 @@ export function failsWithOriginalRules(
   const properties = cluster.properties.filter(({ name }) => name === violation.property)
   const favoured = Object.keys(budgets)
   for (const [round, limits] of rounds.entries()) {
-    const someRunFails = (runs: number, focus: RunFocus): boolean => {
-      const options = { seed: 1 + round, runs, focus, shouldStop } as const
-      return sampleRuns(cluster.model, properties, options).violation !== undefined
-    }
+    const someRunFails = (runs: number, focus: RunFocus): boolean =>
+      sampleRuns(cluster.model, properties, { seed: 1 + round, runs, focus, shouldStop }).violation !== undefined
     if (someRunFails(limits.runsFromTrace, { favoured, opening: violation.steps })) return true
     if (someRunFails(limits.freshRuns, { favoured })) return true
     const bounded: BoundedSearch = { of: "faults", number: 0, spec: narrowed, ...limits }

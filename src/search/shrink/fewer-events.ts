@@ -2,7 +2,7 @@ import { type Chance, type Model, retrace, type Step } from "../../engine/index.
 import { listEvents } from "../../engine/random/retime.ts"
 import { newRetimer, type Retimer } from "../../engine/random/retimer.ts"
 import { cached } from "../../support/collections.ts"
-import type { BuiltCluster, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import { type BuiltCluster, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
 import { withoutNeedlessSteps } from "../known-bugs/blame.ts"
 import { deriveChance } from "../plan.ts"
@@ -41,7 +41,7 @@ export function withFewerEvents(
   const chance = deriveChance(plan.seed, "fewer events", round)
   const retimers = new Map<BuiltCluster, Retimer>()
   const eventsOf = ({ spec, violation }: SearchFinding): readonly Step[] =>
-    listEvents((build(spec) as BuiltCluster).model, violation.steps)
+    listEvents(requireCluster(build, spec).model, violation.steps)
   let best = found
   let source = found
 

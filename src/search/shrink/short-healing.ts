@@ -1,7 +1,8 @@
 import { withHealingLimit } from "../../engine/healing.ts"
 import { retrace } from "../../engine/index.ts"
 import { estimateHealingSteps } from "../../engine/random/sample.ts"
-import type { BuiltCluster, SearchFinding } from "../clusters/build.ts"
+import { cached } from "../../support/collections.ts"
+import { type BuiltCluster, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
 
 /**
@@ -9,16 +10,22 @@ import type { SearchContext } from "../context.ts"
  * for every candidate. Only the result heals in full. If it recovers after all, the finding stays as it was.
  */
 export function withShortHealing(
-  { build }: SearchContext,
+  context: SearchContext,
   found: SearchFinding,
-  shrink: () => SearchFinding,
+  shrink: (limited: SearchContext) => SearchFinding,
 ): SearchFinding {
   const { healing = [], unsettledAfter } = found.violation
-  const usual = estimateHealingSteps((build(found.spec) as BuiltCluster).model)
-  const shrunk = withHealingLimit(Math.max(usual, unsettledAfter === undefined ? healing.length : 0), shrink)
+  const usual = estimateHealingSteps(requireCluster(context.build, found.spec).model)
+  const limit = Math.max(usual, unsettledAfter === undefined ? healing.length : 0)
+  const limited = new WeakMap<BuiltCluster, BuiltCluster>()
+  function build(spec: ClusterSpec): BuiltCluster | undefined {
+    const cluster = context.build(spec)
+    return cluster && cached(limited, cluster, () => ({ ...cluster, model: withHealingLimit(cluster.model, limit) }))
+  }
+  const shrunk = shrink({ ...context, build })
   const { unsettledAfter: cutAfter, ...violation } = shrunk.violation
   if (cutAfter === undefined) return shrunk
-  const { model, properties } = build(shrunk.spec) as BuiltCluster
+  const { model, properties } = requireCluster(context.build, shrunk.spec)
   const inFull = retrace(model, properties, violation)
   return inFull === undefined ? found : { ...shrunk, violation: { ...violation, ...inFull } }
 }

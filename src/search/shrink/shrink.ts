@@ -2,14 +2,8 @@ import { findSafetyViolation } from "../../engine/first-unsafe.ts"
 import { sampleRuns, shorten } from "../../engine/index.ts"
 import { newPropertyChecker } from "../../engine/property-checker.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
-import {
-  type BuiltCluster,
-  type ClusterBuilder,
-  type ClusterSpec,
-  countSpentBudgets,
-  listClusterSettings,
-  type SearchFinding,
-} from "../clusters/build.ts"
+import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import { countSpentBudgets, listClusterSettings, requireCluster, scenarioSpec } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
 import { blame, reproduceIn, withoutNeedlessSteps } from "../known-bugs/blame.ts"
 import { listKnownBugs, type SearchPlan } from "../plan.ts"
@@ -26,7 +20,7 @@ const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as cons
  * faster and further. The finding has all fixes, so that it cannot turn into a known bug on the way.
  */
 export const shrinkFinding = (context: SearchContext, found: NumberedFinding): SearchFinding =>
-  withShortHealing(context, found, () => shrinkAsNewBug(context, found))
+  withShortHealing(context, found, (limited) => shrinkAsNewBug(limited, found))
 
 function shrinkAsNewBug(context: SearchContext, found: NumberedFinding): SearchFinding {
   const fixedBugs = listKnownBugs(context.plan)
@@ -39,33 +33,22 @@ function shrinkAsNewBug(context: SearchContext, found: NumberedFinding): SearchF
 }
 
 /** Shrinks a timing of given events. The result has only some of those events, in their order and in their cluster. */
-export function shrinkTiming(context: SearchContext, found: SearchFinding): SearchFinding {
-  const { plan, build } = context
-  return withShortHealing(context, found, () => {
-    const prompt = withPromptMessages(plan, build, withoutNeedlessSteps(context, found, limits.states))
-    const fewer = withFewerEvents(context, prompt, { keepsChoices: true })
-    return dropNeedlessFixes(build, withoutNeedlessSteps(context, fewer, limits.states))
+export const shrinkTiming = (context: SearchContext, found: SearchFinding): SearchFinding =>
+  withShortHealing(context, found, (limited) => {
+    const prompt = withPromptMessages(limited, withoutNeedlessSteps(limited, found, limits.states))
+    const fewer = withFewerEvents(limited, prompt, { keepsChoices: true })
+    return dropNeedlessFixes(limited.build, withoutNeedlessSteps(limited, fewer, limits.states))
   })
-}
 
 function shrinkWithAllFixes(context: SearchContext, found: SearchFinding): SearchFinding {
   const shrunk = shrinkClusterAndSteps(context, found)
-  const unsafe = findEarlierSafetyViolation(context.build, shrunk, found.spec.fixedBugs)
-  return unsafe === undefined ? shrunk : shrinkClusterAndSteps(context, unsafe)
-}
-
-/** Shrinking checks one property. A shrunk run that does not heal may violate a graver one first. */
-function findEarlierSafetyViolation(
-  build: ClusterBuilder,
-  shrunk: SearchFinding,
-  fixedBugs: readonly string[],
-): SearchFinding | undefined {
-  const finding = shrunk.violation.healing && reproduceIn(build, shrunk, { fixedBugs })
-  if (finding === undefined) return undefined
-  const { model, properties } = build(finding.spec) as BuiltCluster
-  const { steps, healing = [] } = finding.violation
+  // Shrinking checks one property. A shrunk run that does not heal may violate a graver one first.
+  const stall = shrunk.violation.healing && reproduceIn(context.build, shrunk, { fixedBugs: found.spec.fixedBugs })
+  if (stall === undefined) return shrunk
+  const { model, properties } = requireCluster(context.build, stall.spec)
+  const { steps, healing = [] } = stall.violation
   const violation = findSafetyViolation(model, newPropertyChecker(properties), [...steps, ...healing])
-  return violation && { ...finding, violation }
+  return violation === undefined ? shrunk : shrinkClusterAndSteps(context, { ...stall, violation })
 }
 
 function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): SearchFinding {
@@ -73,7 +56,7 @@ function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): Se
   const { fixedBugs } = found.spec
   const narrow = withOwnBudgets(build, withoutNeedlessSteps(context, found, limits.states))
   const small = withOwnBudgets(build, shrinkCluster(context, narrow))
-  const prompt = withPromptMessages(plan, build, small)
+  const prompt = withPromptMessages(context, small)
   const fewer = withFewerEvents(context, prompt)
   const coarse = shrinkByEvents(context, fewer === prompt ? prompt : withOwnBudgets(build, fewer), limits.eventRounds)
   // Without `vary`, a user expects a trace of the scenario as it is written.
@@ -86,9 +69,8 @@ function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): Se
 
 /** The same finding with only the budgets that its steps spend. */
 export function withOwnBudgets(build: ClusterBuilder, finding: SearchFinding): SearchFinding {
-  const cluster = build(finding.spec)
-  if (cluster === undefined) return finding
-  const budgets = Object.fromEntries(countSpentBudgets(cluster.model, finding.violation.steps))
+  const { model } = requireCluster(build, finding.spec)
+  const budgets = Object.fromEntries(countSpentBudgets(model, finding.violation.steps))
   return reproduceIn(build, finding, { budgets }) ?? finding
 }
 
@@ -99,7 +81,7 @@ function reproduceInScenario(
   coarse: SearchFinding,
 ): SearchFinding | undefined {
   const { build } = context
-  const spec = { picks: [], fixedBugs: fine.spec.fixedBugs }
+  const spec = scenarioSpec(fine.spec.fixedBugs)
   const others =
     coarse === fine && coarse.spec.settings === undefined
       ? []
@@ -128,7 +110,7 @@ function shrinkCluster(context: SearchContext, found: SearchFinding): SearchFind
   function search(spec: ClusterSpec): SearchFinding | undefined {
     if (searchesLeft === 0) return undefined
     searchesLeft -= 1
-    const { model, properties } = build(spec) as BuiltCluster
+    const { model, properties } = requireCluster(build, spec)
     const judged = properties.filter(({ name }) => name === found.violation.property)
     const { violation } = sampleRuns(model, judged, { seed, runs: limits.runs, shouldStop })
     return violation && withoutNeedlessSteps(context, { spec, violation })
@@ -165,7 +147,7 @@ function measureCluster(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSp
 
 /** Shrinks the steps of a finding, and tries to prove that no trace is shorter. */
 export function shrinkSteps({ build, shouldStop }: SearchContext, { spec, violation }: SearchFinding): SearchFinding {
-  const { model, properties } = build(spec) as BuiltCluster
+  const { model, properties } = requireCluster(build, spec)
   const options = { how: "thorough", statesMax: limits.states, shouldStop } as const
   return { spec, violation: shorten(model, properties, violation, options) }
 }

@@ -2,7 +2,7 @@ import { type Step, shorten } from "../../engine/index.ts"
 import { followSteps } from "../../engine/walk.ts"
 import { hasOptionalPart } from "../../formats/spec/optional-part.ts"
 import { partAt } from "../../support/validate.ts"
-import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import { type ClusterBuilder, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
 import { reproduceIn } from "../known-bugs/blame.ts"
 import type { SearchPlan } from "../plan.ts"
@@ -11,7 +11,7 @@ import type { SearchPlan } from "../plan.ts"
  * The same finding in a model in which as many groups of messages as possible arrive at once. What is left are the events, and
  * the messages whose timing matters.
  */
-export function withPromptMessages(plan: SearchPlan, build: ClusterBuilder, found: SearchFinding): SearchFinding {
+export function withPromptMessages({ plan, build }: SearchContext, found: SearchFinding): SearchFinding {
   let best = found
   for (const group of listPromptGroups(plan)) {
     const prompt = partAt(build(best.spec)?.config, ["prompt"]) as readonly string[]
@@ -29,8 +29,7 @@ function listPromptGroups({ system, config }: SearchPlan): readonly string[] {
 
 /** Steps with every delivery that happens within them, so that a model without `prompt` can follow them. */
 export function expandSubsteps(build: ClusterBuilder, spec: ClusterSpec, steps: readonly Step[]): readonly Step[] {
-  const model = build(spec)?.model
-  if (model === undefined) return steps
+  const { model } = requireCluster(build, spec)
   const path = followSteps(model, steps)
   return path.steps.flatMap((step, index): readonly Step[] => {
     const finer = model.story?.within?.(path.states[index] as object, step) ?? []

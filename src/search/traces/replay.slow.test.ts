@@ -11,7 +11,7 @@ import { readScenario } from "../../formats/spec/scenario.ts"
 import { search } from "../../library/search.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { partAt } from "../../support/validate.ts"
-import { newClusterBuilder } from "../clusters/build.ts"
+import { newClusterBuilders } from "../clusters/build.ts"
 import { newSearchContext } from "../context.ts"
 import { runJob } from "../job.ts"
 import type { SearchPlan } from "../plan.ts"
@@ -43,7 +43,7 @@ describe.each(general)("%s", (name) => {
   const corpus = newFittedTraces(plan)
 
   test("with the rules of the release, no bug has returned", () => {
-    const build = newClusterBuilder(plan)
+    const { build } = newClusterBuilders(plan)
     const returned = corpus.names().filter((one) => {
       const fitted = one.startsWith("bugs/") ? corpus.fitted(one) : undefined
       return fitted && hasRegressed(system, fitted.trace, build(fitted.spec)?.config)

@@ -8,14 +8,17 @@ import type { CheckOptions } from "../options.ts"
 import { type PlanJob, type RunsJob, referToSystem } from "./jobs.ts"
 import { newThreadCount } from "./thread-count.ts"
 
-/** The threads of the random runs of one check. */
-export interface RunPool extends RunCrew {
-  /** Drops the tallies that nobody has read, and returns how many threads there were. */
+interface Closable {
+  /** Ends the work of the other threads, and returns how many threads there were. */
   close(): number
 }
 
 /** Each other thread builds the same model, and sends its tallies through a channel of its own. */
-export function newRunPool(host: CheckHost, request: CheckOptions, built: Omit<RunsJob, "runs">): RunPool | undefined {
+export function newRunPool(
+  host: CheckHost,
+  request: CheckOptions,
+  built: Omit<RunsJob, "runs">,
+): (RunCrew & Closable) | undefined {
   if (host.startRuns === undefined) return undefined
   const threadsFor = newThreadCount(host, request)
   let threads = 1
@@ -58,12 +61,6 @@ function startThreads(
   return channels.map(({ port1 }) => port1)
 }
 
-/** The other threads of the strategy `mixed`. */
-export interface ClosableJobPool extends JobPool {
-  /** Ends their work, and returns how many threads there were. */
-  close(): number
-}
-
 /** Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile. */
 const queuedMax = 2
 
@@ -72,7 +69,7 @@ export function newJobPool(
   host: CheckHost,
   request: CheckOptions,
   { system, ...plan }: SearchPlan,
-): ClosableJobPool | undefined {
+): (JobPool & Closable) | undefined {
   if (host.startRuns === undefined) return undefined
   const threadsFor = newThreadCount(host, request)
   let members: readonly { readonly port: MessagePort; queued: number }[] = []
@@ -81,11 +78,10 @@ export function newJobPool(
   return {
     isFree(jobs) {
       const threads = members.length > 0 ? 1 : threadsFor(jobs)
-      if (threads > 1)
-        members = startThreads(host, request, { ...referToSystem(system), plan }, threads).map((port) => ({
-          port,
-          queued: 0,
-        }))
+      if (threads > 1) {
+        const ports = startThreads(host, request, { ...referToSystem(system), plan }, threads)
+        members = ports.map((port) => ({ port, queued: 0 }))
+      }
       return idlest() !== undefined
     },
     give(job) {

@@ -7,6 +7,7 @@ import { type NoteCallback, readRecords } from "../../commands/chaos/options/rec
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { parseDuration, parseNames, parseOneOf, parseSeed, parseWholeNumber } from "../input/arguments.ts"
 import { parseClusterOptions } from "../serve/options.ts"
@@ -69,12 +70,8 @@ export function parseOptions(values: ChaosValues, isForLocks = false, note?: Not
     release: values.release,
     logs: values.logs,
   }
-  return withoutUnset(options)
+  return omitUndefined<UncheckedChaosOptions>(options)
 }
-
-/** So that spreading the options overrides only those that are set. */
-export const withoutUnset = (options: UncheckedChaosOptions): UncheckedChaosOptions =>
-  Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
 
 function parseVariable(text: string): readonly [name: string, value: string] {
   const [, name, value = ""] = /^([^\s=]+)=(.*)$/s.exec(text) ?? []

@@ -1,9 +1,9 @@
 import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
 import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../../commands/chaos/options/saved.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatList } from "../../support/text.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
-import { withoutUnset } from "./options.ts"
 
 const faultFlags = ["fault", "skip-fault", "keep-going"] as const
 const searchFlags = [...faultFlags, "runs", "budget", "seed", "save"]
@@ -35,7 +35,7 @@ export function readSavedOptions(values: ChaosValues, note: NoteCallback): Unche
   const message = `${values.replay} was found with ${formatList(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
   if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", message)
   if (missing.length > 0) note(message)
-  return withoutUnset(options)
+  return omitUndefined(options)
 }
 
 /** The arguments that replay a newly saved failure. Without such a file, they repeat the check itself. */

@@ -7,13 +7,14 @@ import {
   findSecretsInText,
   type SecretMask,
 } from "../../commands/chaos/options/secrets.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import type { ChaosConfigFile } from "./config.ts"
 import { withConfigFile } from "./config.ts"
 import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
-import { parseOptions, readRecordSet, withoutUnset } from "./options.ts"
+import { parseOptions, readRecordSet } from "./options.ts"
 import { readSavedOptions, replayArguments, withoutSearch } from "./replay.ts"
 import { chooseSystem } from "./systems.ts"
 
@@ -81,7 +82,7 @@ function combineOptions(
 /** Maps are merged by name. If one side requests a fault and the other skips it, `top` decides. */
 function mergeOptions(base: UncheckedChaosOptions, top: UncheckedChaosOptions): UncheckedChaosOptions {
   const maps = (["env", "set", "topics"] as const).filter((name) => base[name])
-  return withoutUnset({
+  return omitUndefined({
     ...base,
     faults: base.faults?.filter((name) => name === "default" || !top.skipFaults?.includes(name)),
     skipFaults: base.skipFaults?.filter((name) => !top.faults?.includes(name)),

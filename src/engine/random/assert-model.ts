@@ -1,4 +1,5 @@
 import * as fc from "fast-check"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptions } from "../check-options.ts"
 import type { Model, Step } from "../model.ts"
@@ -57,7 +58,14 @@ export function assertModel<S extends object>(
   const { depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax, ...others } = parameters
   const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties, describe) } = others
   checkOptions({ runs: numRuns })
-  const options = omitUndefined({ depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax })
+  const options = omitUndefined<RunOptions>({
+    depth,
+    strategy,
+    healEvery,
+    healingStepsMax,
+    shrinkStatesMax,
+    certifyStatesMax,
+  })
   const setup = newRunSetup(model, properties, options)
   refuseLeadsTo("assertModel", properties)
   if (properties.every(({ kind }) => kind === "sometimes"))
@@ -109,10 +117,6 @@ function formatSteps({ where, steps, healing, unsettledAfter }: Violation): read
 
 function formatStep({ action, choice }: Step, index: number): string {
   return `  ${index + 1}. ${action} ${JSON.stringify(choice)}`
-}
-
-function omitUndefined(options: { readonly [K in keyof RunOptions]: RunOptions[K] | undefined }): RunOptions {
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
 }
 
 type Settings = fc.Parameters<[Run]>

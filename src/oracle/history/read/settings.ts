@@ -1,4 +1,5 @@
 import type * as z from "zod"
+import { omitUndefined } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { parseFields } from "./fields.ts"
 import { badHistory, type History, type HistoryHeader } from "./history.ts"
@@ -10,8 +11,7 @@ export function readSettings<C>(
   header: HistoryHeader,
   given: Readonly<Record<string, unknown>>,
 ): C {
-  const overrides = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined))
-  const config = { ...header.config, ...overrides }
+  const config = { ...header.config, ...omitUndefined(given) }
   const parsed = parseFields(settings, config)
   if (parsed.success) return parsed.data
   const message = parsed.says("config")

@@ -4,11 +4,12 @@ import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { type BugFigures, countRunsToViolation, examineBug, isAsExpected } from "../../src/commands/bugs/examine.ts"
 import type { BugScenario } from "../../src/commands/bugs/pair.ts"
-import { estimateCost, readRecordedFigures, splitByWeight } from "../../src/commands/bugs/recorded.ts"
+import { estimateCost, readRecordedFigures } from "../../src/commands/bugs/recorded.ts"
 import { formatBugTrace } from "../../src/commands/bugs/trace.ts"
 import { type Bug, readBugs } from "../../src/formats/spec/bugs.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { selectPortion } from "../helpers/sample.ts"
+import { splitByWeight } from "./shares.ts"
 
 const all = readBugs(join(packageRoot, "spec/bugs"))
 const recorded = readRecordedFigures(packageRoot, all)

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
-import type { BugFigures } from "./examine.ts"
-import { estimateCost, splitByWeight } from "./recorded.ts"
+import type { BugFigures } from "../../src/commands/bugs/examine.ts"
+import { estimateCost } from "../../src/commands/bugs/recorded.ts"
+import { splitByWeight } from "./shares.ts"
 
 test.each([1, 2, 3, 7])("%i parts have everything once, and none weighs much more than the others", (count) => {
   const all = Array.from({ length: 45 }, (_, index) => ((index * 37) % 45) + 1)

@@ -60,6 +60,13 @@ export default defineConfig({
     maxWorkers: "100%",
     globalSetup: ["test/setup/temporary-folder.ts", "test/setup/compile.ts"],
     sequence: { sequencer: LongestFirst },
+    coverage: {
+      provider: "custom",
+      customProviderModule: "test/coverage.ts",
+      include: [".compiled/src/**/*.js"],
+      reporter: ["text-summary", "html", "json"],
+      reportOnFailure: true,
+    },
     projects: suites.map(toProject),
   },
 })

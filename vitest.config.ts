@@ -62,8 +62,10 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     coverage: {
       provider: "custom",
-      customProviderModule: "test/coverage.ts",
+      customProviderModule: "test/setup/coverage.ts",
       include: [".compiled/src/**/*.js"],
+      // This is compiled to WebAssembly.
+      exclude: ["**/kernel/assembly/**"],
       reporter: ["text-summary", "html", "json"],
       reportOnFailure: true,
     },

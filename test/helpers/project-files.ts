@@ -16,7 +16,7 @@ export function projectFiles(folder = ""): readonly ProjectFile[] {
   const entries = readdirSync(join(packageRoot, folder), { withFileTypes: true })
   return entries.flatMap((entry) => {
     const path = folder === "" ? entry.name : `${folder}/${entry.name}`
-    if (ignored.has(entry.name)) return []
+    if (ignored.has(entry.name) || ignored.has(`/${path}`)) return []
     if (entry.isDirectory()) return projectFiles(path)
     return entry.isFile() ? [{ path, text: readFileSync(join(packageRoot, path), "utf8") }] : []
   })

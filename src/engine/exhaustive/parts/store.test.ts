@@ -90,12 +90,8 @@ test("a state without its row is found by its hashes", () => {
   store.forgetRows(40_000, slots, hashesOf)
   expect(store.identity).toBe("fingerprints")
   expect(store.bytes()).toBeLessThan(before)
-  expect([store.hasRow(0), store.hasRow(32_767), store.hasRow(32_768), store.hasRow(49_999)]).toEqual([
-    false,
-    false,
-    true,
-    true,
-  ])
+  for (const index of [0, 32_767]) expect(() => rowAt(store, index)).toThrow("is gone")
+  for (const index of [32_768, 49_999]) expect(rowAt(store, index)).toEqual([...rowOf(index)])
   for (let number = 0; number < many; number += 503) expect(add(store, number)).toBe(false)
   for (let number = many; number < many + 20_000; number += 1) expect(add(store, number)).toBe(true)
   expect(rowAt(store, many + 5)).toEqual([...rowOf(many + 5)])

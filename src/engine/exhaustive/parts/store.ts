@@ -106,11 +106,6 @@ export class StateStore {
     table[entry + 1] = second
   }
 
-  /** Whether the row of a state is still kept. */
-  hasRow(index: number): boolean {
-    return index >= this.#firstRow
-  }
-
   unpack(index: number, row: Int32Array): void {
     const rows = this.#rows[index >> chunkBits]
     invariant(rows, `the row of state ${index} is gone`)

@@ -7,9 +7,7 @@ import type { EpochStart, ReplicaLogEntry } from "../state.ts"
  * Source: LeaderEpochFileCache.endOffsetFor; KAFKA-6857, KAFKA-7415.
  */
 export function endOffsetForEpoch(epochs: readonly EpochStart[], logEnd: number, epoch: number): EpochEndOffset | null {
-  const latest = epochs.at(-1)
-  if (latest === undefined || latest.epoch < epoch) return null
-  if (latest.epoch === epoch) return { epoch, endOffset: logEnd }
+  if (epochs.at(-1)?.epoch === epoch) return { epoch, endOffset: logEnd }
   const above = epochs.findIndex((start) => start.epoch > epoch)
   const higher = epochs[above]
   if (higher === undefined) return null

@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { original } from "../../../engine/draft/index.ts"
 import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { FetchError, FetchMessage } from "../messages.ts"
-import type { Replica } from "../state.ts"
+import type { Replica, ReplicaFetcher } from "../state.ts"
 import {
   appliesOutdatedResponses,
   postponesTruncation,
@@ -32,7 +32,7 @@ export function applyFetchResult(
   if (!replica.fetcher || (isOutdated && !appliesOutdatedResponses(behaviour))) return false
   replica.fetcher.awaiting = false
   if ("entry" in result) return applyRecord(behaviour, replica, result)
-  if ("error" in result) return applyError(replica, result.error, isOutdated)
+  if ("error" in result) return applyError(replica.fetcher, result.error, isOutdated)
   const empty = treatAsEmptyResponse(result)
   if (empty !== null) return applyRecord(behaviour, replica, empty)
   if (postponesTruncation(behaviour)) return postponeTruncation(behaviour, replica, result)
@@ -66,8 +66,7 @@ function fail({ fetcher }: Draft<Replica>): false {
 }
 
 /** Requests that other errors reject are sent again later, by `RetryFetch`. */
-function applyError({ fetcher }: Draft<Replica>, error: FetchError, isOutdated: boolean): boolean {
-  if (!fetcher) return false
+function applyError(fetcher: Draft<ReplicaFetcher>, error: FetchError, isOutdated: boolean): boolean {
   if (error === "FENCED_LEADER_EPOCH" && !isOutdated) fetcher.state = "fenced"
   if (error === "OFFSET_OUT_OF_RANGE") fetcher.state = "outOfRange"
   return error === "OFFSET_OUT_OF_RANGE"

@@ -28,9 +28,12 @@ export function applyPartition(
   if (before?.leadership && next.partitionEpoch === before.partitionEpoch && skipsKnownChange(rules)) return
   const { topicId, leader, leaderEpoch, partitionEpoch } = next
   const replicas = [...next.replicas]
-  Object.assign(takeIntoUse(kafka, draft, broker, next), { topicId, leader, leaderEpoch, partitionEpoch, replicas })
-  if (stopsFollowing(draft, broker, next)) stopFetching(draft, broker, next.partition)
-  else if (leaderEpoch === known.leaderEpoch) updateLeadership(kafka, draft, broker, next)
+  const replica = takeIntoUse(kafka, draft, broker, next)
+  Object.assign(replica, { topicId, leader, leaderEpoch, partitionEpoch, replicas })
+  if (stopsFollowing(draft, broker, next)) {
+    rejectWaitingProduces(draft, broker, next.partition)
+    Object.assign(replica, { leadership: null, fetcher: null })
+  } else if (leaderEpoch === known.leaderEpoch) updateLeadership(kafka, draft, broker, next)
   else if (leader === broker) becomeLeader(kafka, draft, broker, next, known.leaderEpoch)
   else becomeFollower(kafka, draft, broker, next, known)
 }
@@ -38,12 +41,6 @@ export function applyPartition(
 /** A broker in controlled shutdown does not try to get back into an ISR (ReplicaManager.applyLocalFollowersDelta). */
 const stopsFollowing = ({ brokers }: Draft<DataPlane>, broker: BrokerId, { leader, isr }: PartitionState): boolean =>
   brokers[broker]?.shutdown != null && leader !== broker && (leader === null || !isr.includes(broker))
-
-function stopFetching(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
-  rejectWaitingProduces(draft, broker, partition)
-  const replica = draft.replicas[replicaName(broker, partition)]
-  if (replica) Object.assign(replica, { leadership: null, fetcher: null })
-}
 
 /** The leader stays, with another ISR or other replicas (Partition.makeLeader in the same leader epoch). */
 function updateLeadership(

@@ -22,7 +22,7 @@ import { checkCompletion } from "./assignments.ts"
 import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
-import type { ReceivedAlterPartition, StoredPartition, ZkController } from "./state.ts"
+import { controllerIn, type ReceivedAlterPartition, type StoredPartition, type ZkController } from "./state.ts"
 import { writesUnfenced } from "./zookeeper-operations.ts"
 
 /**
@@ -140,8 +140,7 @@ export function handleAlterPartitionWrite(
   request: ReceivedAlterPartition,
   [result]: readonly ZkResult[],
 ): "done" | "goesOn" {
-  const controller = draft.controllers[me]
-  if (!controller) return "done"
+  const controller = controllerIn(draft, me)
   const { broker, partition, change } = request
   const { leaderEpoch, partitionEpoch, isr } = change
   const { epoch: controllerEpoch } = controller
@@ -204,8 +203,7 @@ export function handleAlterPartitionRead(
   request: ReceivedAlterPartition,
   results: readonly ZkResult[],
 ): "done" | "goesOn" {
-  const controller = draft.controllers[me]
-  if (!controller) return "done"
+  const controller = controllerIn(draft, me)
   controller.task = null
   updateStates(controller, [request.partition], readResults(results))
   const stored = controller.states[request.partition]

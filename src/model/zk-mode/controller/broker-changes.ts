@@ -8,7 +8,7 @@ import { dropRequests, sendHostedReplicas, sendLeaderAndIsr } from "./control-re
 import { failsAt } from "./event-queue.ts"
 import { takeOffline } from "./offline-replicas.ts"
 import { resumeReassignments } from "./reassignment-start.ts"
-import type { ZkController } from "./state.ts"
+import { controllerIn, type ZkController } from "./state.ts"
 import { hostsOf, recreateDeletedReplicas, resumeDeletions } from "./topic-deletion.ts"
 import { resumeElections } from "./unelected.ts"
 import { isTracked } from "./untracked-replicas.ts"
@@ -17,8 +17,7 @@ type Registered = Readonly<Record<BrokerId, number>>
 
 /** Compares the registered brokers with the known ones, and closes the connections to the brokers that have left. */
 export function updateBrokers(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, registered: Registered): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const { bounced, dead } = findBrokerChanges(kafka, controller, registered)
   for (const broker of [...bounced, ...dead]) dropRequests(draft, me, broker)
   controller.registered = { ...registered }
@@ -78,8 +77,7 @@ function findBrokerChanges(kafka: ZkKafka, controller: Draft<ZkController>, regi
  * waited for them continue (KafkaController.onBrokerStartup).
  */
 export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const others = liveBrokers(controller)
   const starting = Object.keys(controller.starting).map(Number)
   Object.assign(controller.live, controller.starting)

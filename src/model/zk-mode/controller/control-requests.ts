@@ -8,7 +8,7 @@ import type { ZkKafka } from "../kafka.ts"
 import { type ControlMessage, epochDuringDelete } from "../messages.ts"
 import type { ClusterState } from "../state.ts"
 import { isConnected, liveBrokers, replicasOf } from "./context.ts"
-import type { ZkController } from "./state.ts"
+import { controllerIn, type ZkController } from "./state.ts"
 
 type Request = Exclude<ControlMessage, { kind: "StopReplicaResponse" }>
 type WithoutEpochs<R> = R extends Request ? Omit<R, "controllerEpoch" | "brokerEpoch"> : never
@@ -39,8 +39,7 @@ export function sendLeaderAndIsr(
   partitions: readonly PartitionName[],
   isRecipient: (broker: BrokerId, partition: PartitionName) => boolean = () => true,
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   for (const broker of brokers) {
     const hosted = partitions.filter(
       (partition) => replicasOf(controller, partition).includes(broker) && isRecipient(broker, partition),
@@ -96,8 +95,7 @@ export function sendUpdateMetadata(
   partitions: readonly PartitionName[],
   allTopics: { readonly topicIds?: readonly number[] } = {},
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const metadata = Object.fromEntries(
     partitions.map((partition) => [partition, partitionMetadata(controller, partition)]),
   )

@@ -23,7 +23,7 @@ import {
 } from "./read-results.ts"
 import { removeFinished, startRequested } from "./reassignment-node.ts"
 import { reassignmentsToResume } from "./reassignment-start.ts"
-import type { ControllerEvent, ZkController } from "./state.ts"
+import { type ControllerEvent, controllerIn, type ZkController } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { planTransitions } from "./transitions.ts"
 import { updateSettings } from "./unclean-topics.ts"
@@ -37,8 +37,7 @@ export function handleReadResult(
   partitions: readonly PartitionName[],
   found: ReadResults,
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   if (event === "finishedReassignments" && removeFinished(kafka, draft, me, found)) return
   updateSettings(kafka, controller, found)
   if (event === "failover") {

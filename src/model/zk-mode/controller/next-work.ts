@@ -8,11 +8,11 @@ import { startNextEvent, startTask } from "./event-queue.ts"
 import { recordElection } from "./fault-history.ts"
 import { takeTransitions } from "./offline-replicas.ts"
 import { continueReassignments } from "./reassignment.ts"
+import { controllerIn } from "./state.ts"
 
 /** Starts the next task that the current event needs. If there is none, the event is done and the next one starts. */
 export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const transitions = takeTransitions(kafka, controller)
   for (const transition of transitions) recordElection(kafka, draft, controller, transition, "automaticUncleanElection")
   if (transitions.length > 0) startTask(kafka, draft, me, { kind: "writing", transitions })

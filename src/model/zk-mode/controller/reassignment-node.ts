@@ -10,7 +10,7 @@ import { replicasOf } from "./context.ts"
 import { enqueue, startTask } from "./event-queue.ts"
 import type { ReadResults } from "./read-results.ts"
 import { recordRequest, targetsOf } from "./reassignment-start.ts"
-import type { ReassignmentTargets, ZkController } from "./state.ts"
+import { controllerIn, type ReassignmentTargets, type ZkController } from "./state.ts"
 
 const requestsIn = (found: ReadResults) =>
   Object.entries((found.get(paths.reassignments)?.data ?? {}) as ReassignmentTargets)
@@ -52,8 +52,7 @@ export function startRequested(
  * controller kept only the requests that it had started. Returns whether a task was started.
  */
 export function removeFinished(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, found: ReadResults): boolean {
-  const controller = draft.controllers[me]
-  if (!controller) return false
+  const controller = controllerIn(draft, me)
   const remaining = requestsIn(found)
     .filter(([partition, target]) => controller.finished?.[partition]?.join() !== target.join())
     .filter(([partition]) => controller.reassignments[partition] || !overwritesAddedRequests(kafka.behaviour))

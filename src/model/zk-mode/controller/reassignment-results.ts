@@ -10,7 +10,7 @@ import { assignmentOf, isComplete, markFinished, setAssignment, setReassignmentS
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import { forgetAdded } from "./reassignment-start.ts"
-import type { ControllerTask, PartitionTransition, StoredPartition } from "./state.ts"
+import { type ControllerTask, controllerIn, type PartitionTransition, type StoredPartition } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { postponeElection, resumeElections } from "./unelected.ts"
 import { setTracked } from "./untracked-replicas.ts"
@@ -101,8 +101,7 @@ function sendAndForgetEpoch(
   partition: PartitionName,
   before: Draft<StoredPartition>,
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   sendLeaderAndIsr(draft, me, liveBrokers(controller), [partition])
   controller.states[partition] = before
   sendUpdateMetadata(draft, me, liveBrokers(controller), [partition])

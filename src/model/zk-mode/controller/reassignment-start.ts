@@ -7,7 +7,7 @@ import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 import { assignmentOf } from "./assignments.ts"
 import { continueReassignments } from "./reassignment.ts"
-import type { ReassignmentStep, ZkController } from "./state.ts"
+import { controllerIn, type ReassignmentStep, type ZkController } from "./state.ts"
 
 /**
  * Starts to give a partition other replicas. This replaces a reassignment that is in flight
@@ -20,8 +20,7 @@ export function startReassignment(
   partition: PartitionName,
   target: readonly BrokerId[],
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   controller.reassignments[partition] = { kind: "asked", target: [...target] }
   continueReassignments(kafka, draft, me)
 }

@@ -10,7 +10,7 @@ import { viewForPartition } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
 import { electLeader } from "./elect-leader.ts"
 import { failsAt, startTask } from "./event-queue.ts"
-import type { PartitionTransition, ReassignmentStep, StoredPartition } from "./state.ts"
+import { controllerIn, type PartitionTransition, type ReassignmentStep, type StoredPartition } from "./state.ts"
 import { stateInNewEpoch, withoutReplicas } from "./transitions.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
@@ -77,9 +77,8 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
  * any more (phase B).
  */
 function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partition: PartitionName): boolean {
-  const controller = draft.controllers[me]
-  const stored = controller?.states[partition]
-  if (!controller) return false
+  const controller = controllerIn(draft, me)
+  const stored = controller.states[partition]
   if (!stored) {
     // Kafka fails here for a partition that never had a leader, and still counts the reassignment as running.
     setReassignmentStep(controller, partition, { kind: "stalled" })

@@ -1,3 +1,4 @@
+import { invariant } from "../../../support/errors.ts"
 import type { PartitionAssignment } from "../../broker/decisions/reassignment.ts"
 import type { IsrChange } from "../../broker/messages.ts"
 import type { BrokerId, PartitionName, ReplicaName, TopicName } from "../../broker/state.ts"
@@ -181,3 +182,10 @@ export interface ZkController {
  * the first leader epoch of a reassignment.
  */
 export type FailingPoint = "brokers" | "topics" | "deletions" | "brokerStartup" | "reassignment"
+
+/** The controller on a broker that is known to have an active one, from a state or from a draft. */
+export function controllerIn<C>(state: { controllers: Record<BrokerId, C | null> }, id: BrokerId): C {
+  const controller = state.controllers[id]
+  invariant(controller, `broker ${id} is no controller`)
+  return controller
+}

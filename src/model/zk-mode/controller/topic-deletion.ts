@@ -7,7 +7,7 @@ import type { ClusterState } from "../state.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
 import { enqueue } from "./event-queue.ts"
-import type { ZkController } from "./state.ts"
+import { controllerIn, type ZkController } from "./state.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
 /** The brokers that have a replica of a topic. */
@@ -29,8 +29,7 @@ export function resumeDeletions(
   me: BrokerId,
   { ifAllLive = false, released = [] }: { readonly ifAllLive?: boolean; readonly released?: readonly TopicName[] } = {},
 ): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const live = liveBrokers(controller)
   for (const topic of Object.keys(controller.deletions).sort()) {
     const isHeld = controller.deletions[topic] === null && hasReassignment(controller, topic)

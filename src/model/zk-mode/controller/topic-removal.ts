@@ -5,6 +5,7 @@ import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { markFinished } from "./assignments.ts"
 import { targetsOf } from "./reassignment-start.ts"
+import { controllerIn } from "./state.ts"
 import { deletesInReassignment } from "./topic-deletion.ts"
 import { resumeElections } from "./unelected.ts"
 import { setTracked } from "./untracked-replicas.ts"
@@ -14,8 +15,7 @@ import { setTracked } from "./untracked-replicas.ts"
  * it, except that its partitions still count as being reassigned (ControllerContext.removeTopic).
  */
 export function forgetTopic(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {
-  const controller = draft.controllers[me]
-  if (!controller) return
+  const controller = controllerIn(draft, me)
   const topicId = controller.topics[topic]?.topicId
   if (topicId !== undefined) draft.history.deletedTopicIds.push(topicId)
   const isOfTopic = (partition: PartitionName): boolean => topicOf(partition) === topic

@@ -65,15 +65,13 @@ export function acknowledge(
   while (true) {
     const next = peerOf(draft, leader).outstanding[0]
     if (next === undefined || !isQuorum(ensemble, "writeQuorum", leader, (id) => next.acks.includes(id))) return
-    commitNext(draft, ensemble, leader)
+    commitNext(draft, ensemble, leader, fromDraft(next.txn))
     recordAcknowledgements(draft, leader, (id) => next.acks.includes(id))
   }
 }
 
-function commitNext(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
+function commitNext(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number, txn: ZkTxn): void {
   const peer = peerOf(draft, leader)
-  const txn: ZkTxn | undefined = fromDraft(peer.outstanding[0]?.txn)
-  if (txn === undefined) return
   peer.outstanding.shift()
   peer.lastCommitted = txn.zxid
   recordCommit(draft, txn.zxid)

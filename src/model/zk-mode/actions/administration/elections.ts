@@ -12,7 +12,7 @@ import { isEligible, replicasOf, viewForPartition } from "../../controller/conte
 import { electLeader } from "../../controller/elect-leader.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import { recordElection } from "../../controller/fault-history.ts"
-import type { StoredPartition, ZkController } from "../../controller/state.ts"
+import { controllerIn, type StoredPartition, type ZkController } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
@@ -89,8 +89,7 @@ export function elect(
   { broker, partition }: BrokerAndPartition,
   type: ElectionType,
 ): string {
-  const controller = draft.controllers[broker]
-  if (!controller) return "NOT_CONTROLLER"
+  const controller = controllerIn(draft, broker)
   const outcome = decideElection(kafka, controller, partition, type)
   if (typeof outcome === "string") return outcome
   const stored = controller.states[partition] as StoredPartition

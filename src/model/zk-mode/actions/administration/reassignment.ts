@@ -12,7 +12,7 @@ import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { assignmentOf } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
-import type { ZkController } from "../../controller/state.ts"
+import { controllerIn, type ZkController } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { idleController } from "./serving-controller.ts"
@@ -76,8 +76,7 @@ export function reassign(
   { broker, partition }: BrokerAndPartition,
   target: readonly BrokerId[] | null,
 ): string {
-  const controller = draft.controllers[broker]
-  if (!controller) return "NOT_CONTROLLER"
+  const controller = controllerIn(draft, broker)
   if (target === null) return "NO_REASSIGNMENT_IN_PROGRESS"
   const error = validateTarget(kafka, controller, partition, target)
   if (error !== null) return error

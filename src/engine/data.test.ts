@@ -27,3 +27,7 @@ test("freezing leaves alone what is no plain data", () => {
 test("0 and -0 are the same data, as in JSON", () => {
   expect(sameData({ n: 0 }, { n: -0 })).toBe(true)
 })
+
+test("a record differs from a list with the same entries", () => {
+  expect([sameData({}, []), sameData({ 0: "a" }, ["a"]), sameData([], {})]).toEqual([false, false, false])
+})

@@ -95,6 +95,13 @@ test("a replay accepts only a fair loop that closes, and that waits in vain", ()
   ).toBeNull()
 })
 
+test("a replay rejects a loop in which nobody has begun to wait", () => {
+  const run = { steps: [], loop: steps("Swing", "Swing") }
+  const waitingAt = (place: number) => gets(2, ({ at }) => at === place)
+  expect(checkLeadsToRun(weak, waitingAt(1), run)).toEqual({ waitingSinceStep: 1 })
+  expect(checkLeadsToRun(weak, waitingAt(9), run)).toBeNull()
+})
+
 test("the root of several initial states is no state", () => {
   const from = (...all: number[]) =>
     withInitialStates<Place>(
@@ -111,6 +118,12 @@ test("a whenever that is never true is unreached", () => {
     verdict: "unreached",
     properties: [{ verdict: "unreached" }],
   })
+})
+
+test("an exempt state begins no wait, so it does not count as checked", () => {
+  const fromOne = gets(2, ({ at }) => at === 1)
+  expect(exhaustive(weak, [unless(fromOne, ({ at }) => at === 1)]).verdict).toBe("unreached")
+  expect(exhaustive(weak, [unless(fromOne, ({ at }) => at === 9)]).verdict).toBe("violated")
 })
 
 test("an exempt state ends the wait", () => {

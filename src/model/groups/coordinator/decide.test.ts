@@ -121,6 +121,13 @@ test("SyncGroup must name the protocol of its generation, also after an upgrade"
   expect(errors()).toEqual(["REBALANCE_IN_PROGRESS", "INCONSISTENT_GROUP_PROTOCOL"])
 })
 
+test("a classic member of an upgraded group must name its member epoch as its generation", () => {
+  const { ask } = stableGroup()
+  ask("b", heartbeat("b", 0))
+  const beat = (generation: number) => ask("a", { kind: "Heartbeat", memberId: "a", instanceId: "s", generation })
+  expect([0, 1].flatMap(beat)).toMatchObject([{ error: "ILLEGAL_GENERATION" }, { error: "REBALANCE_IN_PROGRESS" }])
+})
+
 test.each([
   [9, { leader: "b", skipAssignment: true }],
   [8, { leader: "a", members: [] }],

@@ -3,6 +3,7 @@ import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { KraftCluster } from "../state.ts"
+import type { Voter } from "./voters.ts"
 
 const isrOf = ({ metadataLog }: KraftCluster) =>
   metadataLog.versions.at(-1)?.metadata.partitions["orders-0"]?.isr.toSorted()
@@ -44,4 +45,18 @@ describe("when the active controller crashes", () => {
     expect(model.actions.find(({ name }) => name === "ExpireSession")?.guard(alone, { broker: 1 })).toBe(false)
     expect(heal(model, alone, 3_000).state.controller.isActive).toBe(true)
   })
+})
+
+test("a candidate that wins an older epoch does not replace the leader of a later one", () => {
+  const model = withVoters({}, {}, "cold")
+  const { quorum, controller } = model.initial
+  const late = {
+    ...model.initial,
+    controller: { ...controller, epoch: 2 },
+    quorum: { ...quorum, 3: { ...quorum[3], role: "candidate", epoch: 1, votedFor: 3, votes: [3] } as Voter },
+  }
+  const won = run(model, late, ["RequestVote", { from: 3, to: 1 }])
+  expect(won.quorum[3]).toMatchObject({ role: "leader", epoch: 1 })
+  expect(won.controller).toEqual(late.controller)
+  expect(won.metadataLog).toEqual(late.metadataLog)
 })

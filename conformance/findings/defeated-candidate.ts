@@ -51,7 +51,8 @@ async function holdContestedElection(quorum: QuorumFixture): Promise<{ defeated:
 /** Starts a controller, and returns whether it fetches from the leader. Otherwise it has exited. */
 async function rejoins(quorum: QuorumFixture, controller: number): Promise<boolean> {
   const { cluster, view } = quorum
-  const startedAt = Date.now()
+  // The leader may still complete a waiting fetch of the stopped process, and records that as a new fetch.
+  const startedAt = Date.now() + 2_000
   cluster.restart(controller)
   const hasExited = () => cluster.processes.hasEnded(`${controller}`)
   const isDecided = async () => hasExited() || (await view.hasFetchedSince(controller, startedAt))

@@ -38,7 +38,10 @@ export const clusterSystem: System = system({
   replaceableRules: replaceableClusterRules,
   exemptions: { ...recordExemptions, serverDiskLosses: exemptAfterFork(["high-watermark-never-falls"]) },
   assumes: javaClients,
-  revision: (config) => ((config?.zookeeper.grain ?? "atomic") === "atomic" ? 14 : 16) + Number(mayKeepOffsets(config)),
+  revision: (config) =>
+    ((config?.zookeeper.grain ?? "atomic") === "atomic" ? 14 : 16) +
+    (config?.transactions ? 4 : 0) +
+    Number(mayKeepOffsets(config)),
   notes: (config, model) => [...listTimingNotes(config, model), ...listEpochNotes(config, model)],
   watched: withAcks1,
   watchedNotices: acks1Notices,

@@ -32,6 +32,15 @@ export function recordRead(draft: Draft<DataPlane>, reader: Reader, record: Read
 }
 
 /**
+ * For the properties: the consumer skips a marker or an aborted record. If its last record had that offset, the consumer
+ * has gone back, and so has noticed the truncation.
+ */
+export function recordSkip({ history }: Draft<DataPlane>, { client, partition }: Reader, offset: number): void {
+  const key = `${client}/${partition}`
+  if (history.lastRead[key]?.offset === offset) delete history.lastRead[key]
+}
+
+/**
  * A record that is committed after a data loss commits all records before it. So earlier reads that this log still has must stay
  * again. That does not hold once a leader has used an offset twice, because replicas may then differ below a common record.
  */

@@ -29,3 +29,22 @@ test.each([
   expect(run.broken()).toEqual([])
   expect([...run.choices("DeleteOldRecord"), ...run.choices("DeleteRecords")]).toEqual([])
 })
+
+test("a consumer that has reset its offset has noticed the truncation, also if a marker has replaced its last record", () => {
+  const run = new ReplicatedRun("kraft", {
+    kafka: { clients: 1 },
+    budgets: { records: 2, brokerCrashes: 1, lostDisks: 1 },
+  })
+  const produce = { partition: "orders-0", acks: "all" }
+  run.settle().do("Produce", produce).settle()
+  run.do("BeginTransaction", { partitions: ["orders-0"], result: "commit" }).settle("HandleEndTxn")
+  run.do("CrashBroker", { broker: 3 }).settle("HandleEndTxn")
+  run.do("RestartBrokerWithoutDisk", { broker: 3 }).settle("HandleEndTxn")
+  run.do("ElectPeriodically", { partition: "orders-0" }).settle("HandleEndTxn")
+  expect(run.state.clients.client1?.positions["orders-0"]).toBe(0)
+
+  run.settle().do("Produce", produce).settle()
+  expect(run.log(3, "orders-0")).toEqual(["commit", "plain"])
+  expect(read(run)).toEqual([0, 1])
+  expect(run.broken()).not.toContain("consumers-notice-truncation")
+})

@@ -9,7 +9,7 @@ import {
   selectReadReplica,
   wouldFindTruncation,
 } from "../../client/consumer.ts"
-import { recordRead } from "../../client/read-history.ts"
+import { recordRead, recordSkip } from "../../client/read-history.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
@@ -102,8 +102,9 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
         else resetOffset(kafka, consumer, partition, result.logStart ?? 0)
       } else {
         const { topicId, value, epoch } = result
-        if (value !== 0)
-          recordRead(draft, { client: clientProcess(client), broker, partition }, { topicId, offset, value }, epoch)
+        const reader = { client: clientProcess(client), broker, partition }
+        if (value === 0) recordSkip(draft, reader, offset)
+        else recordRead(draft, reader, { topicId, offset, value }, epoch)
         consumer.positions[partition] = offset + 1
         consumer.lastEpochs[partition] = epoch
       }

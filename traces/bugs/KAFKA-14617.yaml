@@ -113,8 +113,6 @@ steps:
       history.lossy: "[] → [1]"
       history.affected: "absent → {1/orders-0/0/1: {topicId: 1, partition: orders-0, offset: 0, causes:…"
       history.lostCopies: "absent → {1/orders-0/0/1: [1]}"
-      followers.1.disk: absent → 1
-      followers.1.hasNewDisk: absent → true
   - action: RegisterBroker # 8
     choice: { broker: 1 }
     changes:
@@ -132,12 +130,9 @@ steps:
       metadataLog.versions.0.offset: 6 → 8
       metadataLog.versions.0.metadata.brokers.1.epoch: 4 → 7
       metadataLog.versions.0.metadata.brokers.1.isFenced: true → false
-      metadataLog.versions.0.metadata.brokers.1.disk: absent → 1
-      metadataLog.versions.0.metadata.brokers.1.onOldDisk: "absent → {orders-0: 1}"
       metadataLog.committed: 6 → 8
       controller.sessions: "[2] → [2, 1]"
       followers.1.position: none → 8
-      followers.1.hasNewDisk: true → absent
       followers.2.position: 6 → 8
   - action: HandleAlterPartition # 9
     choice: { broker: 2 }

@@ -31,7 +31,14 @@ export interface ExemptionMutant {
 
 /** The scenario of a mutant. It has all narrow exemptions of its model. */
 export function scenarioOf(
-  { model, config, rules, set = [] }: Omit<ExemptionMutant, "beyond" | "after" | "property">,
+  {
+    model,
+    config,
+    rules,
+    property,
+    isNamed,
+    set = [],
+  }: Pick<ExemptionMutant, "model" | "config"> & Partial<ExemptionMutant>,
   more: object = {},
 ): Scenario {
   const { exemptions = {} } = systems.find(({ name }) => name === model) ?? {}
@@ -43,6 +50,7 @@ export function scenarioOf(
     config,
     allowedLosses,
     run: { engine: "exhaustive" },
+    ...(isNamed && { properties: [property] }),
     ...more,
   })
   return buildScenario(
@@ -54,10 +62,7 @@ export function scenarioOf(
 
 /** Searches for a violation that comes after the exempt fault, by default with all narrow exemptions. */
 function search(mutant: ExemptionMutant, more: object = {}) {
-  const { system, model, properties, allowedLosses } = scenarioOf(mutant, {
-    ...(mutant.isNamed && { properties: [mutant.property] }),
-    ...more,
-  })
+  const { system, model, properties, allowedLosses } = scenarioOf(mutant, more)
   const isBeforeFault = (state: object) => budgetLeft(state, mutant.after) === budgetLeft(model.initial, mutant.after)
   const checked = withAllowedLosses(system, model, propertiesNamed(properties, [mutant.property]), allowedLosses)
   expect(checked).toHaveLength(1)

@@ -18,7 +18,7 @@ if (require("node:worker_threads").isMainThread)
 )
 
 test.each([
-  { words: ["--runs", "300"], code: 0, result: { verdict: "passed" } },
+  { words: [], code: 0, result: { verdict: "passed" } },
   { words: ["--engine", "exhaustive"], code: 2, result: { verdict: "undecided", bounds: [{ bound: "memory" }] } },
   {
     words: ["--engine", "exhaustive", "--workers", "2"],

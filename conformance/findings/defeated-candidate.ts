@@ -48,14 +48,19 @@ async function holdContestedElection(quorum: QuorumFixture): Promise<{ defeated:
   throw new Error(`None of ${maxElections} elections had two candidates. Run the finding again.`)
 }
 
+/**
+ * When the leader appends a record, it completes the waiting fetches and records each as new, also that of a stopped process.
+ * A fetch waits for up to 500 ms. The rest is a margin for a busy machine.
+ */
+const staleFetchMs = 2_000
+
 /** Starts a controller, and returns whether it fetches from the leader. Otherwise it has exited. */
 async function rejoins(quorum: QuorumFixture, controller: number): Promise<boolean> {
   const { cluster, view } = quorum
-  // The leader may still complete a waiting fetch of the stopped process, and records that as a new fetch.
-  const startedAt = Date.now() + 2_000
+  const staleUntil = Date.now() + staleFetchMs
   cluster.restart(controller)
   const hasExited = () => cluster.processes.hasEnded(`${controller}`)
-  const isDecided = async () => hasExited() || (await view.hasFetchedSince(controller, startedAt))
+  const isDecided = async () => hasExited() || (await view.hasFetchedSince(controller, staleUntil))
   await waitFor("a fetch or an exit", isDecided, startupPolling)
   return !hasExited()
 }

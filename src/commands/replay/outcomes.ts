@@ -109,7 +109,7 @@ function listLostTransactions(states: readonly ZooKeeperState[]): readonly Loss[
     const atCommit = states.find(({ history }) => history.zkCommitted.includes(zxid)) ?? last
     const copies = ids.flatMap((server) => findIn(atCommit, server) ?? [])
     const isReplacedAt = (server: number): boolean => {
-      const latest = states.flatMap((state) => findIn(state, server) ?? []).at(-1)
+      const latest = findIn(states.findLast((state) => findIn(state, server) !== undefined) ?? last, server)
       return latest !== undefined && copies.length > 0 && !copies.some((copy) => sameData(copy, latest))
     }
     const isOnADisk = ids.some((server) => holds(last.servers[server] as ZkServer, zxid) && !isReplacedAt(server))

@@ -11,6 +11,7 @@
 // 3. Results are counted in the order of their jobs, up to the first violation. Only a search that is stopped counts results beyond a gap.
 // 4. Every run stays within the scenario's limits, and every violation is replayed from the initial state before it is reported.
 // 5. Coverage only chooses runs. It never exempts a violation.
+// This file and `dispatch.ts` assert 2 and 3, and the engine's `confirmRun` throws if a replay fails. 1 is tested with one thread against three.
 
 import { isNotice, type Shard, type Watch } from "../engine/index.ts"
 import { newDistinctStates } from "../engine/random/distinct-states.ts"

@@ -163,7 +163,7 @@ export interface SystemDefinition<Config, S extends object> {
   readonly replaceableRules?: Readonly<Record<string, ReplaceableRule>>
   /** Present if a user has added properties to this system, or replaced some of its rules. */
   readonly extension?: AppliedExtension
-  /** Increase this when you fix the model without adding a choice, so that saved searches restart. Default: 0. */
+  /** Increase this for each configuration whose model you fix without adding a choice, so that its saved searches restart. Default: 0. */
   revision?(config: Config): number
   /** Set where such a fix has made steps of older traces impossible. */
   formerSteps?(config: Config): FormerSteps<S> | undefined

@@ -123,6 +123,34 @@ test("a missed goal gets three times the runs, unless the number of runs is give
   expect(reportOf({ runs: 24 })).toMatchObject({ verdict: "unreached", runs: 24 })
 })
 
+describe("a search without an end that has missed a goal", () => {
+  const given = scenario({ vary: { size: [{ nodes: 2 }] }, run: { runs: 24 } })
+  /** The goal cannot be reached in the first runs, and then only in the scenario's own cluster, which few planned jobs use. */
+  function searchForGoal(reachableAfter: number) {
+    let made = 0
+    const ownRunsAt = new Set<number>()
+    const late = sometimes<{ nodes: object }>({
+      name: "late",
+      says: "The scenario's own cluster takes a step",
+      reached(_, { nodes }) {
+        if (!(3 in nodes) || made < 72) return false
+        ownRunsAt.add(made)
+        return made >= reachableAfter
+      },
+    })
+    const watch = { onProgress: ({ runs }: Progress) => (made = runs), shouldStop: () => made >= 180 }
+    return { ...search(given, { properties: [late], isEndless: true, ...watch }), ownRunsAt: [...ownRunsAt] }
+  }
+
+  test("seeks it after three times its runs, and then continues", () => {
+    expect(searchForGoal(72)).toMatchObject({ verdict: "passed", runs: 180 })
+  })
+
+  test("gives up after as many runs as a default check adds", () => {
+    expect(searchForGoal(1_000)).toMatchObject({ verdict: "unreached", runs: 180, ownRunsAt: [84, 108] })
+  })
+})
+
 test("a search without an end continues after its runs, until it is stopped", () => {
   let made = 0
   const options = { isEndless: true, onProgress: ({ runs }: Progress) => (made = runs), shouldStop: () => made >= 300 }

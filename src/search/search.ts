@@ -41,6 +41,9 @@ export interface SearchSharing {
 /** A goal may be unreachable, and a rule may never matter. So each of the two may extend the search to this multiple of the planned work. */
 const overtimeFactor = 3
 
+/** An endless search has no last job, so its jobs for missing goals take their seeds from this number on. */
+const firstEndlessGoalJob = 1_000_000
+
 export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: SearchSharing = {}): SearchResult {
   const { pool, shard, results, shouldShrink } = sharing
   let isStopped = false
@@ -68,15 +71,30 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
     }
   }
 
-  // First the planned jobs. `runJobs` ends at a violation. The merged shards of an endless search are in no order, so all of them count.
+  const isOpen = (): boolean => shard === undefined && tally.finding === null && !shouldStop()
+  function seekGoals(firstJob: number): void {
+    const goals = context.ownCluster().properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
+    const needsGoals = (): boolean => isOpen() && goals.some(({ name }) => !tally.checked[name])
+    const runsMax = tally.runs + (overtimeFactor - 1) * plan.runs
+    const goalSchedule = newSchedule({ ...plan, isEndless: true }, "goals")
+    for (let number = firstJob; needsGoals() && tally.runs < runsMax; number += 1)
+      count(runJob(context, { ...goalSchedule.slotAt(number), fixedBugs: listKnownBugs(plan), entries: [] }))
+  }
+
+  // First the planned jobs, up to a violation. The merged shards of an endless search are in no order, so all of them count.
+  // An endless search never gets beyond this loop in time, so it seeks its missing goals here, once it has outlasted any default check.
+  let owesGoalRuns = plan.isEndless && results === undefined && plan.onlyStrategy === undefined
   for (const result of results ?? runJobs(selectJobs(schedule, shard))) {
     count(result)
-    if (tally.finding !== null && !plan.isEndless) break
+    if (owesGoalRuns && tally.runs >= overtimeFactor * plan.runs) {
+      owesGoalRuns = false
+      seekGoals(firstEndlessGoalJob)
+    }
+    if (tally.finding !== null && (results === undefined || !plan.isEndless)) break
   }
 
   // Then more of the same, while a changed rule has hardly made a difference.
-  const mayGoOn = (): boolean => plan.mayAddRuns && shard === undefined && tally.finding === null && !shouldStop()
-  const needsDifferences = (): boolean => mayGoOn() && listRareRules(plan, tally).length > 0
+  const needsDifferences = (): boolean => plan.mayAddRuns && isOpen() && listRareRules(plan, tally).length > 0
   const overtimeEnd = overtimeFactor * schedule.length
   if (needsDifferences())
     for (const result of runJobs({ from: schedule.length, to: overtimeEnd })) {
@@ -85,12 +103,7 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
     }
 
   // Then runs for the goals that are still missing.
-  const goals = context.ownCluster().properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
-  const needsGoals = (): boolean => mayGoOn() && goals.some(({ name }) => !tally.checked[name])
-  const runsMax = tally.runs + (overtimeFactor - 1) * plan.runs
-  const goalSchedule = newSchedule({ ...plan, isEndless: true }, "goals")
-  for (let number = overtimeEnd; needsGoals() && tally.runs < runsMax; number += 1)
-    count(runJob(context, { ...goalSchedule.slotAt(number), fixedBugs: listKnownBugs(plan), entries: [] }))
+  if (plan.mayAddRuns) seekGoals(overtimeEnd)
 
   const { finding } = tally
   const shrunk =

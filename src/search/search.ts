@@ -82,7 +82,7 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
   }
 
   // First the planned jobs, up to a violation. The merged shards of an endless search are in no order, so all of them count.
-  // An endless search never gets beyond this loop in time, so it seeks its missing goals here, once it has outlasted any default check.
+  // An endless search leaves this loop only when it ends, so it seeks its missing goals here. It waits, so that a short budget goes to the usual runs.
   let owesGoalRuns = plan.isEndless && results === undefined && plan.onlyStrategy === undefined
   for (const result of results ?? runJobs(selectJobs(schedule, shard))) {
     count(result)

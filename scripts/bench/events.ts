@@ -1,6 +1,6 @@
 // Measures the library's simulations in one process, and prints a table in Markdown. `speed.ts` runs it from the built code.
 
-import { newChance, newSeededRandom } from "../../src/engine/random/chance.ts"
+import { newChance, newSeededRandom } from "../../src/engine/random/generate/chance.ts"
 import {
   assertRuns,
   clusterRuns,

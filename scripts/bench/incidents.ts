@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { newChance, newSeededRandom } from "../../src/engine/random/chance.ts"
+import { newChance, newSeededRandom } from "../../src/engine/random/generate/chance.ts"
 import { measureCommand } from "./command.ts"
 import { markdown, median } from "./table.ts"
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest"
 import { dieHard } from "../../test/toys/jugs.ts"
 import { everyoneServed, ring } from "../../test/toys/ring.ts"
 import { always, assertModel, exhaustive, explore, type Model, modelRun, replay } from "./index.ts"
-import { PlainWalk } from "./random/plain-walk.ts"
+import { PlainWalk } from "./random/walk/plain-walk.ts"
 
 const bare = <S extends object>({ components: _, ...model }: Model<S>): Model<S> => model
 

@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest"
 import { derived } from "./derived.ts"
 import { derivedMax } from "./incremental/derived-values.ts"
 import { action, type Model } from "./model.ts"
-import { PlainWalk } from "./random/plain-walk.ts"
+import { PlainWalk } from "./random/walk/plain-walk.ts"
 
 type State = Readonly<Record<"a" | "b" | "c", number>>
 type Guard = (state: State) => boolean

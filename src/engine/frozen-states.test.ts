@@ -4,7 +4,7 @@ import { type Action, type ActionDefinition, action, type Model } from "./model.
 import { always, type Property } from "./property.ts"
 import { assertModel } from "./random/assert-model.ts"
 import { explore } from "./random/explore.ts"
-import { PlainWalk } from "./random/plain-walk.ts"
+import { PlainWalk } from "./random/walk/plain-walk.ts"
 import { replay } from "./replay.ts"
 import { applyStep } from "./walk.ts"
 

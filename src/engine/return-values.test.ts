@@ -3,7 +3,7 @@ import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type ActionDefinition, action, type Model } from "./model.ts"
 import { always, alwaysNext, noDeadlockIn, type Property, sometimes } from "./property.ts"
 import { explore } from "./random/explore.ts"
-import { PlainWalk } from "./random/plain-walk.ts"
+import { PlainWalk } from "./random/walk/plain-walk.ts"
 import { applyStep } from "./walk.ts"
 
 interface State {

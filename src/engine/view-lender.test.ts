@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { remembered } from "../../test/generated/ordinary/sketch.ts"
 import { action, always, alwaysNext, exhaustive, explore, type Model } from "./index.ts"
-import { PlainWalk } from "./random/plain-walk.ts"
+import { PlainWalk } from "./random/walk/plain-walk.ts"
 
 type Terms = Record<string, number>
 type State = { terms: Terms; total: number }

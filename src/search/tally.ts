@@ -1,5 +1,5 @@
 import type { Model, Property, RunTally } from "../engine/index.ts"
-import { countCheckingRuns } from "../engine/random/run-counter.ts"
+import { countCheckingRuns } from "../engine/random/count/run-counter.ts"
 import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
 
 type ByName<T> = Readonly<Record<string, T>>

@@ -1,7 +1,7 @@
 // Lets the node objects of a `NodeAdapter` respond to the same requests as a program does.
 
 import { mixHash } from "../../engine/index.ts"
-import { newSeededRandom } from "../../engine/random/chance.ts"
+import { newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"

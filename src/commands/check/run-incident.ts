@@ -1,7 +1,7 @@
 // Checks other timings of an incident, and reports them like the random runs of any check.
 
 import { isNotice, type Property, type RandomReport } from "../../engine/index.ts"
-import { buildRandomReport } from "../../engine/random/random-report.ts"
+import { buildRandomReport } from "../../engine/random/count/random-report.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import { exceptionIn, selectByNames, withNotices } from "../../formats/spec/property-names.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"

@@ -1,4 +1,4 @@
-import { computeShardRange } from "../../engine/random/tally.ts"
+import { computeShardRange } from "../../engine/random/count/tally.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { createPlan, type SearchPlan } from "../../search/plan.ts"
 import type { SearchResult } from "../../search/report.ts"

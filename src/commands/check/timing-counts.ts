@@ -1,4 +1,4 @@
-import type { RunCounts } from "../../engine/random/run-counter.ts"
+import type { RunCounts } from "../../engine/random/count/run-counter.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
 import type { IncidentRun } from "../../incidents/run/run-incident.ts"
 import { statesSeenMax } from "../../search/report.ts"

@@ -1,5 +1,5 @@
 import type { Property, Step, Violation } from "../../engine/index.ts"
-import { listEvents } from "../../engine/random/retime.ts"
+import { listEvents } from "../../engine/random/generate/retime.ts"
 import { selectByNames } from "../../formats/spec/property-names.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"

@@ -5,10 +5,10 @@ import { checkOptions } from "../check-options.ts"
 import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
-import { checkRun } from "./check-run.ts"
+import { checkRun } from "./check/check-run.ts"
+import { noObserver } from "./count/run-counter.ts"
 import type { Run, RunObserver } from "./draw-run.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
-import { noObserver } from "./run-counter.ts"
 import { newRunSetup, type RunOptions, type RunSetup } from "./run-setup.ts"
 
 /**

@@ -1,10 +1,10 @@
 import type fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
 import type { RunRange, Violation } from "../report.ts"
+import { noObserver, type RunCounter } from "./count/run-counter.ts"
+import type { TallySource } from "./count/tally.ts"
 import type { Run, RunObserver } from "./draw-run.ts"
-import { noObserver, type RunCounter } from "./run-counter.ts"
 import type { RunSeeds } from "./run-seeds.ts"
-import type { TallySource } from "./tally.ts"
 
 /** How runs are made and counted. */
 export interface RunSearch<S extends object> {

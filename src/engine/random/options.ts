@@ -1,7 +1,7 @@
 import type { RunTally, Watch } from "../report.ts"
+import type { Shard } from "./count/tally.ts"
 import type { RunOptions } from "./run-setup.ts"
-import type { RunCrew } from "./shared-runs.ts"
-import type { Shard } from "./tally.ts"
+import type { RunCrew } from "./threads/shared-runs.ts"
 
 /** Options of `explore`. */
 export interface ExploreOptions extends RunOptions, Partial<Watch> {

@@ -1,9 +1,9 @@
 import type { EnabledStep } from "../model.ts"
 import type { Violation } from "../report.ts"
 import type { Strategy } from "../strategies.ts"
-import type { WalkChooser } from "./choose-walk.ts"
-import type { CheckedModel } from "./confirm-run.ts"
-import type { RunFocus } from "./event-kinds.ts"
+import type { CheckedModel } from "./check/confirm-run.ts"
+import type { RunFocus } from "./generate/event-kinds.ts"
+import type { WalkChooser } from "./walk/choose-walk.ts"
 
 /** A run whose steps still refer to their actions. */
 export interface GeneratedRun<S> {

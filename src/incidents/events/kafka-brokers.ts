@@ -2,7 +2,7 @@
 
 import { isKraft, type KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import type { Hold } from "../../engine/random/delays.ts"
+import type { Hold } from "../../engine/random/generate/delays.ts"
 import { brokerProcess } from "../../model/broker/index.ts"
 import type { ProcessName } from "../../model/network/state.ts"
 import {

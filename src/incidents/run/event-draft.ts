@@ -2,8 +2,8 @@
 
 import { hasValues } from "../../driver/apply.ts"
 import { type Action, budgetLeft, type Chance, type EnabledStep, type Step } from "../../engine/index.ts"
-import { newChance, newSeededRandom } from "../../engine/random/chance.ts"
-import { drawHold, type Hold, isHeldBy } from "../../engine/random/delays.ts"
+import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
+import { drawHold, type Hold, isHeldBy } from "../../engine/random/generate/delays.ts"
 import { explainRefusal } from "../../engine/refusal.ts"
 import { findStep, isEnabled, listSteps } from "../../engine/walk.ts"
 import { type ProcessName, splitLink } from "../../model/network/state.ts"

@@ -6,7 +6,7 @@
 import type * as fc from "fast-check"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import type { Chance } from "../../engine/index.ts"
-import { newChance, newSeededRandom } from "../../engine/random/chance.ts"
+import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
 import {
   type AnyArbitrary,
   createArbitrary,

@@ -1,4 +1,4 @@
-import type { RandomSource } from "../../engine/random/picker.ts"
+import type { RandomSource } from "../../engine/random/generate/picker.ts"
 import { createArbitrary, type Drawn, type PortableArbitrary } from "../../engine/random/portable-arbitrary.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { QuorateError } from "../../support/errors.ts"

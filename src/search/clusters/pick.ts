@@ -1,5 +1,5 @@
 import { type Chance, hashName, mixHash } from "../../engine/index.ts"
-import { findByWeight } from "../../engine/random/chance.ts"
+import { findByWeight } from "../../engine/random/generate/chance.ts"
 import { tryOverrides, type Variations } from "../../formats/spec/variations.ts"
 import type { SearchContext } from "../context.ts"
 import type { Job } from "../job.ts"

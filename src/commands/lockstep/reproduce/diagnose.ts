@@ -1,6 +1,6 @@
 import { heal, runFairly } from "../../../engine/healing.ts"
 import { replay, type Step } from "../../../engine/index.ts"
-import { listEvents } from "../../../engine/random/retime.ts"
+import { listEvents } from "../../../engine/random/generate/retime.ts"
 import { applyStep, initialState } from "../../../engine/walk.ts"
 import { withValue } from "../../../formats/spec/profiled-config.ts"
 import { checkPropertyAt } from "../../../formats/trace/judge.ts"

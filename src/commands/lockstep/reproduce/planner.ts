@@ -1,5 +1,5 @@
 import type { KafkaConfig } from "../../../driver/instance/kafka-model.ts"
-import { listEvents } from "../../../engine/random/retime.ts"
+import { listEvents } from "../../../engine/random/generate/retime.ts"
 import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { profileIn } from "../../../formats/spec/configuration.ts"
 import { judgeTrace } from "../../../formats/trace/judge.ts"

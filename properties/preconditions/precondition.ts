@@ -1,6 +1,8 @@
+import { derived } from "../../src/engine/derived.ts"
 import { budgetLeft, type Property, unless } from "../../src/engine/index.ts"
 import { type SitesConfig, siteBudgets, withSiteBudgets } from "../../src/model/network/sites.ts"
 import type { Rules } from "../../src/model/rules.ts"
+import { cached } from "../../src/support/collections.ts"
 
 /** A property or goal is checked by default only if the configuration meets this condition. */
 export interface Precondition<Config> {
@@ -45,10 +47,11 @@ export function splitByPreconditions<Config extends Budgeted, S extends object>(
     for (const smaller of listSmallestConfigs(config))
       for (const { name } of ruledOut)
         if (!possible.has(name) && preconditions[name]?.isMet(smaller)) possible.add(name)
+    const spendingIn = newSpendingReader(config)
     return ruledOut
       .filter(({ name }) => possible.has(name))
       .map((property) => {
-        const { isMet, isExempt = exceedsCondition(config, isMet) } = preconditions[
+        const { isMet, isExempt = exceedsCondition(spendingIn, isMet) } = preconditions[
           property.name
         ] as Precondition<Config>
         const skips = isExempt as (state: S) => boolean
@@ -93,21 +96,37 @@ function listSmallestConfigs<Config extends Budgeted>(config: Config): readonly 
   return [{}, ...singles].map((budgets) => withBudgets(config, budgets))
 }
 
-/** Whether a run has spent more than a condition allows. Otherwise it is also a run of a configuration that meets the condition. */
-function exceedsCondition<Config extends Budgeted>(
-  config: Config,
-  isMet: (config: Config) => boolean,
-): (state: object) => boolean {
-  const budgets = listBudgets(config)
-  const known = new Map<string, boolean>()
-  return (state) => {
-    const spent = budgets.map(([name, most]) => [name, most - budgetLeft(state, name)] as const)
-    const key = spent.map(([, times]) => times).join()
-    const isExceeded = known.get(key) ?? !isMet(withBudgets(config, Object.fromEntries(spent)))
-    if (known.size < spendingsKeptMax) known.set(key, isExceeded)
-    return isExceeded
-  }
+/** What a run has spent so far. */
+interface Spending<Config> {
+  /** The configuration that allows exactly that. */
+  readonly config: Config
+  /** By condition that was asked: whether this configuration meets it. */
+  readonly answers: Map<unknown, boolean>
 }
 
 /** An exhaustive search has few combinations of spent budgets. Random runs can have a new one in each run. */
 const spendingsKeptMax = 4_096
+
+/** All conditional properties of a cluster share one reader, because they ask about the same state, one after another. */
+function newSpendingReader<Config extends Budgeted>(config: Config): (state: object) => Spending<Config> {
+  const budgets = listBudgets(config)
+  const known = new Map<string, Spending<Config>>()
+  const readSpent = derived((state: object) => budgets.map(([name, most]) => most - budgetLeft(state, name)).join())
+  return (state) => {
+    const key = readSpent(state)
+    if (known.size === spendingsKeptMax) known.clear()
+    return cached(known, key, () => {
+      const times = key.split(",").map(Number)
+      const spent = budgets.map(([name], index) => [name, times[index]])
+      return { config: withBudgets(config, Object.fromEntries(spent)), answers: new Map() }
+    })
+  }
+}
+
+/** Whether a run has spent more than a condition allows. Otherwise it is also a run of a configuration that meets the condition. */
+const exceedsCondition =
+  <Config>(spendingIn: (state: object) => Spending<Config>, isMet: (config: Config) => boolean) =>
+  (state: object): boolean => {
+    const { config, answers } = spendingIn(state)
+    return !cached(answers, isMet, () => isMet(config))
+  }

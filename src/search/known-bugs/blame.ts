@@ -56,15 +56,22 @@ export function blame(
   const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
   const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
-  // Each try builds a model. So after the likeliest suspect, the others are halved.
-  let [cleared, enough] = isRemovedBy(suspects.slice(0, 1)) ? [0, 1] : [1, suspects.length]
-  while (cleared + 1 < enough) {
-    const middle = (cleared + enough) >> 1
-    if (isRemovedBy(suspects.slice(0, middle))) enough = middle
-    else cleared = middle
-  }
-  const knownBug = suspects[enough - 1] as string
+  const knownBug = suspects[findShortestPrefix(suspects, isRemovedBy) - 1] as string
   // A control that was cut short is no evidence against the user's rule.
   const isKnown = failsWithOriginalRules(context, short, knownBug) || context.shouldStop()
   return isKnown ? { ...short, knownBug } : short
+}
+
+/**
+ * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the likeliest suspects
+ * come first. So the prefix doubles until it is enough, and only then is the range halved.
+ */
+function findShortestPrefix(suspects: readonly string[], isEnough: (ids: readonly string[]) => boolean): number {
+  let [cleared, enough] = [0, suspects.length]
+  while (cleared + 1 < enough) {
+    const length = Math.min(Math.max(1, 2 * cleared), (cleared + enough) >> 1)
+    if (isEnough(suspects.slice(0, length))) enough = length
+    else cleared = length
+  }
+  return enough
 }

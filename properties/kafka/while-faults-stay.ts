@@ -1,4 +1,5 @@
 import { type AfterHealing, afterHealing, type Model, type Where, whileFaultsStay } from "../../src/engine/index.ts"
+import { workFor } from "../../src/engine/work.ts"
 import { partitionName } from "../../src/model/broker/index.ts"
 import { internalTopicKeys } from "../../src/model/transactions/replicated/config.ts"
 import { upTo } from "../../src/model/up-to.ts"
@@ -82,12 +83,14 @@ export function propertiesWhileFaultsStay<S extends KafkaClusterState>(
     const all = (forgets ? upTo(clients) : [running]).flatMap((client) =>
       upBrokers(settled).map((bootstrap) => ({ client, bootstrap, forgets })),
     )
-    const partition = partitionsOf(settled).find(
-      (one) =>
-        !all.some((how, index) => {
-          started[index] ??= startClient(model, settled, how)
-          return isServed(started[index], one)
-        }),
+    const partition = workFor("probing", () =>
+      partitionsOf(settled).find(
+        (one) =>
+          !all.some((how, index) => {
+            started[index] ??= startClient(model, settled, how)
+            return isServed(started[index], one)
+          }),
+      ),
     )
     if (partition === undefined) return null
     const { leader = null, isr = [] } =

@@ -6,9 +6,11 @@ import { rootKey } from "./initial-states.ts"
 import { isPlainRecord } from "./intern.ts"
 import type { Action, Visible } from "./model.ts"
 import type { Where } from "./property.ts"
+import { countEffect, countGuard } from "./work.ts"
 
 /** Whether an action can happen with a choice. Fails where its guard returns anything but true or false. */
 export function runGuard<S>(action: Action<S>, state: Visible<S>, choice: unknown): boolean {
+  countGuard()
   return expectBoolean("guard", action.guard(state, choice))
 }
 
@@ -45,6 +47,7 @@ type DraftOf<S> = Parameters<Action<S>["effect"]>[0]
  * the effect returned the next state.
  */
 export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): boolean {
+  countEffect()
   assignment.last = undefined
   assignment.hasChanged = false
   const result: unknown = action.effect(draft, choice)

@@ -3,6 +3,7 @@
 import type { RunTally, Step, Violation } from "../engine/index.ts"
 import { newSampler, type RunRecipe, type Sampler } from "../engine/random/sample.ts"
 import { followSteps, newPath, type RunPath } from "../engine/walk.ts"
+import { workFor } from "../engine/work.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
 import { observeCalls, type RuleCall } from "../formats/spec/rule-decisions.ts"
 import { isGuided, listChangedRules } from "./changed-rules.ts"
@@ -68,7 +69,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   /** Counts a violation. If it is a known bug, returns the cluster with its fix. */
   function attribute(found: SearchFinding, trace?: string, suspects?: readonly KnownBug[]): ClusterSpec | undefined {
     const { spec, violation } = found
-    const { knownBug, ...blamed } = blame(context, found, suspects)
+    const { knownBug, ...blamed } = workFor("blaming", () => blame(context, found, suspects))
     const finding = { ...blamed, job: job.number, ...(trace !== undefined && { trace }) }
     count({ specByProperty: { [violation.property]: spec }, ...(knownBug === undefined && { finding }) })
     if (knownBug === undefined) return undefined
@@ -184,9 +185,9 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
 
   for (const task of tasks) {
     if (tally.finding !== null || shouldStop()) break
-    if ("runs" in task) makeRuns(task)
-    else if ("trace" in task) replayTrace(task.trace)
-    else searchExhaustively(task)
+    if ("runs" in task) workFor("runs", () => makeRuns(task))
+    else if ("trace" in task) workFor("traces", () => replayTrace(task.trace))
+    else workFor("sweeps", () => searchExhaustively(task))
   }
   return { number: job.number, tally, states, coverage }
 }

@@ -2,6 +2,7 @@ import type { EnabledStep } from "../model.ts"
 import { runEffect } from "../return-values.ts"
 import { type EffectStages, programOf, type StagedProgram } from "../stages.ts"
 import { actionError } from "../walk.ts"
+import { countEffect } from "../work.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import type { RowWrites } from "./effect-runner.ts"
 import { newEffectRunner } from "./effect-runner.ts"
@@ -93,7 +94,10 @@ function newProgramRunner<S extends object>(catalogue: ComponentCatalogue<S>, of
   const stages: EffectStages<S> = {
     read: <T>(query: (state: S) => T) => runStage(query, null, () => ({ value: query(view()), writes: [] })) as T,
     change(effect, choice) {
-      runStage(effect, choice, () => ({ value: undefined, writes: runner.run((draft) => effect(draft, choice)) }))
+      runStage(effect, choice, () => {
+        countEffect()
+        return { value: undefined, writes: runner.run((draft) => effect(draft, choice)) }
+      })
     },
   }
 

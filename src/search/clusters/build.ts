@@ -1,4 +1,5 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../engine/index.ts"
+import { workFor } from "../../engine/work.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
 import { collectFixes, type KnownBug } from "../../formats/spec/known-bugs.ts"
@@ -83,7 +84,9 @@ export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
   const newBuilder = (history: "usual" | "forNotices") => (spec: ClusterSpec) => {
     const settings = listSettings(plan, spec)
     const key = JSON.stringify([settings.map(({ text }) => text), history, hasReplacedRules && spec.originalRules])
-    const cluster = cached(kept, key, () => buildCluster(spec, settings, history === "forNotices"))
+    const cluster = cached(kept, key, () =>
+      workFor("building", () => buildCluster(spec, settings, history === "forNotices")),
+    )
     kept.delete(key)
     kept.set(key, cluster)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)

@@ -6,7 +6,7 @@ import { checkRun } from "./check/check-run.ts"
 import { generateRun, type Run, type RunObserver } from "./draw-run.ts"
 import type { GeneratedRun } from "./run-context.ts"
 import type { RunSetup } from "./run-setup.ts"
-import { confirmShrunk, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink/shrink.ts"
+import { confirmShrunk, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink/shrink-trace.ts"
 import { newTraceTester, type TraceTester } from "./shrink/trace-tester.ts"
 
 /** How far a violation has been shrunk. Each stage is one value that fast-check shrinks to, and so one number of its path. */

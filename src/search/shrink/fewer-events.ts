@@ -1,6 +1,6 @@
 import { type Chance, type Model, retrace, type Step } from "../../engine/index.ts"
 import { listEvents } from "../../engine/random/generate/retime.ts"
-import { newRetimer, type Retimer } from "../../engine/random/generate/retimer.ts"
+import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
 import { cached } from "../../support/collections.ts"
 import { type BuiltCluster, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"

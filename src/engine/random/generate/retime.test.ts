@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { action, type Model, type Step } from "../../model.ts"
 import { always } from "../../property.ts"
+import { newRetimer } from "../sample-timings.ts"
 import type { EventScript } from "./retime.ts"
-import { newRetimer } from "./retimer.ts"
 
 interface Server {
   readonly isUp: boolean

@@ -4,7 +4,7 @@ import type { PossibleSteps, RandomSource } from "../generate/picker.ts"
 import { newPicker } from "../generate/strategy.ts"
 import { countSteps, hasAllSteps, type StepCounts } from "./allowed-steps.ts"
 import { dropSteps } from "./delta-debugging.ts"
-import { simplerOf } from "./simplify.ts"
+import { simplerOf } from "./simplify-choices.ts"
 import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /** A walk may be this much longer than the best trace, since it is shrunk afterwards. */

@@ -5,7 +5,7 @@ import { type AllowedSteps, onlyStepsOf, withoutOtherFaults } from "./allowed-st
 import { cutWhereUnhealed, dropPairs, dropSteps, shorterOf } from "./delta-debugging.ts"
 import { searchFrom } from "./local-search.ts"
 import { searchNearby } from "./search-nearby.ts"
-import { simplerOf, simplifyChoices } from "./simplify.ts"
+import { simplerOf, simplifyChoices } from "./simplify-choices.ts"
 import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /** A trace after shrinking. */

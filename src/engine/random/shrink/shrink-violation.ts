@@ -7,8 +7,8 @@ import { newRunSetup } from "../run-setup.ts"
 import { estimateHealingSteps } from "../sample.ts"
 import { plainWalks } from "../walk/choose-walk.ts"
 import { cutWhereUnhealed, dropSteps } from "./delta-debugging.ts"
-import { confirmShrunk, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { shrinkEvents } from "./shrink-events.ts"
+import { confirmShrunk, shrinkQuickly, shrinkThoroughly } from "./shrink-trace.ts"
 import { newTraceTester } from "./trace-tester.ts"
 
 export interface ShortenOptions {

@@ -18,7 +18,7 @@ import type { BuiltCluster, SearchFinding } from "./clusters/build.ts"
 import { listClusterSettings, listFixSettings, requireCluster } from "./clusters/build.ts"
 import type { SearchContext } from "./context.ts"
 import type { SweepReport } from "./exhaustive/sweep.ts"
-import { dropNeedlessFixes, withOwnBudgets } from "./shrink/shrink.ts"
+import { dropFixes, trimBudgets } from "./shrink/cluster.ts"
 import type { BoundedSearchResult, SearchTally } from "./tally.ts"
 
 /** A violation, with the configuration and the model needed to replay it. */
@@ -101,8 +101,7 @@ export function buildCounterexample({ plan, build }: SearchContext, found: Searc
 
 /** A known bug with a trace that has no budget and no fix that it does not need. */
 export function reportKnownBugHit(context: SearchContext, { id, says }: KnownBug, found: SearchFinding): MetDefect {
-  const { build } = context
-  return { id, says, ...buildCounterexample(context, dropNeedlessFixes(build, withOwnBudgets(build, found))) }
+  return { id, says, ...buildCounterexample(context, dropFixes(context, trimBudgets(context, found))) }
 }
 
 /** A report, and what a shard hands to `merge`. */

@@ -4,13 +4,13 @@ import type { TraceData } from "../../formats/trace/trace.ts"
 import { createTrace } from "../../formats/trace/violation.ts"
 import { type SearchFinding, scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
-import { withoutNeedlessSteps } from "../../search/known-bugs/blame.ts"
 import { createPlan } from "../../search/plan.ts"
 import { buildCounterexample } from "../../search/report.ts"
-import { withFewerEvents } from "../../search/shrink/fewer-events.ts"
+import { trimBudgets } from "../../search/shrink/cluster.ts"
+import { dropEventsAndRetime } from "../../search/shrink/fewer-events.ts"
 import { withShortHealing } from "../../search/shrink/short-healing.ts"
-import { shrinkSteps, withOwnBudgets } from "../../search/shrink/shrink.ts"
-import { shortLength, shrinkByEvents, withPromptMessages } from "../../search/shrink/timing.ts"
+import { dropSteps, searchShorterSteps } from "../../search/shrink/steps.ts"
+import { deliverPromptly, dropEventsInOrder, shortLength } from "../../search/shrink/timing.ts"
 import { QuorateError } from "../../support/errors.ts"
 
 const usageError = (message: string): QuorateError => new QuorateError("USAGE", `--shrink: ${message}`)
@@ -36,9 +36,9 @@ export function shrinkTrace(
   // Each round of events costs twice as much as the one before, so single steps get their turn in between.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
     best = withShortHealing(context, best, (limited) => {
-      const retimed = withFewerEvents(limited, best, { round: rounds })
-      const fewer = withoutNeedlessSteps(limited, shrinkByEvents(limited, retimed, rounds))
-      return shrinkSteps(limited, withPromptMessages(limited, withOwnBudgets(limited.build, fewer)))
+      const retimed = dropEventsAndRetime(limited, best, { round: rounds })
+      const fewer = dropSteps(limited, dropEventsInOrder(limited, retimed, rounds))
+      return searchShorterSteps(limited, deliverPromptly(limited, trimBudgets(limited, fewer)))
     })
     const { length, shortest } = best.violation
     if (shortest === true || length <= shortLength) break

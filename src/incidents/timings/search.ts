@@ -5,7 +5,7 @@
 // 3. No violation ends the search. If known bugs explain those of a timing, the timing runs again with their fixes, so that they hide no other.
 
 import { trackerOf } from "../../engine/incremental/step-tracker.ts"
-import { type Chance, type Property, shorten, type Violation } from "../../engine/index.ts"
+import { type Chance, type Property, shrinkByDroppingSteps, type Violation } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
 import { parseOverride } from "../../formats/spec/overrides.ts"
 import type { Trace } from "../../formats/trace/read.ts"
@@ -116,9 +116,8 @@ export function searchTimings({ incident: settled }: IncidentTrace, options: Tim
     const witness = minimise(cluster, timing, property)
     const { model, incident } = witness.trace
     const violation = incident.violations[0] as Violation
-    const how = { how: "dropping", statesMax: dropping.statesMax, shouldStop } as const
-    const short =
-      violation.length > dropping.stepsMax ? violation : shorten(model, [witness.trace.property], violation, how)
+    const task = { model, properties: [witness.trace.property], violation, statesMax: dropping.statesMax, shouldStop }
+    const short = violation.length > dropping.stepsMax ? violation : shrinkByDroppingSteps(task)
     const causes = explain(short, witness.trace)
     findings.push({ ...witness, violation, isVisible: isVisible(property), causes, fixes: cluster.fixes })
     const fixes = [...new Set([...fixed.fixes, ...causes.flatMap(({ without }) => without)])]

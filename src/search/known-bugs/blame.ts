@@ -1,34 +1,8 @@
-import { retrace, shorten } from "../../engine/index.ts"
-import type { ClusterBuilder, ClusterSpec, SearchFinding } from "../clusters/build.ts"
+import type { SearchFinding } from "../clusters/build.ts"
+import { reproduceIn } from "../clusters/reproduce.ts"
 import type { SearchContext } from "../context.ts"
+import { dropSteps } from "../shrink/steps.ts"
 import { failsWithOriginalRules } from "./control.ts"
-
-/** States that it may cost to remove the needless steps of a trace. */
-const droppingMax = 2_000
-
-/** The same finding in a changed cluster, if its steps violate the property there too. */
-export function reproduceIn(
-  build: ClusterBuilder,
-  { spec, violation }: SearchFinding,
-  change: Partial<ClusterSpec>,
-): SearchFinding | undefined {
-  const changed = { ...spec, ...change }
-  const cluster = build(changed)
-  const again = cluster && retrace(cluster.model, cluster.properties, violation)
-  const { shrunkFrom } = violation
-  return again && { spec: changed, violation: { ...again, ...(shrunkFrom !== undefined && { shrunkFrom }) } }
-}
-
-/** A finding without the steps that it does not need. */
-export function withoutNeedlessSteps(
-  { build, shouldStop }: SearchContext,
-  { spec, violation }: SearchFinding,
-  statesMax = droppingMax,
-): SearchFinding {
-  const cluster = build(spec)
-  const options = { how: "dropping", statesMax, shouldStop } as const
-  return { spec, violation: cluster ? shorten(cluster.model, cluster.properties, violation, options) : violation }
-}
 
 /**
  * A violation belongs to a known bug if the fix of that bug removes it. Almost any fix derails a long trace,
@@ -52,7 +26,7 @@ export function blame(
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
   const whole = reproduceWithFixes(found, suspects)
   if (whole !== undefined) return whole
-  const short = withoutNeedlessSteps(context, found)
+  const short = dropSteps(context, found)
   const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
   const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined

@@ -4,8 +4,8 @@ import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
 import { cached } from "../../support/collections.ts"
 import { type BuiltCluster, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
 import type { SearchContext } from "../context.ts"
-import { withoutNeedlessSteps } from "../known-bugs/blame.ts"
 import { deriveChance } from "../plan.ts"
+import { dropSteps } from "./steps.ts"
 import { listCoarserSpecs, shortLength } from "./timing.ts"
 
 /**
@@ -30,7 +30,7 @@ interface FewerEventsOptions {
  * it, so each attempt keeps some events and generates the protocol's steps again, mostly in a model that needs fewer
  * steps. Each success is the next source of events.
  */
-export function withFewerEvents(
+export function dropEventsAndRetime(
   context: SearchContext,
   found: SearchFinding,
   { round = 0, keepsChoices = false }: FewerEventsOptions = {},
@@ -58,7 +58,7 @@ export function withFewerEvents(
     const isProgress =
       violation.length < best.violation.length || eventsOf({ spec, violation }).length < eventsOf(source).length
     const again = isProgress ? retrace(model, target, violation) : undefined
-    return again && withoutNeedlessSteps(context, { spec, violation: { ...again, shrunkFrom } })
+    return again && dropSteps(context, { spec, violation: { ...again, shrunkFrom } })
   }
 
   for (let number = 0; number < limits.attempts && best.violation.length > shortLength && !shouldStop(); number += 1) {

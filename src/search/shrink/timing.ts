@@ -1,17 +1,17 @@
-import { type Step, shorten } from "../../engine/index.ts"
+import { type Step, shrinkByDroppingEvents } from "../../engine/index.ts"
 import { followSteps } from "../../engine/walk.ts"
 import { hasOptionalPart } from "../../formats/spec/optional-part.ts"
 import { partAt } from "../../support/validate.ts"
 import { type ClusterBuilder, type ClusterSpec, requireCluster, type SearchFinding } from "../clusters/build.ts"
+import { reproduceIn } from "../clusters/reproduce.ts"
 import type { SearchContext } from "../context.ts"
-import { reproduceIn } from "../known-bugs/blame.ts"
 import type { SearchPlan } from "../plan.ts"
 
 /**
  * The same finding in a model in which as many groups of messages as possible arrive at once. What is left are the events, and
  * the messages whose timing matters.
  */
-export function withPromptMessages({ plan, build }: SearchContext, found: SearchFinding): SearchFinding {
+export function deliverPromptly({ plan, build }: SearchContext, found: SearchFinding): SearchFinding {
   let best = found
   for (const group of listPromptGroups(plan)) {
     const prompt = partAt(build(best.spec)?.config, ["prompt"]) as readonly string[]
@@ -42,6 +42,7 @@ export const shortLength = 25
 
 /** The states that each timing may make in the first round. Each further round doubles them. */
 const statesAtFirst = 1_000
+const usualRounds = 2
 
 /** A cluster that delivers all groups of messages at once, those that deliver all but one, and last the given cluster. */
 export function listCoarserSpecs(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSpec): readonly ClusterSpec[] {
@@ -57,10 +58,10 @@ export function listCoarserSpecs(plan: SearchPlan, build: ClusterBuilder, spec: 
  * Shrinks a long counterexample by its faults and requests, and keeps the order of the messages that matter. Most of its steps deliver
  * other messages, so it is tried in the coarser models first.
  */
-export function shrinkByEvents(
+export function dropEventsInOrder(
   { plan, build, shouldStop }: SearchContext,
   found: SearchFinding,
-  rounds: number,
+  rounds = usualRounds,
 ): SearchFinding {
   let best = found
   const isDone = (): boolean => best.violation.length <= shortLength || shouldStop()
@@ -68,8 +69,13 @@ export function shrinkByEvents(
     for (const spec of listCoarserSpecs(plan, build, found.spec)) {
       if (isDone()) break
       const cluster = build(spec)
-      const options = { how: "events", seed: round, statesMax: statesAtFirst * 2 ** round, shouldStop } as const
-      const violation = cluster && shorten(cluster.model, cluster.properties, best.violation, options)
+      const task = cluster && {
+        ...cluster,
+        violation: best.violation,
+        statesMax: statesAtFirst * 2 ** round,
+        shouldStop,
+      }
+      const violation = task && shrinkByDroppingEvents(task, round)
       if (violation !== undefined && violation.length < best.violation.length) best = { spec, violation }
     }
   return best

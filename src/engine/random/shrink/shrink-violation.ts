@@ -1,3 +1,6 @@
+// Three ways to shrink a violation that was found in any way. Each keeps it a violation of the same property, and returns it as it is if
+// its steps do not show that in this model.
+
 import type { Model } from "../../model.ts"
 import type { Property } from "../../property.ts"
 import type { Violation } from "../../report.ts"
@@ -8,52 +11,74 @@ import { estimateHealingSteps } from "../sample.ts"
 import { plainWalks } from "../walk/choose-walk.ts"
 import { cutWhereUnhealed, dropSteps } from "./delta-debugging.ts"
 import { shrinkEvents } from "./shrink-events.ts"
-import { confirmShrunk, shrinkQuickly, shrinkThoroughly } from "./shrink-trace.ts"
-import { newTraceTester } from "./trace-tester.ts"
+import { confirmShrunk, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink-trace.ts"
+import { type FailingTrace, newTraceTester, type TraceTester } from "./trace-tester.ts"
 
-export interface ShortenOptions {
-  /**
-   * `dropping` only removes steps. `events` first removes faults and requests, and takes steps of a finer model too. `thorough` also
-   * looks for other traces, and tries to prove that none is shorter.
-   */
-  readonly how: "dropping" | "events" | "thorough"
-  /** For `events`. */
-  readonly seed?: number
+/** A violation, and what shrinking it may cost. */
+export interface ShrinkTask<S extends object> {
+  readonly model: Model<S>
+  readonly properties: readonly Property<S>[]
+  readonly violation: Violation
   /** The states that each stage may make. */
   readonly statesMax: number
   readonly shouldStop: () => boolean
 }
 
-/** Shrinks a violation that was found in any way. It stays a violation of the same property. */
-export function shorten<S extends object>(
-  model: Model<S>,
-  properties: readonly Property<S>[],
-  violation: Violation,
-  { how, seed = 0, statesMax, shouldStop }: ShortenOptions,
-): Violation {
-  const target = violation.property
-  const judged = properties.filter(({ name }) => name === target)
-  const options = {
-    strategy: "events",
-    healingStepsMax: estimateHealingSteps(model),
-    certifyStatesMax: 2 * statesMax,
-  } as const
-  const setup = newRunSetup(model, judged, options, plainWalks)
-  const newTester = () => newTraceTester({ ...setup, target, statesMax, shouldStop })
+/** Only removes steps. */
+export function shrinkByDroppingSteps<S extends object>(task: ShrinkTask<S>): Violation {
+  const { newTester, follow, confirm } = beginShrinking(task)
   const tester = newTester()
-  const whole =
-    how === "events"
-      ? shrinkEvents(newTester(), violation.steps, seed)
-      : tester.test(takeEnabledSteps(setup.sortedModel, violation.steps))
-  if (whole === null) return violation
-  const best =
-    how !== "thorough"
-      ? { trace: cutWhereUnhealed(tester, dropSteps(tester, whole)), searchedTo: 0 }
-      : shrinkThoroughly(newTester(), shrinkQuickly(tester, whole.steps) ?? whole)
-  const shrunkFrom = violation.shrunkFrom ?? violation.length
-  const shrunk = confirmShrunk(setup, best, how === "thorough", shrunkFrom)
-  if (shrunk.unsettledAfter === undefined) return shrunk
-  const inFull = retrace(model, judged, shrunk)
-  const { shortest, searchedTo } = shrunk
-  return inFull ? { ...inFull, shortest, shrunkFrom, ...(searchedTo !== undefined && { searchedTo }) } : violation
+  const whole = follow(tester)
+  return whole === null ? task.violation : confirm(withoutNeedlessSteps(tester, whole), { isThorough: false })
+}
+
+/** Removes faults and requests, and then steps. The violation may come from a model with finer steps. */
+export function shrinkByDroppingEvents<S extends object>(task: ShrinkTask<S>, seed: number): Violation {
+  const { newTester, confirm } = beginShrinking(task)
+  const fewer = shrinkEvents(newTester(), task.violation.steps, seed)
+  return fewer === null ? task.violation : confirm(withoutNeedlessSteps(newTester(), fewer), { isThorough: false })
+}
+
+/** Also looks for other traces, and tries to prove that none is shorter. */
+export function shrinkBySearching<S extends object>(task: ShrinkTask<S>): Violation {
+  const { newTester, follow, confirm } = beginShrinking(task)
+  const tester = newTester()
+  const whole = follow(tester)
+  if (whole === null) return task.violation
+  const short = shrinkQuickly(tester, whole.steps) ?? whole
+  return confirm(shrinkThoroughly(newTester(), short), { isThorough: true })
+}
+
+const withoutNeedlessSteps = <S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): ShrunkTrace<S> => ({
+  trace: cutWhereUnhealed(tester, dropSteps(tester, trace)),
+  searchedTo: 0,
+})
+
+interface Shrinking<S extends object> {
+  /** Each tester may make `statesMax` states. */
+  newTester(): TraceTester<S>
+  /** The steps of the violation, as far as they are possible. Null if they do not violate its property. */
+  follow(tester: TraceTester<S>): FailingTrace<S> | null
+  /** Replays a result. Shrinking cuts a long healing short, so that one is repeated in full. */
+  confirm(best: ShrunkTrace<S>, how: { readonly isThorough: boolean }): Violation
+}
+
+function beginShrinking<S extends object>(task: ShrinkTask<S>): Shrinking<S> {
+  const { model, properties, violation, statesMax, shouldStop } = task
+  const { property: target, steps, shrunkFrom = violation.length } = violation
+  const judged = properties.filter(({ name }) => name === target)
+  const healingStepsMax = estimateHealingSteps(model)
+  const options = { strategy: "events", healingStepsMax, certifyStatesMax: 2 * statesMax } as const
+  const setup = newRunSetup(model, judged, options, plainWalks)
+  return {
+    newTester: () => newTraceTester({ ...setup, target, statesMax, shouldStop }),
+    follow: (tester) => tester.test(takeEnabledSteps(setup.sortedModel, steps)),
+    confirm(best, { isThorough }) {
+      const shrunk = confirmShrunk(setup, best, isThorough, shrunkFrom)
+      if (shrunk.unsettledAfter === undefined) return shrunk
+      const inFull = retrace(model, judged, shrunk)
+      const { shortest, searchedTo } = shrunk
+      return inFull ? { ...inFull, shortest, shrunkFrom, ...(searchedTo !== undefined && { searchedTo }) } : violation
+    },
+  }
 }

@@ -7,8 +7,8 @@ import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
 import { checkRun } from "./check/check-run.ts"
 import { noObserver } from "./count/run-counter.ts"
-import type { Run, RunObserver } from "./draw-run.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
+import type { Run, RunObserver } from "./run-context.ts"
 import { newRunSetup, type RunOptions, type RunSetup } from "./run-setup.ts"
 
 /**

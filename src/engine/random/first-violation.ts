@@ -3,7 +3,7 @@ import { QuorateError } from "../../support/errors.ts"
 import type { RunRange, Violation } from "../report.ts"
 import { noObserver, type RunCounter } from "./count/run-counter.ts"
 import type { TallySource } from "./count/tally.ts"
-import type { Run, RunObserver } from "./draw-run.ts"
+import type { Run, RunObserver } from "./run-context.ts"
 import type { RunSeeds } from "./run-seeds.ts"
 
 /** How runs are made and counted. */

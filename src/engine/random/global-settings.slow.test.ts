@@ -2,8 +2,8 @@ import fc from "fast-check"
 import { afterAll, afterEach, describe, expect, test } from "vitest"
 import { everyoneServed, oneToken, ring } from "../../../test/toys/ring.ts"
 import { assertModel } from "./assert-model.ts"
-import type { Run } from "./draw-run.ts"
 import { explore } from "./explore.ts"
+import type { Run } from "./run-context.ts"
 
 const before = fc.readConfigureGlobal()
 const fail = () => {

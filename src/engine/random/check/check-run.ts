@@ -6,7 +6,7 @@ import { checkAfterHealing, type ViolatedProperty } from "../../property-checker
 import { replay } from "../../replay.ts"
 import { createViolation } from "../../violation.ts"
 import { enabledSteps } from "../../walk.ts"
-import type { Run } from "../draw-run.ts"
+import type { Run } from "../run-context.ts"
 import type { RunSetup } from "../run-setup.ts"
 import { confirmRun } from "./confirm-run.ts"
 

@@ -3,7 +3,7 @@ import type { EnabledStep, Model } from "../../model.ts"
 import { listSituations, type Property } from "../../property.ts"
 import { isExemptIn } from "../../property-checker.ts"
 import type { Coverage, Progress, RunRange, RunTally, Watch } from "../../report.ts"
-import type { RunObserver } from "../draw-run.ts"
+import type { RunObserver } from "../run-context.ts"
 import type { ModelWalk } from "../walk/walk.ts"
 import { newDistinctStates } from "./distinct-states.ts"
 

@@ -1,0 +1,30 @@
+import { hasEvents } from "../../strategies.ts"
+import type { RandomRunContext } from "../run-context.ts"
+import { type Chance, newChance, newSeededRandom } from "./chance.ts"
+import type { RandomSource } from "./picker.ts"
+
+/** How a run ends if it violates nothing before. */
+export interface RunEnding {
+  readonly stepsMax: number
+  /** Whether the faults then stop, so that `afterHealing` can be checked. */
+  readonly heals: boolean
+  /** Set if the healing begins in a random order. */
+  readonly healingOrder?: Chance
+}
+
+/** The number that decides whether a run is healed also picks one of so many orders for that. */
+const healingSeeds = 2 ** 16
+
+/** One run in `healEvery` is healed. */
+export function drawRunEnding<S extends object>(
+  { checker, depth, healEvery, strategy }: RandomRunContext<S>,
+  random: RandomSource,
+): RunEnding {
+  const stepsMax = depth - 1
+  const lot = checker.endings.length > 0 ? random.nextInt(0, healEvery * healingSeeds - 1) : undefined
+  if (lot === undefined || lot % healEvery !== 0) return { stepsMax, heals: false }
+  if (hasEvents(strategy)) return { stepsMax, heals: true, healingOrder: newChance(newSeededRandom(lot)) }
+  // The other strategies take all steps in a random order already. They stop anywhere, because later steps often repair by chance what
+  // could not have healed on its own.
+  return { stepsMax: random.nextInt(0, stepsMax), heals: true }
+}

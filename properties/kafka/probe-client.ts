@@ -25,7 +25,7 @@ export interface ProbeClient {
 }
 
 /** Which client starts, and which broker it asks about the cluster. */
-interface Start {
+export interface ProbeStart {
   readonly client: number
   readonly bootstrap: BrokerId
   /** Whether it forgets what it knew. By default it does. */
@@ -42,7 +42,7 @@ const limitSteps = ({ counters }: KafkaClusterState): number => Math.max(2_000, 
 export function startClient<S extends KafkaClusterState>(
   model: Model<S>,
   settled: S,
-  { client, bootstrap, forgets = true }: Start,
+  { client, bootstrap, forgets = true }: ProbeStart,
 ): ProbeClient {
   const name = clientProcess(client)
   const stepsMax = limitSteps(settled)

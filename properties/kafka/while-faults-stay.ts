@@ -3,9 +3,10 @@ import { workFor } from "../../src/engine/work.ts"
 import { partitionName } from "../../src/model/broker/index.ts"
 import { internalTopicKeys } from "../../src/model/transactions/replicated/config.ts"
 import { upTo } from "../../src/model/up-to.ts"
+import { cached } from "../../src/support/collections.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { leadersKnowTheirIsr } from "./leaders-know-their-isr.ts"
-import { type ProbeClient, startClient } from "./probe-client.ts"
+import { type ProbeClient, type ProbeStart, startClient } from "./probe-client.ts"
 import { type KafkaClusterState, lacksOnlyALeader, replicaOf, storedMetadata, upBrokers } from "./stored-partitions.ts"
 
 /** The partitions of all topics that clients use and nobody deletes, also those that never had a leader. */
@@ -64,6 +65,8 @@ export function propertiesWhileFaultsStay<S extends KafkaClusterState>(
   modelWith: (consumer: Clients["consumer"]) => Model<S>,
 ): readonly AfterHealing<S>[] {
   const models: Partial<Record<Clients["consumer"], Model<S>>> = {}
+  /** Several properties ask about the same state, one after another. So they share the clients that were started in it. */
+  let last: { readonly settled: S; readonly started: Map<string, ProbeClient> } | undefined
   /** The first partition that is refused to every new client, or to one `running` client, whichever broker it asks about the cluster. */
   const findUnavailable = (
     state: S,
@@ -78,20 +81,16 @@ export function propertiesWhileFaultsStay<S extends KafkaClusterState>(
     // A search passes a view of the state, which steps cannot change.
     const isView = Object.getOwnPropertyDescriptor(state, "brokers")?.get !== undefined
     const settled = !isView && Object.isFrozen(state) ? state : (JSON.parse(JSON.stringify(state)) as S)
-    const started: ProbeClient[] = []
+    if (last?.settled !== settled) last = { settled, started: new Map() }
+    const { started } = last
     const forgets = running === undefined
-    const all = (forgets ? upTo(clients) : [running]).flatMap((client) =>
+    const starts = (forgets ? upTo(clients) : [running]).flatMap((client) =>
       upBrokers(settled).map((bootstrap) => ({ client, bootstrap, forgets })),
     )
-    const partition = workFor("probing", () =>
-      partitionsOf(settled).find(
-        (one) =>
-          !all.some((how, index) => {
-            started[index] ??= startClient(model, settled, how)
-            return isServed(started[index], one)
-          }),
-      ),
-    )
+    const start = (how: ProbeStart): ProbeClient =>
+      cached(started, JSON.stringify([consumers, how]), () => startClient(model, settled, how))
+    const isRefused = (partition: string): boolean => !starts.some((how) => isServed(start(how), partition))
+    const partition = workFor("probing", () => partitionsOf(settled).find(isRefused))
     if (partition === undefined) return null
     const { leader = null, isr = [] } =
       storedMetadata(settled).partitions.find((stored) => stored.partition === partition) ?? {}

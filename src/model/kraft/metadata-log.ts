@@ -50,7 +50,7 @@ export const isChangingVoters = ({ metadataLog: { versions, committed } }: Log):
 export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" | "followers" | "quorum">>): void {
   const { versions, committed } = draft.metadataLog
   const voters = Object.values(draft.quorum)
-  const positions = Object.values(draft.followers).map(({ position }) => position ?? committed)
+  const positions = Object.values(current(draft.followers)).map(({ position }) => position ?? committed)
   const onDisks = voters.map(({ onDisk }) => onDisk ?? committed)
   const rereads = voters.flatMap((voter) => findRereadStart(versions, voter) ?? [])
   const needed = versionAt(draft.metadataLog, Math.min(committed, ...positions, ...onDisks, ...rereads)).offset

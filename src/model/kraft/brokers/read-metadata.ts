@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
+import { current } from "../../../engine/draft/index.ts"
 import {
   type BrokerId,
   type Kafka,
@@ -56,7 +57,7 @@ export function readMetadata(
   const compared =
     kafka.isServed && before
       ? diffMetadata(before.metadata, metadata)
-      : { topics: Object.keys(reader.minInsyncReplicas), partitions: kafka.partitions }
+      : { topics: Object.keys(current(reader.minInsyncReplicas)), partitions: kafka.partitions }
   const minIsrs = mapValues(topics, ({ minInsyncReplicas }) => minInsyncReplicas)
   const changed = compared.topics.flatMap((topic) => {
     const [known, next] = [reader.minInsyncReplicas[topic], minIsrs[topic]]

@@ -5,6 +5,7 @@ await runSubcommand(
   "bench",
   {
     speed: ["Time and memory, beside other tools. This is the default", () => import("./bench/speed.ts")],
+    check: ["A default `check kraft`, beside another version", () => import("./bench/default-check.ts")],
     own: ["Untuned models, beside Stateright and a plain search", () => import("./bench/own/own.ts")],
     mutants: ["The mutation score of `check`", () => import("./bench/mutants/mutants.ts")],
     branches: [

@@ -204,6 +204,27 @@ export const exemptionMutants: readonly ExemptionMutant[] = [
     property: durable,
     set: ["kraft.elrOnMinIsrChange=kept"],
   },
+  {
+    beyond: "after a reassignment, a record that no disk has lost",
+    isQuick: true,
+    ...kraft(topic(1, 1), { records: 1, brokerCrashes: 1, lostTails: 1, reassignments: 1 }),
+    after: "reassignments",
+    property: durable,
+    rules: electsAnybody,
+  },
+  {
+    beyond: "after a requested unclean election, a later record that one unclean shutdown has cost",
+    ...kraft(topic(2, 2), { ...oneLoss, controlledShutdowns: 2, brokerCrashes: 2, uncleanElections: 1 }),
+    after: "uncleanElections",
+    property: durable,
+    rules: {
+      // Only in later epochs, so that the loss follows the unclean election.
+      electLeader: (input, original) =>
+        original(input) ??
+        input.activeBrokers.find((one) => input.leaderEpoch > 2 && one === input.lastKnownLeader) ??
+        null,
+    },
+  },
   ...[durable, "acknowledged-records-survive", "in-sync-replicas-hold-acknowledged-records"].map((property) => ({
     beyond: "a record that the winner of an unclean election did not lack",
     ...kraft(topic(2, 1), uncleanElection),

@@ -31,7 +31,6 @@ export interface OurRun {
   readonly steps: number
   readonly bytesPerState: number | null
   /** The share of answers that did not take the model's own code; null for random runs. */
-  readonly learned: number | null
 }
 
 const set = (values: Readonly<Record<string, unknown>>): readonly string[] =>
@@ -174,13 +173,12 @@ async function runProcess({ args, script, includesStart }: OurCase, dist: string
   const child = spawn(process.execPath, [file, ...words], { cwd: packageRoot, stdio: ["ignore", "pipe", "pipe"] })
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])
   if (stdout === "") throw new Error(`${args.join(" ")} printed nothing: ${stderr}`)
-  const { verdict, seconds, states, steps = 0, bytesPerState = null, learned = null } = JSON.parse(stdout)
+  const { verdict, seconds, states, steps = 0, bytesPerState = null } = JSON.parse(stdout)
   return {
     verdict,
     seconds: includesStart === true ? (performance.now() - start) / 1_000 : seconds,
     states: states.distinct,
     steps,
     bytesPerState,
-    learned: learned === null ? null : 1 - learned.asked / learned.of,
   }
 }

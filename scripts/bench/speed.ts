@@ -97,7 +97,6 @@ function ourRow({ one, runs }: { readonly one: OurCase; readonly runs: readonly 
     states: first?.states ?? 0,
     steps: first?.steps ?? 0,
     bytesPerState: first?.bytesPerState ?? null,
-    learned: first?.learned ?? null,
   }
 }
 
@@ -114,5 +113,5 @@ function otherRow({
   const { tool, variant, workload } = search
   const seconds = runs.map((run) => run.seconds)
   const counts = search.isRandom ? { states: null, steps: first.states } : { states: first.states, steps: 0 }
-  return [{ workload, tool, variant, seconds, ...counts, bytesPerState: null, learned: null }]
+  return [{ workload, tool, variant, seconds, ...counts, bytesPerState: null }]
 }

@@ -10,7 +10,6 @@ export interface BenchmarkRow {
   /** Of random runs, else 0. */
   readonly steps: number
   readonly bytesPerState: number | null
-  readonly learned: number | null
 }
 
 export const median = (numbers: readonly number[]): number =>
@@ -23,31 +22,16 @@ const grouped = (number: number): string => String(Math.round(number)).replaceAl
 export const markdown = (rows: readonly (readonly string[])[]): readonly string[] =>
   rows.map((cells) => `| ${cells.join(" | ")} |`)
 
-/** Markdown: a line a row, ordered by workload, with what it is to the row of one thread of ours. */
+/** The rows as Markdown, ordered by workload. */
 export function table(rows: readonly BenchmarkRow[]): readonly string[] {
-  const head = [
-    "Workload",
-    "Checker",
-    "Seconds",
-    "Range",
-    "Distinct states",
-    "Per second",
-    "Bytes per state",
-    "Cache hits",
-    "Relative time",
-  ]
+  const head = ["Workload", "Checker", "Seconds", "Range", "Distinct states", "Per second", "Bytes per state"]
   const workloads = [...new Set(rows.map(({ workload }) => workload))]
-  const body = workloads.flatMap((workload) =>
-    rows.filter((row) => row.workload === workload).map((row) => line(row, rows)),
-  )
-  return markdown([head, ["---", "---", "--:", "--:", "--:", "--:", "--:", "--:", "--:"], ...body])
+  const body = workloads.flatMap((workload) => rows.filter((row) => row.workload === workload).map(line))
+  return markdown([head, ["---", "---", "--:", "--:", "--:", "--:", "--:"], ...body])
 }
 
-function line(row: BenchmarkRow, rows: readonly BenchmarkRow[]): readonly string[] {
-  const { workload, tool, variant, seconds, states, steps, bytesPerState, learned } = row
-  const base = rows.find((other) => other.workload === workload && other.tool === "Quorate" && other.steps === 0)
-  const ratio =
-    base === undefined || base === row || steps > 0 ? "" : (median(seconds) / median(base.seconds)).toFixed(2)
+function line(row: BenchmarkRow): readonly string[] {
+  const { workload, tool, variant, seconds, states, steps, bytesPerState } = row
   return [
     workload,
     `${tool}, ${variant}`,
@@ -58,8 +42,6 @@ function line(row: BenchmarkRow, rows: readonly BenchmarkRow[]): readonly string
       ? `${grouped(steps / median(seconds))} steps`
       : `${grouped(states / median(seconds))} states`,
     bytesPerState === null ? "" : String(bytesPerState),
-    learned === null ? "" : `${(learned * 100).toFixed(2)} %`,
-    ratio,
   ]
 }
 

@@ -23,10 +23,10 @@ test("several seeds are reported together, and each alone", () => {
     ),
   )
   expect(foundTable(new Map(results), ["cluster", "kraft"], 30).slice(2, -1)).toEqual([
-    "| `kraft` | 3 | 2 (33 %) | 3 (50 %) |",
-    "| Seed 1 | 3 | 1 (33 %) | 1 (33 %) |",
-    "| Seed 2 | 3 | 1 (33 %) | 2 (67 %) |",
-    "| All | 3 | 2 (33 %) | 3 (50 %) |",
+    "| `kraft` | 3 | 6 | 2 (33 %) | 3 (50 %) |",
+    "| Seed 1 | 3 | 3 | 1 (33 %) | 1 (33 %) |",
+    "| Seed 2 | 3 | 3 | 1 (33 %) | 2 (67 %) |",
+    "| All | 3 | 6 | 2 (33 %) | 3 (50 %) |",
     "",
     "Not found: c.",
     "Missed only with some seeds: b (1).",

@@ -1,7 +1,7 @@
 import { formatList } from "../../../src/support/text.ts"
 import type { BlindSearchResult, BugSearch } from "./examine.ts"
 
-/** How many searches found their bug in time, by model and by seed. A share is that of all searches in its row. */
+/** How many searches found their bug in time, by model and by seed. Each bug has one search for each seed. */
 export function foundTable(
   results: ReadonlyMap<BugSearch, BlindSearchResult>,
   models: readonly string[],
@@ -16,7 +16,7 @@ export function foundTable(
     const shares = limits
       .map((limit) => some.filter((search) => isFound(search, limit)).length)
       .map((found) => `${found} (${Math.round((100 * found) / some.length)} %)`)
-    return some.length === 0 ? [] : [`| ${[name, listIds(some).length, ...shares].join(" | ")} |`]
+    return some.length === 0 ? [] : [`| ${[name, listIds(some).length, some.length, ...shares].join(" | ")} |`]
   }
   const seeds = [...new Set(searches.map(({ seed }) => seed))]
   const missed = searches.filter((search) => !isFound(search, secondsMax))
@@ -26,8 +26,8 @@ export function foundTable(
     .filter((id) => !never.includes(id))
     .map((id) => `${id} (${formatList(missingSeeds(id))})`)
   return [
-    `| Model | Bugs | ${limits.map((limit) => `Found in ${limit} s`).join(" | ")} |`,
-    `|---|--:|${"--:|".repeat(limits.length)}`,
+    `| Model | Bugs | Searches | ${limits.map((limit) => `Found in ${limit} s`).join(" | ")} |`,
+    `|---|--:|--:|${"--:|".repeat(limits.length)}`,
     ...models.flatMap((model) =>
       row(
         `\`${model}\``,

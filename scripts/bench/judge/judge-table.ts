@@ -66,9 +66,9 @@ export function judgeTable(dist: string, directory: string, rounds: number): rea
     }
   }
   const rows = pairs.map(({ comparison, ours, other }) => rowOf(comparison, ours, other, median(start.seconds)))
-  const head = ["Input of judge", "CPU seconds", "Range", "Beside", "Its seconds", "Ratio"]
+  const head = ["Input of judge", "CPU seconds", "Beside", "Ratio"]
   return [
-    ...markdown([head, ["---", "--:", "--:", "---", "--:", "--:"], ...rows]),
+    ...markdown([head, ["---", "--:", "---", "--:"], ...rows]),
     "",
     `The start of Quorate takes ${median(start.seconds).toFixed(2)} s. Only the ratios beside Porcupine leave it out.`,
     ...(missing === null ? [] : [`Porcupine was not measured: ${missing}`]),
@@ -77,12 +77,5 @@ export function judgeTable(dist: string, directory: string, rounds: number): rea
 
 function rowOf({ name, beside }: JudgeComparison, { seconds }: Timed, other: Timed, start: number): readonly string[] {
   const ratio = (median(seconds) - (beside === "Porcupine" ? start : 0)) / median(other.seconds)
-  return [
-    name,
-    median(seconds).toFixed(2),
-    `${Math.min(...seconds).toFixed(2)} to ${Math.max(...seconds).toFixed(2)}`,
-    typeof beside === "string" ? beside : beside.name,
-    median(other.seconds).toFixed(2),
-    ratio.toFixed(1),
-  ]
+  return [name, median(seconds).toFixed(2), typeof beside === "string" ? beside : beside.name, ratio.toFixed(1)]
 }

@@ -6,6 +6,7 @@ import type { Property } from "../src/engine/index.ts"
 import { configsByGrain } from "../src/formats/spec/grains.ts"
 import { readRules } from "../src/formats/spec/rules.ts"
 import { propertiesByName, type System } from "../src/formats/spec/system.ts"
+import { groupBy } from "../src/support/collections.ts"
 import { invariant } from "../src/support/errors.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
@@ -13,7 +14,7 @@ type Row = Pick<Property<object>, "name" | "says" | "kind" | "cites"> & { readon
 
 const folder = join(packageRoot, "spec/rules")
 
-/** What is modelled, topic by topic: the properties, and the rules that they rest on. A topic is a file of rules. Descriptions are left to `quorate list`. */
+/** What is modelled, topic by topic: the names of the properties. A topic is a file of rules. Descriptions are left to `quorate list`. */
 export function propertiesByTopic(): string {
   const rules = readRules(folder)
   const rows = ofSystems((system) =>
@@ -26,36 +27,29 @@ export function propertiesByTopic(): string {
     file,
     properties: rows.filter(({ kind, cites = [] }) => kind !== "sometimes" && topicOf.get(cites[0] ?? "") === file),
   }))
-  return [
-    ...topics
-      .filter(({ properties }) => properties.length > 0)
-      .flatMap(({ file, properties }) => [
-        `### ${title(file)}`,
-        `${introduction(file)} [Rules](../../spec/rules/${file})`,
-        table(properties, ["Property", "Rules"]),
-      ]),
-    "### Other topics",
-    "These rules have no properties of their own.",
-    topics
-      .filter(({ properties }) => properties.length === 0)
-      .map(({ file }) => `- [${title(file)}](../../spec/rules/${file}). ${introduction(file)}`)
-      .join("\n"),
-  ].join("\n\n")
+  return topics
+    .map(({ file, properties }) => {
+      const names = properties.length === 0 ? "" : `\n  Properties: ${properties.map(linked).join(", ")}`
+      return `- **[${title(file)}](../../spec/rules/${file}).** ${introduction(file)}${names}`
+    })
+    .join("\n")
 }
 
-/** Goals, which a run should reach, as a table. */
+/** Goals, which a run should reach. */
 export const goals = (): string =>
-  table(
-    rowsWithNeed((one) => one.kind === "sometimes" && one.isNotice !== true),
-    ["Goal", "Rules"],
-  )
+  rowsWithNeed((one) => one.kind === "sometimes" && one.isNotice !== true)
+    .map(linked)
+    .join(", ")
 
-/** The properties that a system gives only under a condition. */
-export const conditional = (): string =>
-  table(
+/** The properties that a system gives only under a condition, by condition. */
+export function conditional(): string {
+  const byNeed = groupBy(
     rowsWithNeed(({ kind }) => kind !== "sometimes"),
-    ["Property", "Needs", "Rules"],
+    ({ need }) => need,
   )
+  const rows = [...byNeed].map(([need, some]) => `| ${some.map(linked).join(", ")} | ${need} |`)
+  return ["| Properties | Needs |", "|---|---|", ...rows].join("\n")
+}
 
 const propertiesOf = (system: System): readonly Property<object>[] =>
   configsByGrain(system).flatMap((config) => propertiesByName(system, config))
@@ -94,21 +88,6 @@ function introduction(file: string): string {
     .slice(0, end)
     .map((line) => line.replace(/^# ?/, ""))
     .join(" ")
-}
-
-const cells = {
-  Property: linked,
-  Goal: linked,
-  Needs: ({ need = "" }: Row): string => need,
-  Rules: ({ cites = [] }: Row): string => cites.map(code).join(", "),
-}
-
-function table(rows: readonly Row[], columns: readonly (keyof typeof cells)[]): string {
-  return [
-    `| ${columns.join(" | ")} |`,
-    `|${"---|".repeat(columns.length)}`,
-    ...rows.map((row) => `| ${columns.map((column) => cells[column](row)).join(" | ")} |`),
-  ].join("\n")
 }
 
 const code = (text: string): string => `\`${text}\``

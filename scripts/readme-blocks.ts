@@ -11,12 +11,13 @@ import { vocabularies } from "../src/incidents/events/vocabularies.ts"
 import { assertModel } from "../src/index.ts"
 import { groupBy } from "../src/support/collections.ts"
 import { packageRoot } from "../src/support/package-root.ts"
-import { layers } from "../test/layers/table.ts"
-import { bundledCommand } from "./bundled-command.ts"
-import { exportIndex } from "./export-index.ts"
+import { actionTables } from "./action-tables.ts"
+import { printed } from "./bundled-command.ts"
+import { listBugsByGuarantee } from "./guarantee-bugs.ts"
 import { headlineFigures } from "./headline-figures.ts"
-import { listCurrentEntries } from "./obstacles.ts"
+import { listCurrentBugs, listCurrentEntries } from "./obstacles.ts"
 import { conditional, goals, propertiesByTopic } from "./property-tables.ts"
+import { implementationOutput, incidentOutput, suiteOutput } from "./readme-outputs.ts"
 
 /** A generated part of a page. */
 export interface ReadmeBlock {
@@ -26,19 +27,10 @@ export interface ReadmeBlock {
   readonly text: string
 }
 
-/** What a user sees who types `npx quorate …`. */
-function printed(args: readonly string[], cwd = packageRoot): string {
-  const { stdout, stderr } = spawnSync(process.execPath, [bundledCommand(), ...args], {
-    cwd,
-    encoding: "utf8",
-    env: { ...process.env, NO_COLOR: "1", COLUMNS: "", npm_command: "exec" },
-  })
-  if (stdout === "") throw new Error(`quorate ${args.join(" ")} printed nothing: ${stderr}`)
-  return stdout.trimEnd()
-}
+const fenced = (language: string, text: string): string => [`\`\`\`${language}`, text, "```"].join("\n")
 
 const shell = (args: readonly string[], output: string): string =>
-  ["```console", `$ npx quorate ${args.join(" ")}`, output, "```"].join("\n")
+  fenced("console", `$ npx quorate ${args.join(" ")}\n${output}`)
 
 /** Tables that come from data, a short command, and the failure of the example's test. */
 export function quickBlocks(): readonly ReadmeBlock[] {
@@ -51,7 +43,8 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     { name: "kafka-events", page: incidentsPage, text: eventsTable("kraft", "cluster") },
     { name: "ensemble-events", page: incidentsPage, text: eventsTable("zookeeper") },
     { name: "survives", page: "docs/guides/survive.md", text: shell(survive, printed(survive)) },
-    { name: "layers", page: "docs/internals/layers.md", text: layersTable() },
+    { name: "actions", page: "docs/internals/real-code.md", text: actionTables() },
+    ...listBugsByGuarantee(listCurrentBugs()).map((block) => ({ ...block, page: "docs/reference/guarantees.md" })),
     { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
     { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
     { name: "suite", page: "README.md", text: codeBlock("typescript", "examples/durability.test.ts") },
@@ -64,7 +57,7 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     {
       name: "failure",
       page: "examples/two-phase-commit/README.md",
-      text: ["```text", failure(), "```"].join("\n"),
+      text: fenced("text", failure()),
     },
   ]
 }
@@ -92,12 +85,6 @@ const glossaryTable = (): string =>
   table(
     ["Term", "Meaning"],
     glossary.map(({ term, says }) => [term, says]),
-  )
-
-const layersTable = (): string =>
-  table(
-    ["Part", "What it holds", "May import"],
-    layers.map(([part, row, holds]) => [`\`${part}\``, holds, row.replaceAll(" ", ", ")]),
   )
 
 /** Only the names, because `quorate bugs` describes each bug and its fix. */
@@ -159,8 +146,8 @@ export function judgedBlock(cwd: string): ReadmeBlock {
   return { name: "judged", page: "docs/guides/judge-your-own.md", text: shell(judge, printed(judge, cwd)) }
 }
 
-/** A famous bug: found and replayed. A history, checked. And the index of the library, which needs the compiler. */
-export function searchBlocks(): readonly ReadmeBlock[] {
+/** A famous bug: found and replayed. A history, checked. And what the README's examples print. */
+export async function searchBlocks(): Promise<readonly ReadmeBlock[]> {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-pages-"))
   try {
     const found = printed(["check", "kip-101", "--trace-dir", "found"], cwd)
@@ -169,7 +156,9 @@ export function searchBlocks(): readonly ReadmeBlock[] {
     const replay = ["replay", trace]
     return [
       judgedBlock(cwd),
-      { name: "exports", page: "docs/reference/library.md", text: exportIndex() },
+      { name: "suite-output", page: "README.md", text: fenced("text", await suiteOutput()) },
+      { name: "incident-output", page: "README.md", text: fenced("console", incidentOutput()) },
+      { name: "implementation-output", page: "README.md", text: fenced("text", await implementationOutput()) },
       { name: "replay", page: "docs/reference/traces.md", text: shell(replay, printed(replay, cwd)) },
     ]
   } finally {

@@ -7,7 +7,7 @@ import { counterexample, quickBlocks, type ReadmeBlock, searchBlocks, withBlock 
 const picture = counterexample()
 writeFileSync(join(packageRoot, picture.path), picture.text)
 write(quickBlocks())
-if (!process.argv.includes("tables")) write(searchBlocks())
+if (!process.argv.includes("tables")) write(await searchBlocks())
 
 function write(blocks: readonly ReadmeBlock[]): void {
   for (const block of blocks) {

@@ -1,9 +1,6 @@
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { buildVariants, type ModelVariant } from "../../src/cli/list/variants.ts"
-import { packageRoot } from "../../src/support/package-root.ts"
 import * as brokers from "./brokers/calls.ts"
 import * as controller from "./controller/calls.ts"
 import * as quorum from "./quorum/calls.ts"
@@ -36,25 +33,4 @@ test("every action of cluster has its calls into Kafka's controller or a reason,
   const ofEnsemble = listActions(variantsOf("zookeeper"))
   expect(actions.filter((action) => !listed.includes(action) && !ofEnsemble.includes(action))).toEqual([])
   expect(listed.filter((action) => !actions.includes(action))).toEqual([])
-})
-
-test("the manual lists each action under the real code that takes it", () => {
-  const page = readFileSync(join(packageRoot, "docs/internals/real-code.md"), "utf8")
-  const listedAs = (row: string) =>
-    page
-      .split("\n")
-      .filter((line) => line.startsWith(`| ${row}`))
-      .flatMap((line) => line.match(/(?<=`)[A-Z]\w+(?=`)/g) ?? [])
-      .sort()
-  const onBrokers = Object.keys(brokers.stepCalls).filter((action) => !brokers.outsideKafka.includes(action))
-  expect(listedAs("Controller and brokers:")).toEqual(onBrokers.sort())
-  expect(listedAs("Raft client:")).toEqual(Object.keys(quorum.stepCalls).sort())
-  expect(listedAs("Servers:")).toEqual(Object.keys(zooKeeper.stepCalls).sort())
-  expect(listedAs("No server:")).toEqual(Object.keys(zooKeeper.actionsWithoutCalls).sort())
-  expect(listedAs("Controller:")).toEqual(Object.keys(controller.stepCalls).sort())
-  expect(listedAs("No controller:")).toEqual(Object.keys(controller.actionsWithoutCalls).sort())
-  expect(listedAs("None needed:")).toEqual(brokers.outsideKafka.toSorted())
-  expect(listedAs("None:")).toEqual(
-    Object.keys({ ...brokers.actionsWithoutCalls, ...quorum.actionsWithoutCalls }).sort(),
-  )
 })

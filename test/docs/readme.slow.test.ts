@@ -4,8 +4,8 @@ import { expect, test } from "vitest"
 import { blockIn, maskTimes, searchBlocks } from "../../scripts/readme-blocks.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
-test("the pages show the counterexample as the commands print it (npm run generate -- readme)", () => {
-  for (const { name, page, text } of searchBlocks()) {
+test("the pages show what the commands and the examples print (npm run generate -- readme)", async () => {
+  for (const { name, page, text } of await searchBlocks()) {
     const shown = blockIn(readFileSync(join(packageRoot, page), "utf8"), name) ?? ""
     expect([name, maskTimes(shown)]).toEqual([name, maskTimes(text)])
   }

@@ -2,10 +2,14 @@ import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { findUnplacedBugs } from "../../scripts/guarantee-bugs.ts"
+import { wasReleased } from "../../scripts/headline-figures.ts"
+import { listCurrentBugs } from "../../scripts/obstacles.ts"
 import { blockIn, counterexample, quickBlocks } from "../../scripts/readme-blocks.ts"
 import { commands as byName } from "../../src/cli/commands.ts"
 import { exitCodes } from "../../src/cli/exit.ts"
-import { bugSchema } from "../../src/formats/spec/bugs.ts"
+import { parseAffected } from "../../src/formats/spec/affected.ts"
+import { bugSchema, readBugs } from "../../src/formats/spec/bugs.ts"
 import { checkStrategies } from "../../src/formats/spec/scenario-schema.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { deadLinks, linksOf, quoted, tableRows } from "../helpers/markdown.ts"
@@ -41,6 +45,22 @@ describe("the README", () => {
     expect(read(path)).toBe(text)
   })
 
+  test("counts only the bugs that a release of Kafka or ZooKeeper had", () => {
+    const bugs = readBugs(join(packageRoot, "spec/bugs"))
+    const counted = bugs.filter(wasReleased).map(({ id }) => id)
+    expect(counted).toEqual(expect.arrayContaining(["KIP-101", "ZOOKEEPER-4643", "missed-epoch"]))
+    const others = ["KAFKA-16530", "KAFKA-5443", "ZAB-1", "REDPANDA-3039", "CURATOR-696", "LIBRDKAFKA-4953"]
+    expect(others.filter((id) => counted.includes(id))).toEqual([])
+    // Any other entry whose releases cannot be parsed would be left out by mistake.
+    const unparsed = bugs.filter((bug) => parseAffected(bug) === undefined)
+    expect(unparsed.map(({ id }) => id)).toEqual(["ZAB-1", "ZAB-2", "ZAB-3"])
+  })
+
+  test("gives the blind score for the frozen sample", () => {
+    const sample = read("scripts/bench/blind/sample.txt").match(/^[^#\s]/gm)
+    expect(readme).toContain(`of a sample of ${sample?.length} `)
+  })
+
   test("leads to every page through the index, and to each finding through their table", () => {
     const findings = linksOf(read("docs/findings/README.md")).filter((link) => !link.startsWith("../"))
     const links = [
@@ -59,6 +79,13 @@ test("docs/reference/modelled.md names every property of every system", () => {
   const page = read("docs/reference/modelled.md")
   const names = systems.flatMap(({ config, properties }) => properties(config.parse({}))).map(({ name }) => name)
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+})
+
+test("docs/reference/guarantees.md has a place for the property of each current bug (scripts/guarantee-bugs.ts)", () => {
+  const bugs = listCurrentBugs()
+  expect(findUnplacedBugs(bugs).map(({ id, property }) => `${id}: ${property}`)).toEqual([])
+  const moved = bugs.map((bug) => ({ ...bug, property: "a-new-property", harm: undefined }))
+  expect(findUnplacedBugs(moved)).toEqual(moved)
 })
 
 test("docs/guides/scenarios.md says what every strategy is good at", () => {

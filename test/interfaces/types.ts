@@ -33,11 +33,7 @@ function partsOf(checker: Checker, type: Type): readonly (readonly [string, Type
 /** Opens the library of a checkout in the compiler. */
 function withExports<Result>(
   root: string,
-  use: (
-    exported: Parts,
-    below: (types: readonly Type[]) => Parts,
-    described: () => readonly DescribedExport[],
-  ) => Result,
+  use: (exported: Parts, below: (types: readonly Type[]) => Parts) => Result,
 ): Result {
   const api = new API({ cwd: root })
   try {
@@ -61,13 +57,7 @@ function withExports<Result>(
           symbol.flags & SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol),
         ] as const,
     )
-    const described = (): readonly DescribedExport[] =>
-      symbols.map(([name, symbol]) => ({
-        name,
-        isValue: Boolean(symbol.flags & SymbolFlags.Value),
-        comment: checker.getDocumentationCommentOfSymbol(symbol),
-      }))
-    return use(byName(exported), (types) => byName(types.flatMap((type) => partsOf(checker, type))), described)
+    return use(byName(exported), (types) => byName(types.flatMap((type) => partsOf(checker, type))))
   } finally {
     api.close()
   }
@@ -105,13 +95,3 @@ export const missingTypes = (root: string, wanted: Tree): readonly string[] =>
       })
     return missing(wanted, exported)
   })
-
-export interface DescribedExport {
-  readonly name: string
-  readonly isValue: boolean
-  readonly comment: string
-}
-
-/** Each export of the library, with its comment. */
-export const describeExports = (root: string): readonly DescribedExport[] =>
-  withExports(root, (_, __, described) => described())

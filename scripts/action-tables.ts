@@ -1,0 +1,35 @@
+// The tables of docs/internals/real-code.md, from each comparison's calls.ts.
+import * as brokers from "../conformance/steps/brokers/calls.ts"
+import * as controller from "../conformance/steps/controller/calls.ts"
+import * as quorum from "../conformance/steps/quorum/calls.ts"
+import * as zooKeeper from "../conformance/steps/zookeeper/calls.ts"
+
+type Row = readonly [realCode: string, actions: readonly string[]]
+
+/** For each model, which real code takes each action. */
+export function actionTables(): string {
+  const onBrokers = Object.keys(brokers.stepCalls).filter((action) => !brokers.outsideKafka.includes(action))
+  return [
+    table("kraft", [
+      ["Controller and brokers", onBrokers],
+      ["Raft client", Object.keys(quorum.stepCalls)],
+      ["None needed: the model's clients and network", brokers.outsideKafka],
+      ["None", Object.keys({ ...brokers.actionsWithoutCalls, ...quorum.actionsWithoutCalls })],
+    ]),
+    table("cluster", [
+      ["Controller", Object.keys(controller.stepCalls)],
+      ["None", Object.keys(controller.actionsWithoutCalls)],
+    ]),
+    table("zookeeper", [
+      ["Servers", Object.keys(zooKeeper.stepCalls)],
+      ["None", Object.keys(zooKeeper.actionsWithoutCalls)],
+    ]),
+  ].join("\n\n")
+}
+
+const table = (model: string, rows: readonly Row[]): string =>
+  [
+    `| Real code | Actions of \`${model}\` |`,
+    "|---|---|",
+    ...rows.map(([realCode, actions]) => `| ${realCode} | ${actions.map((action) => `\`${action}\``).join(", ")} |`),
+  ].join("\n")

@@ -1,6 +1,7 @@
 import * as z from "zod"
 import { type Action, budgetLeft } from "../engine/model.ts"
 import { invariant } from "../support/errors.ts"
+import { describeKey, type EffectConditions, type KeyDescription } from "./key-description.ts"
 
 /** How much is left of each kind of fault and request. A kind that is not listed has nothing left. */
 export type Budgets = Readonly<Record<string, number>>
@@ -9,11 +10,12 @@ export type Budgets = Readonly<Record<string, number>>
 export const budgetMax = 100_000
 
 /** A budget in a configuration, with its default. */
-export const budgetSchema = (defaultValue: number, description: string) =>
-  z.int().min(0).max(budgetMax).default(defaultValue).describe(description)
+export const budgetSchema = (defaultValue: number, description: string, conditions?: EffectConditions) =>
+  z.int().min(0).max(budgetMax).default(defaultValue).meta(describeKey(description, conditions))
 
 /** A budget that is 0 unless a scenario names it. Only then is it part of the states. */
-export const optionalBudget = (description: string) => z.int().min(0).max(budgetMax).optional().describe(description)
+export const optionalBudget = (description: KeyDescription, conditions?: EffectConditions) =>
+  z.int().min(0).max(budgetMax).optional().meta(describeKey(description, conditions))
 
 /** The budgets of an initial state. A kind without a default is listed only where a scenario names it. */
 export const toBudgets = (given: Readonly<Record<string, number | undefined>>): Budgets =>

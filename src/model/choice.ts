@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { describeKey, type EffectConditions, type KeyDescription } from "./key-description.ts"
 
 /** What a value of a choice stands for, with the words that users read. */
 const meanings = {
@@ -17,15 +18,17 @@ type Label = keyof typeof meanings
 /** A behaviour that can be chosen: each value with its label. The first value is the default. */
 export function choice<const Value extends string>(
   labels: Readonly<Record<Value, Label>>,
-  description: string,
+  description: KeyDescription,
+  conditions?: EffectConditions,
 ): z.ZodDefault<z.ZodEnum<{ [Name in Value]: Name }>> {
   const values = Object.keys(labels) as [Value, ...Value[]]
   const labelled = Object.entries(meanings)
     .map(([label, meaning]) => [values.filter((value) => labels[value] === label).join(", "), meaning])
     .flatMap(([names, meaning]) => (names === "" ? [] : [`${names} (${meaning})`]))
     .join("; ")
+  const described = describeKey(description, conditions)
   return z
     .enum(values)
     .default(values[0] as z.output<z.ZodEnum<{ [Name in Value]: Name }>>)
-    .meta({ description: `${description} Values: ${labelled}.`, labels, labelled })
+    .meta({ ...described, description: `${described.description} Values: ${labelled}.`, labels, labelled })
 }

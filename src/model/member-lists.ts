@@ -1,16 +1,17 @@
 import * as z from "zod"
+import { describeKey, type EffectConditions } from "./key-description.ts"
 
 /** The numbers of the members that one process has in its configuration, sorted. */
 export type MemberList = readonly number[]
 
 /** The list that an operator rolls out, as a key of a configuration. */
-export const newMembersConfig = (largest: number, about: string) =>
+export const newMembersConfig = (largest: number, about: string, conditions: EffectConditions) =>
   z
     .array(z.int().min(1).max(largest))
     .min(1)
     .refine((ids) => new Set(ids).size === ids.length, "expected each member once")
     .optional()
-    .describe(about)
+    .meta(describeKey(about, conditions))
 
 /** Every subset, each sorted. */
 export const listSubsets = (ids: readonly number[]): readonly MemberList[] =>

@@ -2,6 +2,15 @@ import * as z from "zod"
 import { joinTruncated, normaliseName } from "./nearest.ts"
 import { type DataPath, formatPath } from "./problem.ts"
 
+/** Another key of a configuration, which decides whether a key has an effect. */
+export interface KeyCondition {
+  readonly key: string
+  /** Without it, any value counts that switches the key on. */
+  readonly value?: string
+  /** Whether the effect needs that value, or is ruled out by it. */
+  readonly isRequired: boolean
+}
+
 /** The part of JSON Schema that our definitions come out as; read only to phrase what was expected. */
 export interface SchemaShape {
   readonly type?: string
@@ -10,6 +19,7 @@ export interface SchemaShape {
   /** What each value of this choice stands for, by value, and the same in words. */
   readonly labels?: Readonly<Record<string, string>>
   readonly labelled?: string
+  readonly conditions?: readonly KeyCondition[]
   readonly const?: unknown
   readonly enum?: readonly unknown[]
   readonly properties?: Readonly<Record<string, SchemaShape>>

@@ -94,6 +94,7 @@ function toEditorSchema(schema: z.ZodType): Record<string, unknown> {
     override: ({ jsonSchema }) => {
       delete jsonSchema.labels
       delete jsonSchema.labelled
+      delete jsonSchema.conditions
     },
   })
   return rest

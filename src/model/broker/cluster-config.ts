@@ -21,16 +21,16 @@ export const sharedBudgets = z.strictObject({
   ),
   slowFollowers: budgetSchema(1, "A leader removes a slow but live follower from the ISR"),
   records: budgetSchema(4, "A client produces a record"),
-  retentions: budgetSchema(0, "A replica deletes its oldest record by retention. Not with `transactions`."),
-  recordDeletions: budgetSchema(
-    0,
-    "An administrator deletes the records of a partition up to its high watermark. Not with `transactions`.",
-  ),
+  retentions: budgetSchema(0, "A replica deletes its oldest record by retention.", { notWith: { transactions: true } }),
+  recordDeletions: budgetSchema(0, "An administrator deletes the records of a partition up to its high watermark.", {
+    notWith: { transactions: true },
+  }),
   offsetLookups: budgetSchema(0, "A consumer looks up the latest offset of a partition"),
   topicsCreated: budgetSchema(1, "A topic is created"),
   missingTopicsCreated: budgetSchema(
     0,
-    "A client requests a topic that does not exist, such as one that was deleted, which creates it. Only with `kafka.autoCreateTopics: on`.",
+    "A client requests a topic that does not exist, such as one that was deleted, which creates it.",
+    { onlyWith: { "kafka.autoCreateTopics": "on" } },
   ),
   topicsDeleted: budgetSchema(1, "A topic is deleted"),
   topicsExpanded: budgetSchema(0, "Partitions are added to a topic"),

@@ -66,13 +66,15 @@ const budgets = z.strictObject({
   ),
   coordinatorChanges: budgetSchema(
     0,
-    "Another broker becomes the coordinator. It may lack records that were not committed. Only with `grain: log`.",
+    "Another broker becomes the coordinator. It may lack records that were not committed.",
+    { onlyWith: { grain: "log" } },
   ),
   offsetExpiries: optionalBudget("A committed offset outlasts offsets.retention.minutes, and is deleted"),
-  brokerCrashes: budgetSchema(0, "A broker crashes. Only with `grain: replicas`."),
+  brokerCrashes: budgetSchema(0, "A broker crashes.", { onlyWith: { grain: "replicas" } }),
   sessionExpiries: budgetSchema(
     0,
-    "The controller fences a broker that still runs, and may still act as the coordinator. Only with `grain: replicas`.",
+    "The controller fences a broker that still runs, and may still act as the coordinator.",
+    { onlyWith: { grain: "replicas" } },
   ),
 })
 

@@ -1,5 +1,6 @@
 import * as z from "zod"
 import { choice } from "../choice.ts"
+import { describeKey } from "../key-description.ts"
 import { newMembersConfig } from "../member-lists.ts"
 import { votersMax } from "../sizes.ts"
 import { quorumBehaviour } from "./quorum/behaviour.ts"
@@ -12,16 +13,22 @@ export const kraftBehaviour = z.strictObject({
     { log: "setting", raft: "setting", voters: "setting" },
     "The level of detail of the quorum. `log`: one metadata log, whose active controller can be replaced at any time. `raft`: several controllers that vote, fetch from their leader, crash and restart. `voters`: controllers also join and leave the voters, and can lose what is not on their disks.",
   ),
-  controllers: z.int().min(1).max(votersMax).default(3).describe("The number of voters. Not with `grain: log`."),
+  controllers: z
+    .int()
+    .min(1)
+    .max(votersMax)
+    .default(3)
+    .meta(describeKey("The number of voters.", { notWith: { grain: "log" } })),
   spareControllers: z
     .int()
     .min(0)
     .max(spareControllersMax)
     .default(1)
-    .describe("The number of controllers that do not vote at first. Only with `grain: voters`."),
+    .meta(describeKey("The number of controllers that do not vote at first.", { onlyWith: { grain: "voters" } })),
   newMembers: newMembersConfig(
     votersMax + spareControllersMax,
-    "The list of static voters that an operator rolls out, such as [1, 2, 3, 4]. Numbers above `controllers` are spare controllers. Without this key, a controller can restart with any list that includes it. Only with `budgets.memberChanges`.",
+    "The list of static voters that an operator rolls out, such as [1, 2, 3, 4]. Numbers above `controllers` are spare controllers. Without this key, a controller can restart with any list that includes it.",
+    { onlyWith: { "budgets.memberChanges": true } },
   ),
   ...quorumBehaviour,
   eligibleLeaderReplicas: choice(

@@ -21,33 +21,37 @@ const ofZooKeeperMode = budgetSchema(0, "No effect: only the model `cluster` has
 const budgets = sharedBudgets.extend({
   controllerFailovers: budgetSchema(
     1,
-    "Another controller takes over, and some records that were not committed may be lost. Only with `grain: log`.",
+    "Another controller takes over, and some records that were not committed may be lost.",
+    { onlyWith: { grain: "log" } },
   ),
-  controllerCrashes: budgetSchema(1, "A controller crashes. Not with `grain: log`."),
+  controllerCrashes: budgetSchema(1, "A controller crashes.", { notWith: { grain: "log" } }),
   lateAnswers: budgetSchema(
     0,
-    "A response between controllers is late: that to a fetch has newer records, or that of a voter arrives after its removal. Not with `grain: log`.",
+    "A response between controllers is late: that to a fetch has newer records, or that of a voter arrives after its removal.",
+    { notWith: { grain: "log" } },
   ),
-  controllerTailLosses: budgetSchema(
-    1,
-    "A controller restarts without what it had not written to disk. Only with `grain: voters`.",
-  ),
-  controllerDiskLosses: budgetSchema(0, "A controller restarts with a new, empty disk. Only with `grain: voters`."),
-  failedReplays: budgetSchema(0, "A standby controller fails to apply a committed record. Only with `grain: voters`."),
+  controllerTailLosses: budgetSchema(1, "A controller restarts without what it had not written to disk.", {
+    onlyWith: { grain: "voters" },
+  }),
+  controllerDiskLosses: budgetSchema(0, "A controller restarts with a new, empty disk.", {
+    onlyWith: { grain: "voters" },
+  }),
+  failedReplays: budgetSchema(0, "A standby controller fails to apply a committed record.", {
+    onlyWith: { grain: "voters" },
+  }),
   snapshotsDeleted: budgetSchema(
     0,
-    "Something deletes the snapshot of a stopped controller. An operator restores it later. Only with `grain: voters`.",
+    "Something deletes the snapshot of a stopped controller. An operator restores it later.",
+    { onlyWith: { grain: "voters" } },
   ),
-  controllerStops: budgetSchema(0, "A quorum leader resigns in a controlled shutdown. Not with `grain: log`."),
-  removalTimeouts: budgetSchema(
-    0,
-    "The request to remove a voter times out before that is committed. Only with `grain: voters`.",
-  ),
-  voterChanges: budgetSchema(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
-  electionTimeouts: budgetSchema(
-    1,
-    "A controller times out waiting for its leader, which is only slow. Not with `grain: log`.",
-  ),
+  controllerStops: budgetSchema(0, "A quorum leader resigns in a controlled shutdown.", { notWith: { grain: "log" } }),
+  removalTimeouts: budgetSchema(0, "The request to remove a voter times out before that is committed.", {
+    onlyWith: { grain: "voters" },
+  }),
+  voterChanges: budgetSchema(1, "A controller joins or leaves the voters.", { onlyWith: { grain: "voters" } }),
+  electionTimeouts: budgetSchema(1, "A controller times out waiting for its leader, which is only slow.", {
+    notWith: { grain: "log" },
+  }),
   replicasRemoved: budgetSchema(0, "An administrator removes one replica from a partition"),
   freeReassignments: optionalBudget(
     "An administrator reassigns a partition to any replicas, in any order. This leaves far more states to search than `reassignments`",
@@ -65,7 +69,8 @@ const budgets = sharedBudgets.extend({
     "A broker that is far behind loads a snapshot of the metadata instead of the records",
   ),
   memberChanges: optionalBudget(
-    "A controller restarts with another list of static voters. Such a quorum has no `voterChanges`. Only with `grain: voters`, and only with `voterIdentity: number`.",
+    "A controller restarts with another list of static voters. Such a quorum has no `voterChanges`.",
+    { onlyWith: { grain: "voters", voterIdentity: "number" } },
   ),
   secondBrokers: optionalBudget(
     "A second process starts with the id of a broker. It gets the id if the first process is fenced. The first process keeps serving its clients",

@@ -20,11 +20,10 @@ import { kafkaConfig } from "./kafka.ts"
 const clusterBudgets = sharedBudgets.extend({
   serverCrashes: budgetSchema(1, "A ZooKeeper server crashes"),
   serverDiskLosses: budgetSchema(0, "A ZooKeeper server restarts with an empty disk"),
-  serverTailLosses: budgetSchema(
-    0,
-    "A ZooKeeper server restarts without its last transaction. Only with `flush: afterAck`.",
-  ),
-  timeouts: budgetSchema(0, "A ZooKeeper server leaves a leader that is only slow. Not with `grain: atomic`."),
+  serverTailLosses: budgetSchema(0, "A ZooKeeper server restarts without its last transaction.", {
+    onlyWith: { flush: "afterAck" },
+  }),
+  timeouts: budgetSchema(0, "A ZooKeeper server leaves a leader that is only slow.", { notWith: { grain: "atomic" } }),
   authenticationFailures: budgetSchema(
     0,
     "ZooKeeper rejects the authentication of a running broker, which abandons its session. ZooKeeper keeps the session until it expires",
@@ -36,7 +35,8 @@ const clusterBudgets = sharedBudgets.extend({
   failedRenewals: budgetSchema(0, "The session of a running broker expires, and the broker fails to open a new one"),
   failedResignations: budgetSchema(
     0,
-    "The session of the controller expires while it sends requests, and it fails to close a connection. Only with `kafka.interruptedResignation: barsBroker`",
+    "The session of the controller expires while it sends requests, and it fails to close a connection.",
+    { onlyWith: { "kafka.interruptedResignation": "barsBroker" } },
   ),
   failedEvents: budgetSchema(
     0,

@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { describeKey } from "../key-description.ts"
 import { newMembersConfig } from "../member-lists.ts"
 import { findSiteErrors, sitesConfig } from "../network/sites.ts"
 import { votersMax } from "../sizes.ts"
@@ -28,15 +29,18 @@ export const zooKeeperConfig = z
       ),
     newMembers: newMembersConfig(
       votersMax,
-      "The list of voters that an operator rolls out, such as [1, 2, 3, 4, 5]. A number above `servers` is a new server with an empty disk. Without this key, a server can restart with any list that includes it. Only with `budgets.memberChanges`.",
+      "The list of voters that an operator rolls out, such as [1, 2, 3, 4, 5]. A number above `servers` is a new server with an empty disk. Without this key, a server can restart with any list that includes it.",
+      { onlyWith: { "budgets.memberChanges": true } },
     ),
     largestMember: z
       .int()
       .min(1)
       .max(votersMax)
       .optional()
-      .describe(
-        "The largest server number in any list of members; default: `servers`. Only with `budgets.memberChanges`.",
+      .meta(
+        describeKey("The largest server number in any list of members; default: `servers`.", {
+          onlyWith: { "budgets.memberChanges": true },
+        }),
       ),
     zookeeper: z
       .strictObject({
@@ -65,27 +69,50 @@ export const zooKeeperConfig = z
         cuts: count.default(0).describe("How often a network partition may block a link, in one direction."),
         timeouts: count
           .default(0)
-          .describe("How often a server may time out although nothing has failed; not with `grain: atomic`."),
+          .meta(
+            describeKey((condition) => `How often a server may time out although nothing has failed; ${condition}.`, {
+              notWith: { grain: "atomic" },
+            }),
+          ),
         diskErrors: count
           .optional()
-          .describe("How often a server may fail to write to its log; only with `grain: server`."),
+          .meta(
+            describeKey((condition) => `How often a server may fail to write to its log; ${condition}.`, {
+              onlyWith: { grain: "server" },
+            }),
+          ),
         truncationErrors: count
           .optional()
-          .describe("How often a learner may fail to truncate its log; only with `grain: server`."),
+          .meta(
+            describeKey((condition) => `How often a learner may fail to truncate its log; ${condition}.`, {
+              onlyWith: { grain: "server" },
+            }),
+          ),
         stalledCommits: count
           .optional()
-          .describe(
-            "How often a learner may leave its leader while its commit thread stalls before a write; only with `grain: server`.",
+          .meta(
+            describeKey(
+              (condition) =>
+                `How often a learner may leave its leader while its commit thread stalls before a write; ${condition}.`,
+              { onlyWith: { grain: "server" } },
+            ),
           ),
         staleConnections: count
           .optional()
-          .describe(
-            "How often an election connection may die without its servers noticing; only with `grain: server` and `election: fast`.",
+          .meta(
+            describeKey(
+              (condition) =>
+                `How often an election connection may die without its servers noticing; ${condition} and \`election: fast\`.`,
+              { onlyWith: { grain: "server" } },
+            ),
           ),
         memberChanges: count
           .optional()
-          .describe(
-            "How often a server may restart with another list of members; only with `grain: atomic`, and not with `groups`.",
+          .meta(
+            describeKey((condition) => `How often a server may restart with another list of members; ${condition}.`, {
+              onlyWith: { grain: "atomic" },
+              notWith: { groups: true },
+            }),
           ),
         sessionExpiries: count.default(0).describe("How often the session of a live client may expire."),
         clientCrashes: count.default(0).describe("How often a client may crash."),
@@ -96,23 +123,44 @@ export const zooKeeperConfig = z
           ),
         transactions: count
           .default(0)
-          .describe("How many writes a leader receives from clients outside the model; not with `grain: atomic`."),
+          .meta(
+            describeKey(
+              (condition) => `How many writes a leader receives from clients outside the model; ${condition}.`,
+              { notWith: { grain: "atomic" } },
+            ),
+          ),
         nodeChanges: count
           .default(0)
-          .describe(
-            "How many creates, deletes and multis a leader receives from clients outside the model; not with `grain: atomic`.",
+          .meta(
+            describeKey(
+              (condition) =>
+                `How many creates, deletes and multis a leader receives from clients outside the model; ${condition}.`,
+              { notWith: { grain: "atomic" } },
+            ),
           ),
         snapshots: count
           .default(0)
-          .describe("How often a server may take a snapshot while it does other work; only with `grain: server`."),
+          .meta(
+            describeKey(
+              (condition) => `How often a server may take a snapshot while it does other work; ${condition}.`,
+              { onlyWith: { grain: "server" } },
+            ),
+          ),
         serverSnapshotLosses: count
           .default(0)
-          .describe(
-            "How often a server may come back with its log but without its snapshots; not with `grain: atomic`.",
+          .meta(
+            describeKey(
+              (condition) => `How often a server may come back with its log but without its snapshots; ${condition}.`,
+              { notWith: { grain: "atomic" } },
+            ),
           ),
         epochWriteFailures: count
           .default(0)
-          .describe("How often a server may fail to write an epoch to its disk; not with `grain: atomic`."),
+          .meta(
+            describeKey((condition) => `How often a server may fail to write an epoch to its disk; ${condition}.`, {
+              notWith: { grain: "atomic" },
+            }),
+          ),
         writes: count.default(1).describe("How often clients change data."),
         creates: count.default(0).describe("How many nodes clients create: plain, ephemeral or sequential."),
         closes: count.default(0).describe("How often a client closes its session and sends one more request."),

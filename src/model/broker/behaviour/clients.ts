@@ -40,19 +40,23 @@ export const clientsBehaviour = {
   ),
   firstBatch: choice(
     { anyNumber: "current", fromZero: "unreleased" },
-    "Which sequence number the first batch of a log may have. `anyNumber`: any, so a producer's second batch can overtake its first (KAFKA-15591). `fromZero`: only 0. Only with `producer: idempotent`.",
+    "Which sequence number the first batch of a log may have. `anyNumber`: any, so a producer's second batch can overtake its first (KAFKA-15591). `fromZero`: only 0.",
+    { onlyWith: { producer: "idempotent" } },
   ),
   sequenceGap: choice(
     { refused: "current", accepted: "wrong" },
-    "What a leader does with a batch that skips sequence numbers. `refused`: it returns OUT_OF_ORDER_SEQUENCE_NUMBER. `accepted`: it appends the batch, which is wrong: the batch overtakes an earlier one, or hides its loss. Only with `producer: idempotent`.",
+    "What a leader does with a batch that skips sequence numbers. `refused`: it returns OUT_OF_ORDER_SEQUENCE_NUMBER. `accepted`: it appends the batch, which is wrong: the batch overtakes an earlier one, or hides its loss.",
+    { onlyWith: { producer: "idempotent" } },
   ),
   producerSnapshot: choice(
     { local: "current", copied: "unreleased" },
-    "What a replica knows of deleted batches when it starts an empty log at the leader's log start offset, or is empty after a restart or a truncation. `local`: nothing, so it cannot recognize their retries as a leader. `copied`: it gets the leader's producer state, and keeps its own. Only with `producer: idempotent`.",
+    "What a replica knows of deleted batches when it starts an empty log at the leader's log start offset, or is empty after a restart or a truncation. `local`: nothing, so it cannot recognize their retries as a leader. `copied`: it gets the leader's producer state, and keeps its own.",
+    { onlyWith: { producer: "idempotent" } },
   ),
   snapshotBatches: choice(
     { last: "current", all: "unreleased" },
-    "Which batches of a producer a replica remembers after a restart or a truncation. `last`: only the last one, because a producer snapshot has no more, as in all releases. So the retry of an earlier pipelined batch is rejected, and then stored again. `all`: the last five, as before. Only with `producer: idempotent`.",
+    "Which batches of a producer a replica remembers after a restart or a truncation. `last`: only the last one, because a producer snapshot has no more, as in all releases. So the retry of an earlier pipelined batch is rejected, and then stored again. `all`: the last five, as before.",
+    { onlyWith: { producer: "idempotent" } },
   ),
   producerState: choice(
     { kept: "current", refused: "older", forgotten: "wrong" },

@@ -8,7 +8,8 @@ export const diskBehaviour = {
   ),
   segmentFlush: choice(
     { withDirectory: "current", fileOnly: "older" },
-    "What a broker fsyncs to disk when it flushes a new segment. `withDirectory`: the file, and the directory that lists it. `fileOnly`: the file, so a power failure can take the whole segment (before 3.0, KAFKA-3968). Only with `flushesEveryRecord`.",
+    "What a broker fsyncs to disk when it flushes a new segment. `withDirectory`: the file, and the directory that lists it. `fileOnly`: the file, so a power failure can take the whole segment (before 3.0, KAFKA-3968).",
+    { onlyWith: { flushesEveryRecord: true } },
   ),
   epochRecovery: choice(
     { allEpochs: "current", withoutEpochZero: "older" },

@@ -16,7 +16,9 @@ export const fixedInKraft = {
   ),
   epochEndResponse: choice(
     { compared: "current", taken: "older" },
-    "What a follower does with an OffsetsForLeaderEpoch response from an earlier leader epoch. `compared`: it ignores the response. `taken`: it truncates accordingly. This matters only with `truncation: kip320`, since other requests name no leader epoch.",
+    (condition) =>
+      `What a follower does with an OffsetsForLeaderEpoch response from an earlier leader epoch. \`compared\`: it ignores the response. \`taken\`: it truncates accordingly. This matters ${condition}, since other requests name no leader epoch.`,
+    { onlyWith: { truncation: "kip320" } },
   ),
   isrShrink: choice(
     { behind: "current", silent: "older" },

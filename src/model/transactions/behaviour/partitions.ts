@@ -32,7 +32,8 @@ export const partitionChoices = {
   ),
   highWatermarkReads: choice(
     { once: "current", twice: "older" },
-    "How often a leader reads its high watermark for a fetch with read_committed. `twice`: if no open transaction begins below it, the leader reads it again later, and the fetch ends there. Only with `budgets.reads`.",
+    "How often a leader reads its high watermark for a fetch with read_committed. `twice`: if no open transaction begins below it, the leader reads it again later, and the fetch ends there.",
+    { onlyWith: { "budgets.reads": true } },
   ),
   refusedRecord: choice(
     { forbidsCommit: "current", ignored: "older" },

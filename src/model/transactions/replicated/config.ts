@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { capitalize } from "../../../support/text.ts"
 import { countSchema } from "../../broker/topics-config.ts"
 import { optionalBudget } from "../../budgets.ts"
 import { choice } from "../../choice.ts"
@@ -70,7 +71,10 @@ type TransactionBudget = keyof typeof transactionBudgets
 export const budgetsOfTransactions = Object.fromEntries(
   Object.entries(transactionBudgets).map(([name, [defaultValue, says]]) => [
     name,
-    optionalBudget(`${says.replace(/\.$/, "")}. Only with \`transactions\`, where its default is ${defaultValue}.`),
+    optionalBudget(
+      (condition) => `${says.replace(/\.$/, "")}. ${capitalize(condition)}, where its default is ${defaultValue}.`,
+      { onlyWith: { transactions: true } },
+    ),
   ]),
 ) as Record<TransactionBudget, ReturnType<typeof optionalBudget>>
 

@@ -12,7 +12,8 @@ export const brokersBehaviour = {
   ),
   vanishedRegistration: choice(
     { failed: "current", retried: "unreleased" },
-    "What a running broker does if the node that prevents its registration is gone when it reads the owner. `failed`: it throws, and keeps running unregistered, as all releases from 2.2 do. `retried`: it registers again. Only with `formerRegistration: replaced`.",
+    "What a running broker does if the node that prevents its registration is gone when it reads the owner. `failed`: it throws, and keeps running unregistered, as all releases from 2.2 do. `retried`: it registers again.",
+    { onlyWith: { formerRegistration: "replaced" } },
   ),
   formerRegistration: choice(
     { replaced: "current", awaited: "older", refused: "older", counted: "older" },

@@ -4,7 +4,8 @@ import { choice } from "../../choice.ts"
 export const diskBehaviour = {
   zxidRollover: choice(
     { stepsDown: "current", goesOn: "older" },
-    "What a leader does when it has used all zxids of its epoch. `stepsDown`: it stops leading. `goesOn`: it continues with the zxids of the next epoch; the first of them looks like the start of an epoch and is never acknowledged. Not with `grain: atomic`.",
+    "What a leader does when it has used all zxids of its epoch. `stepsDown`: it stops leading. `goesOn`: it continues with the zxids of the next epoch; the first of them looks like the start of an epoch and is never acknowledged.",
+    { notWith: { grain: "atomic" } },
   ),
   lastZxid: choice(
     { database: "current", log: "older" },
@@ -16,7 +17,8 @@ export const diskBehaviour = {
   ),
   learnerSnapshot: choice(
     { synced: "current", unsynced: "older" },
-    "Whether the snapshot that a learner gets from its leader is on disk when the learner acknowledges NEWLEADER. `synced`: it is. `unsynced`: a power failure can destroy it, and then the server starts from its older snapshot and what it has logged since. Only with `grain: server`.",
+    "Whether the snapshot that a learner gets from its leader is on disk when the learner acknowledges NEWLEADER. `synced`: it is. `unsynced`: a power failure can destroy it, and then the server starts from its older snapshot and what it has logged since.",
+    { onlyWith: { grain: "server" } },
   ),
   emptyDatabase: choice(
     { votes: "current", waits: "setting" },
@@ -24,15 +26,21 @@ export const diskBehaviour = {
   ),
   memoryAhead: choice(
     { kept: "current", reloaded: "unreleased" },
-    "What a server does if it looks for a leader and has applied transactions that it could not log. `kept`: it keeps them in memory, so its log gets a gap. `reloaded`: it loads its disk again. No release does `reloaded`. It matters only with `budgets.diskErrors`.",
+    (condition) =>
+      `What a server does if it looks for a leader and has applied transactions that it could not log. \`kept\`: it keeps them in memory, so its log gets a gap. \`reloaded\`: it loads its disk again. No release does \`reloaded\`. It matters ${condition}.`,
+    { onlyWith: { "budgets.diskErrors": true } },
   ),
   failedTruncation: choice(
     { exits: "current", goesOn: "older" },
-    "What a learner does if it cannot truncate its log. `exits`: its process ends. `goesOn`: it looks for a leader, and silently writes no more snapshots (ZOOKEEPER-3701). It matters only with `budgets.truncationErrors`.",
+    (condition) =>
+      `What a learner does if it cannot truncate its log. \`exits\`: its process ends. \`goesOn\`: it looks for a leader, and silently writes no more snapshots (ZOOKEEPER-3701). It matters ${condition}.`,
+    { onlyWith: { "budgets.truncationErrors": true } },
   ),
   sessionProgress: choice(
     { sessionsFirst: "current", zxidFirst: "older" },
-    "When a server counts the start or end of a session as applied. `sessionsFirst`: after it has updated its sessions. `zxidFirst`: before that, so a snapshot can claim the transaction and lack it (ZOOKEEPER-3144). It matters only with `budgets.snapshots`.",
+    (condition) =>
+      `When a server counts the start or end of a session as applied. \`sessionsFirst\`: after it has updated its sessions. \`zxidFirst\`: before that, so a snapshot can claim the transaction and lack it (ZOOKEEPER-3144). It matters ${condition}.`,
+    { onlyWith: { "budgets.snapshots": true } },
   ),
   epochFiles: choice(
     { fileFirst: "current", memoryFirst: "older" },
@@ -48,11 +56,13 @@ export const diskBehaviour = {
   ),
   truncatedLog: choice(
     { throughNext: "current", exact: "unreleased" },
-    "Where a learner cuts its log at TRUNC. `throughNext`: after the first transaction at or above the zxid, so one too many stays if the log lacks that zxid, and the process ends if there is none. `exact`: before the first transaction above the zxid. No release does `exact`. Only with `grain: server`.",
+    "Where a learner cuts its log at TRUNC. `throughNext`: after the first transaction at or above the zxid, so one too many stays if the log lacks that zxid, and the process ends if there is none. `exact`: before the first transaction above the zxid. No release does `exact`.",
+    { onlyWith: { grain: "server" } },
   ),
   logBeforeSync: choice(
     { kept: "current", dropped: "unreleased" },
-    "What happens to a learner's old log when it writes the snapshot that ends SNAP or TRUNC. `kept`: it stays, without the transactions that only the snapshot has, and the server can send a DIFF from it as a leader (ZOOKEEPER-2846). `dropped`: it is deleted. No release does `dropped`. Only with `grain: server`.",
+    "What happens to a learner's old log when it writes the snapshot that ends SNAP or TRUNC. `kept`: it stays, without the transactions that only the snapshot has, and the server can send a DIFF from it as a leader (ZOOKEEPER-2846). `dropped`: it is deleted. No release does `dropped`.",
+    { onlyWith: { grain: "server" } },
   ),
   multiProgress: choice(
     { whole: "current", firstChange: "older" },

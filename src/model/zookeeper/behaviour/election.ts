@@ -36,11 +36,14 @@ export const electionBehaviour = {
   ),
   electionConnections: choice(
     { separate: "current", oneAfterAnother: "older", toWildcard: "older" },
-    "How servers open their election connections. `separate`: independently. `oneAfterAnother`: a server that waits for one that does not respond sends no votes to the others (ZOOKEEPER-3756). `toWildcard`: servers know their own address as 0.0.0.0, so one with a larger number cannot connect back to one that has restarted (ZOOKEEPER-2164). Only with `grain: server`.",
+    "How servers open their election connections. `separate`: independently. `oneAfterAnother`: a server that waits for one that does not respond sends no votes to the others (ZOOKEEPER-3756). `toWildcard`: servers know their own address as 0.0.0.0, so one with a larger number cannot connect back to one that has restarted (ZOOKEEPER-2164).",
+    { onlyWith: { grain: "server" } },
   ),
   electionKeepAlive: choice(
     { off: "current", on: "setting" },
-    "Whether servers notice soon that an election connection has died (`zookeeper.tcpKeepAlive`). `off`: only after many minutes, or when one of them restarts. `on`: soon, and they connect again. It matters only with `budgets.staleConnections`.",
+    (condition) =>
+      `Whether servers notice soon that an election connection has died (\`zookeeper.tcpKeepAlive\`). \`off\`: only after many minutes, or when one of them restarts. \`on\`: soon, and they connect again. It matters ${condition}.`,
+    { onlyWith: { "budgets.staleConnections": true } },
   ),
   leaderSupport: choice(
     { voters: "current", learners: "older" },

@@ -1,5 +1,6 @@
 import * as z from "zod"
 import { choice } from "../../choice.ts"
+import { describeKey, type KeyMetadata } from "../../key-description.ts"
 import { groupOptions } from "../groups.ts"
 import { diskBehaviour } from "./disk.ts"
 import { electionBehaviour } from "./election.ts"
@@ -11,12 +12,13 @@ import { threadBehaviour } from "./threads.ts"
 /** These keys stand among those of the detailed levels, and have an effect at every level. */
 const ofEveryLevel = ["newEpochZxid", "emptyDatabase", "replay"]
 
-/** Adds to the description of each key that only servers that exchange messages read it. A check names such a key in a note. */
+/** Only servers that exchange messages read these keys. A key that has a condition on `grain` keeps its own. */
 function markNotAtomic<Keys extends Record<string, z.ZodType>>(keys: Keys): Keys {
   const described = Object.entries(keys).map(([name, schema]) => {
-    const { description = "", ...more } = schema.meta() ?? {}
-    const isSaid = ofEveryLevel.includes(name) || description.includes("with `grain:")
-    return [name, isSaid ? schema : schema.meta({ ...more, description: `${description} Not with \`grain: atomic\`.` })]
+    const { description, conditions = [] } = schema.meta() as KeyMetadata
+    if (ofEveryLevel.includes(name) || conditions.some(({ key }) => key === "grain")) return [name, schema]
+    const marked = describeKey(description, { notWith: { grain: "atomic" } })
+    return [name, schema.meta({ ...schema.meta(), ...marked, conditions: conditions.concat(marked.conditions ?? []) })]
   })
   return Object.fromEntries(described)
 }
@@ -33,7 +35,9 @@ export const zooKeeperBehaviour = z
       .min(0)
       .max(2)
       .default(0)
-      .describe("The number of observers, which serve clients but do not vote. Only with `grain: server`."),
+      .meta(
+        describeKey("The number of observers, which serve clients but do not vote.", { onlyWith: { grain: "server" } }),
+      ),
     electionQuorum: choice(
       { majority: "current", half: "wrong" },
       "How many voters elect a leader. `majority`: more than half. `half`: half of them, rounded up, which is wrong: two halves of four servers can each elect a leader.",
@@ -48,7 +52,8 @@ export const zooKeeperBehaviour = z
     ),
     flush: choice(
       { beforeAck: "current", afterAck: "setting" },
-      "When a server flushes a transaction to disk. `beforeAck`: before it acknowledges the transaction. `afterAck`: after that, as with `forceSync=no`, so a crash can lose an acknowledged transaction. Only with `grain: atomic`.",
+      "When a server flushes a transaction to disk. `beforeAck`: before it acknowledges the transaction. `afterAck`: after that, as with `forceSync=no`, so a crash can lose an acknowledged transaction.",
+      { onlyWith: { grain: "atomic" } },
     ),
     watches: choice(
       { eventFirst: "current", replyFirst: "wrong", everyTime: "wrong" },
@@ -64,7 +69,8 @@ export const zooKeeperBehaviour = z
     ),
     synchronisation: choice(
       { leadersHistory: "current", withoutTruncation: "wrong", onlyAtElection: "wrong" },
-      "How a follower takes over its leader's history. `leadersHistory`: completely, whenever it joins. `withoutTruncation`: a follower that is ahead of its leader keeps its extra transactions, as in ZOOKEEPER-1154, which is wrong. `onlyAtElection`: a server that comes after the election cannot join, which is wrong. Only with `grain: atomic`.",
+      "How a follower takes over its leader's history. `leadersHistory`: completely, whenever it joins. `withoutTruncation`: a follower that is ahead of its leader keeps its extra transactions, as in ZOOKEEPER-1154, which is wrong. `onlyAtElection`: a server that comes after the election cannot join, which is wrong.",
+      { onlyWith: { grain: "atomic" } },
     ),
     zxidsPerEpoch: z
       .int()

@@ -20,7 +20,8 @@ export const synchronisationBehaviour = {
   ),
   earlierEpoch: choice(
     { refused: "current", accepted: "wrong" },
-    "What a learner does if its leader proposes an earlier epoch than it has accepted. `refused`: it leaves that leader. `accepted`: it returns to that epoch, which is wrong. Not with `grain: atomic`.",
+    "What a learner does if its leader proposes an earlier epoch than it has accepted. `refused`: it leaves that leader. `accepted`: it returns to that epoch, which is wrong.",
+    { notWith: { grain: "atomic" } },
   ),
   historyCheck: choice(
     { checked: "current", unchecked: "wrong" },
@@ -60,11 +61,13 @@ export const synchronisationBehaviour = {
   ),
   incompleteTruncation: choice(
     { kept: "current", cleared: "unreleased" },
-    "What a learner does if it loses its leader after TRUNC, while it has applied commits that are not on its disk. `kept`: it keeps them in memory, so its log gets a gap (ZOOKEEPER-5094). `cleared`: it loads its disk again. No release does `cleared`. Only with `grain: server`.",
+    "What a learner does if it loses its leader after TRUNC, while it has applied commits that are not on its disk. `kept`: it keeps them in memory, so its log gets a gap (ZOOKEEPER-5094). `cleared`: it loads its disk again. No release does `cleared`.",
+    { onlyWith: { grain: "server" } },
   ),
   zxidGaps: choice(
     { refused: "current", accepted: "older" },
-    "What a server does if a transaction does not follow the previous one of its epoch. `refused`: it leaves its leader, or does not load such a log. `accepted`: it goes on. Only with `grain: server`.",
+    "What a server does if a transaction does not follow the previous one of its epoch. `refused`: it leaves its leader, or does not load such a log. `accepted`: it goes on.",
+    { onlyWith: { grain: "server" } },
   ),
   divergence: choice(
     { truncated: "current", kept: "older" },
@@ -80,11 +83,13 @@ export const synchronisationBehaviour = {
   ),
   logOnDisk: choice(
     { sent: "current", tooLarge: "setting" },
-    "What a leader sends a learner that is behind its committed log. `sent`: transactions from its log on disk. `tooLarge`: its tree, as when the log files are large in relation to the snapshot. Only with `grain: server`.",
+    "What a leader sends a learner that is behind its committed log. `sent`: transactions from its log on disk. `tooLarge`: its tree, as when the log files are large in relation to the snapshot.",
+    { onlyWith: { grain: "server" } },
   ),
   logGap: choice(
     { noticed: "current", missed: "older" },
-    "What a leader does if its log on disk ends before its committed log in memory begins, and a learner needs both. `noticed`: it sends its tree. `missed`: it sends the two without the transactions between them. Only with `grain: server`.",
+    "What a leader does if its log on disk ends before its committed log in memory begins, and a learner needs both. `noticed`: it sends its tree. `missed`: it sends the two without the transactions between them.",
+    { onlyWith: { grain: "server" } },
   ),
   syncedTransactions: choice(
     { remembered: "current", whenLogged: "older", notRemembered: "older" },

@@ -4,7 +4,7 @@ import { createMutantCheck, type PropertyMutant, propertyMutants } from "../prop
 import { systems } from "../properties/systems.ts"
 import { buildScenarioPair } from "../src/commands/bugs/pair.ts"
 import { formatFoundTrace, rewriteBugTrace } from "../src/commands/bugs/trace.ts"
-import { planTraces } from "../src/commands/bugs/trace-plan.ts"
+import { describeMutant, planTraces } from "../src/commands/bugs/trace-plan.ts"
 import { exhaustive, explore } from "../src/engine/index.ts"
 import { type Bug, readBugs } from "../src/formats/spec/bugs.ts"
 import { traceOf } from "../src/formats/trace/violation.ts"
@@ -52,7 +52,7 @@ function ofWrongModel(wrongModel: PropertyMutant, file: string): string | null {
   const report = random?.violation === undefined ? exhaustive(model, [property]) : random
   if (report.violation === undefined) return null
   const trace = traceOf({ file: undefined, system, config, model, properties: [property] }, report, report.violation)
-  return traceText({ ...trace, says: `${trace.says}. Wrong here: ${wrongModel.wrong}` }, `quorate replay ${file}`)
+  return traceText({ ...trace, says: `${trace.says}. ${describeMutant(wrongModel)}` }, `quorate replay ${file}`)
 }
 
 function ofBug(bug: Bug, recorded: string): string | null {

@@ -1,6 +1,7 @@
 import { afterHealing, always, type Property } from "../../src/engine/property.ts"
 import { topicOf } from "../../src/model/broker/names.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
+import { describeUnowned } from "../../src/model/groups/descriptions/reasons.ts"
 import { type GroupConsumer, type GroupModelState, type GroupSetup, latestGroup } from "../../src/model/groups/state.ts"
 import { forbid, isMember } from "./facts.ts"
 
@@ -62,7 +63,7 @@ function explainUnsettled(setup: GroupSetup, state: GroupModelState): string | u
     const wants = ({ topics }: GroupConsumer): boolean => topics.includes(topicOf(partition))
     if (second !== undefined) return `${partition} keeps two owners`
     if (owner === undefined) {
-      if (consumers.some(wants)) return `Nobody owns ${partition}, although a member subscribes to it`
+      if (consumers.some(wants)) return describeUnowned(partition)
     } else if (!wants(owner)) return `${partition} stays with a consumer that has unsubscribed from it`
     else if ((owner.positions[partition] ?? 0) !== state.ends[partition]) return `Nobody reads ${partition} to its end`
   }

@@ -1,5 +1,5 @@
 import { formatCommandLine } from "../support/command-line.ts"
-import { isOutOfMemory, QuorateError } from "../support/errors.ts"
+import { isOutOfMemory, QuorateError, withoutBugPrefix } from "../support/errors.ts"
 import { commands } from "./commands.ts"
 import type { CommandContext } from "./context.ts"
 import { type ExitCode, errorExitCodes, exitBug } from "./exit.ts"
@@ -65,7 +65,7 @@ function describeError(error: unknown, argv: readonly string[], name: string | u
     }
   }
   const lines = [
-    `quorate has a bug: ${message.replace(/^this is a bug in quorate: /, "")}`,
+    `quorate has a bug: ${withoutBugPrefix(message)}`,
     `Please report it with this command line: ${formatCommandLine(io.program, ...argv)}`,
     ...(stack.length > 0
       ? stack
@@ -76,11 +76,11 @@ function describeError(error: unknown, argv: readonly string[], name: string | u
 
 /** What to do after an error; nothing more where the message names a command. */
 function suggestNextStep(
-  { code, message }: QuorateError,
+  { code, details }: QuorateError,
   command: string | undefined,
   program: string,
 ): readonly string[] {
-  if (message.includes(`\n  ${program} `) || (code === "BAD_TRACE" && message.includes(" --module "))) return []
+  if (details?.hasNextStep) return []
   if (commands.get(command ?? "")?.pointsToHelp) return [`See ${program} help ${command}`]
   switch (code) {
     case "USAGE":

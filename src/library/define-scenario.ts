@@ -4,6 +4,7 @@ import type { Action, Property } from "../engine/index.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
 import { describeContradiction, normaliseOverrides } from "../formats/spec/normalise-overrides.ts"
+import { OverrideError } from "../formats/spec/override-error.ts"
 import type { Override } from "../formats/spec/overrides.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
 import { buildScenario, type RunSettings, type Scenario } from "../formats/spec/scenario.ts"
@@ -141,8 +142,8 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
     if (replaced !== undefined) throw badDefinition(`config.${describeContradiction(replaced)}`)
     return scenario
   } catch (error) {
-    if (!(error instanceof QuorateError)) throw error
-    throw new QuorateError(error.code, error.message.replace(/^--set /gm, `${caller}: config.`))
+    if (!(error instanceof OverrideError)) throw error
+    throw new QuorateError(error.code, error.messageWith(`${caller}: config.`))
   }
 }
 

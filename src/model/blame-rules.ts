@@ -1,6 +1,6 @@
 import { extensionKey, type ModelExtension } from "../engine/extend-model.ts"
 import type { Model } from "../engine/index.ts"
-import { QuorateError, shouldPropagate } from "../support/errors.ts"
+import { QuorateError, shouldPropagate, withoutBugPrefix } from "../support/errors.ts"
 import type { Rules } from "./rules.ts"
 
 /** The state and the actions that a user has added beside these rules. */
@@ -25,7 +25,7 @@ export function blameRules<S extends object>(model: Model<S>, rules: Rules): Mod
         return run(state, choice)
       } catch (cause) {
         if (cause instanceof QuorateError || shouldPropagate(cause)) throw cause
-        const detail = String(cause).replace(/^.*this is a bug in quorate: /, "")
+        const detail = withoutBugPrefix(String(cause))
         throw newRulesError(
           rules,
           `a run reached a state from which the model cannot continue (${detail}). Check all properties to find an earlier violation`,

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module"
 import { interpolate, type VariableScope } from "../support/interpolation.ts"
 import { splitPropertyEntries } from "../support/java-properties.ts"
+import { flagError } from "../support/option-error.ts"
 import { isMap, truncateLine } from "../support/text.ts"
 import { spaceLookalike, strayPatterns } from "../support/yaml/stray-text.ts"
 import { refuse } from "./usage.ts"
@@ -12,6 +13,8 @@ interface SettingsContext {
   readonly variables?: VariableScope | undefined
   /** Told of settings that the text refers to, and that are not read. */
   readonly note?: ((line: string) => void) | undefined
+  /** The flag whose value the text is, unless it comes from a file. */
+  readonly flag?: string
 }
 
 /** Loaded on demand, because most clusters start without it. */
@@ -28,7 +31,7 @@ const needsYaml =
 export function parseSettings(
   text: string,
   source: string,
-  { variables = () => undefined, note }: SettingsContext = {},
+  { variables = () => undefined, note, flag }: SettingsContext = {},
 ): Record<string, string> {
   const noteUnread = (key: string): void =>
     note?.(`${source}: the broker's ${key} entry is not followed. Its settings apply only if you pass them too.`)
@@ -39,7 +42,9 @@ export function parseSettings(
       : splitPropertyEntries(lines).map((entry) => parseAssignment(entry.text))
     return Object.fromEntries(found.map(([name, value]) => [name, interpolate(value, variables).value.trim()]))
   } catch (error) {
-    return refuse(`${source}: ${(error as Error).message.replace(/:?\n.*/s, "")}`)
+    const says = (error as Error).message.replace(/:?\n.*/s, "")
+    if (flag !== undefined) throw flagError(flag, says)
+    return refuse(`${source}: ${says}`)
   }
 }
 

@@ -22,14 +22,24 @@ export const errorCodes = [
 
 export type ErrorCode = (typeof errorCodes)[number]
 
+/** What a caller may need to know of an error, so that it does not have to read the message. */
+export interface ErrorDetails {
+  /** The place of the first problem in a text. Lines and columns count from 1. */
+  readonly at?: { readonly line: number; readonly column: number }
+  /** Whether the message names the command to run next, so that general advice would mislead. */
+  readonly hasNextStep?: boolean
+}
+
 /** An error in the input or in a model. Its message says where the error is and what to do. */
 export class QuorateError extends Error {
   readonly code: ErrorCode
+  declare readonly details?: ErrorDetails
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions) {
+  constructor(code: ErrorCode, message: string, options?: ErrorOptions & { readonly details?: ErrorDetails }) {
     super(message, options)
     this.name = "QuorateError"
     this.code = code
+    if (options?.details !== undefined) this.details = options.details
   }
 }
 
@@ -55,12 +65,18 @@ export const shouldPropagate = (error: unknown): error is Error =>
   isOutOfMemory(error) ||
   (error instanceof QuorateError && error.code === "TIME")
 
+/** Begins the message of a failed assertion. An error from another thread has nothing but its message. */
+const bugPrefix = "this is a bug in quorate: "
+
+/** What a failed assertion says, without the blame. Any other message stays as it is. */
+export const withoutBugPrefix = (message: string): string => message.split(bugPrefix).at(-1) ?? message
+
 /** Asserts something that only a bug of ours can break. */
 export function invariant(condition: unknown, message: string): asserts condition {
-  if (!condition) throw new Error(`this is a bug in quorate: ${message}`)
+  if (!condition) throw new Error(`${bugPrefix}${message}`)
 }
 
 /** Marks a case that the types say cannot happen. */
 export function unreachable(value: never): never {
-  throw new Error(`this is a bug in quorate: unreachable case ${JSON.stringify(value)}`)
+  throw new Error(`${bugPrefix}unreachable case ${JSON.stringify(value)}`)
 }

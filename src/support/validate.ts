@@ -1,6 +1,7 @@
 import type * as z from "zod"
-import { type ErrorCode, QuorateError } from "./errors.ts"
+import type { ErrorCode } from "./errors.ts"
 import { findNearest, formatSuggestion } from "./nearest.ts"
+import { OptionError } from "./option-error.ts"
 import { type DataPath, formatPath, type InputProblem, inputError } from "./problem.ts"
 import { choicesAt, describeExpected, describeFound, keysAt, type SchemaShape, shapeOf, shapesAt } from "./shape.ts"
 import type { SpecDocument } from "./yaml/document.ts"
@@ -39,8 +40,10 @@ export const describeIssues = ({ issues }: z.ZodError, given: ValidationContext)
 /** Throws all that is wrong with the options of a library function. */
 export function checkOptions(schema: z.ZodType, options: unknown): void {
   const checked = validateData(schema, options)
-  if (!checked.ok)
-    throw new QuorateError("USAGE", checked.problems.map(({ path, says }) => `${path.join(".")}: ${says}`).join("\n"))
+  if (checked.ok) return
+  const [{ path, says } = { path: [], says: "" }, ...others] = checked.problems
+  const lines = [says, ...others.map((other) => `${formatPath(other.path)}: ${other.says}`)]
+  throw new OptionError(String(path[0] ?? ""), lines.join("\n"), formatPath(path))
 }
 
 /** What was checked: the data, the shape that it should have, and what is known of keys that are not valid. */

@@ -151,7 +151,7 @@ function parseConfig(text: string, file: string): SpecDocument {
     return parseText(text, file)
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
-    const line = text.split("\n")[Number.parseInt(error.message.slice(file.length + 1), 10) - 1] ?? ""
+    const line = text.split("\n")[(error.details?.at?.line ?? 0) - 1] ?? ""
     if (!/\{[\w-]+\}/.test(line)) throw error
     throw new QuorateError(error.code, `${error.message}\nPut quotes around a value with a placeholder: "{dir}/state"`)
   }

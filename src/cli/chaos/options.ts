@@ -8,7 +8,7 @@ import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
 import { omitUndefined } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { flagError } from "../../support/option-error.ts"
 import { parseDuration, parseNames, parseOneOf, parseSeed, parseWholeNumber } from "../input/arguments.ts"
 import { parseClusterOptions } from "../serve/options.ts"
 import type { ChaosValues } from "./flags.ts"
@@ -76,7 +76,7 @@ export function parseOptions(values: ChaosValues, isForLocks = false, note?: Not
 function parseVariable(text: string): readonly [name: string, value: string] {
   const [, name, value = ""] = /^([^\s=]+)=(.*)$/s.exec(text) ?? []
   if (name) return [name, value]
-  throw new QuorateError("USAGE", `--env: expected NAME=VALUE, such as BROKERS={brokers}, found ${text}`)
+  throw flagError("env", `expected NAME=VALUE, such as BROKERS={brokers}, found ${text}`)
 }
 
 /** Reads `FILE` or `TOPIC=FILE`. A file's own name may have an equals sign too. */

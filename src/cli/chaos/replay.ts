@@ -2,6 +2,7 @@ import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
 import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../../commands/chaos/options/saved.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { flagError } from "../../support/option-error.ts"
 import { formatList } from "../../support/text.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
 
@@ -23,14 +24,10 @@ export const withoutSearch = (values: ChaosValues): ChaosValues =>
 export function readSavedOptions(values: ChaosValues, note: NoteCallback): UncheckedChaosOptions {
   if (values.replay === undefined) return {}
   const useless = faultFlags.find((flag) => values[flag])
-  if (useless)
-    throw new QuorateError(
-      "USAGE",
-      `--${useless}: cannot be combined with --replay, which takes the faults from its file`,
-    )
+  if (useless) throw flagError(useless, "cannot be combined with --replay, which takes the faults from its file")
   const { needs = [], ...options } = readSaved(values.replay)
   if (values.zookeeper && !options.zookeeper)
-    throw new QuorateError("USAGE", `--zookeeper: ${values.replay} is a failure on Kafka. Leave this option out`)
+    throw flagError("zookeeper", `${values.replay} is a failure on Kafka. Leave this option out`)
   const missing = needs.map(toFlagName).filter((flag) => !(flag in values))
   const message = `${values.replay} was found with ${formatList(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
   if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", message)

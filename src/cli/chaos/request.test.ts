@@ -199,3 +199,13 @@ test("an error that quotes the config file masks its secrets", () => {
   const file = temporaryFile("chaos.yaml", "command: app\ninput: a\nenv: postgres://shop:made-up@db\n")
   expect(() => parseChaosRequest([], { config: [file] }, expect.fail)).toThrow(/^(?!.*made-up).*env/s)
 })
+
+test.each([
+  ["topic: [a, a]", "topic: expected each topic once"],
+  ["set: [nonsense]", "set: expected KEY=VALUE"],
+  ["leading: yes", "leading: only for locks and elections"],
+  ["ready: (", "ready: "],
+  ["html: page.txt", "html: expected a file that ends with .html"],
+])("every check of an option reports the line of the config file: %s", (line, says) => {
+  expect(() => request("--config", config(`command: app\ninput: orders\n${line}\n`))).toThrow(`:3:1: ${says}`)
+})

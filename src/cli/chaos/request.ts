@@ -9,7 +9,7 @@ import {
 } from "../../commands/chaos/options/secrets.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { flagError, OptionError } from "../../support/option-error.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import type { ChaosConfigFile } from "./config.ts"
 import { withConfigFile } from "./config.ts"
@@ -34,7 +34,7 @@ export interface ChaosRequest {
 /** Combines the options, and checks them. Flags override a saved failure, and both override the config file. */
 export function parseChaosRequest(words: readonly string[], flags: ChaosValues, note: NoteCallback): ChaosRequest {
   const [file, second] = flags.config ?? []
-  if (second !== undefined) throw new QuorateError("USAGE", `--config: expected one file, found also ${second}`)
+  if (second !== undefined) throw flagError("config", `expected one file, found also ${second}`)
   if (file === undefined) return combineOptions(words, flags, note)
   return withConfigFile(file, (config) => combineOptions(words, flags, note, config))
 }
@@ -61,7 +61,7 @@ function combineOptions(
     const options = { ...given, ...(sets.length > 0 && assignToInputs(sets, given.input, note)) }
     system.validate(command, options)
     if (values.markdown && !options.real)
-      throw new QuorateError("USAGE", "markdown: expected --real with it, because it reports a failure on real servers")
+      throw flagError("markdown", "expected --real with it, because it reports a failure on real servers")
     checkOutputFiles({ ...values, records: sets.map((set) => set.file) })
     const shownArguments = file !== undefined && words.length === 0 ? ["--config", file] : ["--", ...words]
     const shownCommand = formatCommandLine("quorate chaos", ...shownArguments)
@@ -91,15 +91,14 @@ function mergeOptions(base: UncheckedChaosOptions, top: UncheckedChaosOptions): 
   })
 }
 
-/** Makes an error that begins with an option name the flag that was typed, or else the line in the config file. */
+/** Reports a wrong option as the flag that was typed, or else at its line in the config file. */
 function withErrorLocation<T>(config: ChaosConfigFile | undefined, typed: object, work: () => T): T {
   try {
     return work()
   } catch (error) {
-    if (!(error instanceof QuorateError) || error.code !== "USAGE") throw error
-    const [, option = "", message = ""] = /^(?:--)?([\w-]+)\S*: (.*)$/s.exec(error.message) ?? []
-    const flag = toFlagName(option)
-    if (config?.has(flag) && !(flag in typed)) throw config.errorAt([flag], message)
-    throw flag in chaosFlags ? new QuorateError("USAGE", `--${flag}: ${message}`) : error
+    if (!(error instanceof OptionError)) throw error
+    const flag = toFlagName(error.option)
+    if (config?.has(flag) && !(flag in typed)) throw config.errorAt([flag], error.says)
+    throw flag in chaosFlags ? flagError(flag, error.says) : error
   }
 }

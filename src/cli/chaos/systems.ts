@@ -5,7 +5,7 @@ import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.t
 import { optionsSchema } from "../../commands/chaos/options/schema.ts"
 import { createSetup } from "../../commands/chaos/options/setup.ts"
 import { type ServedCluster, startCluster, startEnsemble } from "../../serve/index.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { OptionError } from "../../support/option-error.ts"
 
 /** What differs between a check on Kafka and one on ZooKeeper. Both validate the options that they get. */
 interface TargetSystem {
@@ -40,6 +40,6 @@ const onZooKeeper: TargetSystem = {
 export function chooseSystem(options: UncheckedChaosOptions): TargetSystem {
   const system = options.zookeeper ? onZooKeeper : onKafka
   const foreign = Object.keys(options).find((name) => !(name in system.options))
-  if (foreign) throw new QuorateError("USAGE", `${foreign}: ${system.refusal}`)
+  if (foreign) throw new OptionError(foreign, system.refusal)
   return system
 }

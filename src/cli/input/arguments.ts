@@ -3,6 +3,7 @@ import { seedRange } from "../../engine/check-options.ts"
 import type { Shard } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
+import { flagError } from "../../support/option-error.ts"
 
 export type OptionDefinitions = NonNullable<ParseArgsConfig["options"]>
 
@@ -76,7 +77,7 @@ export function parseWholeNumber(
   if (value >= least && value <= most) return value
   const from = least > Number.MIN_SAFE_INTEGER ? ` of at least ${least}` : ""
   const bound = most < Number.MAX_SAFE_INTEGER ? ` from ${least} to ${most}` : from
-  throw new QuorateError("USAGE", `--${option}: expected a whole number${bound}, found ${text}`)
+  throw flagError(option, `expected a whole number${bound}, found ${text}`)
 }
 
 /** The value of `--seed`. */
@@ -92,10 +93,7 @@ export function parseOneOf<const T extends string>(
   if (text === undefined) return undefined
   const found = valid.find((word) => word === text)
   if (found !== undefined) return found
-  throw new QuorateError(
-    "USAGE",
-    `--${option}: expected one of ${valid.join(", ")}, found ${text}${formatSuggestion(text, valid)}`,
-  )
+  throw flagError(option, `expected one of ${valid.join(", ")}, found ${text}${formatSuggestion(text, valid)}`)
 }
 
 const seconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const
@@ -119,7 +117,7 @@ function parseQuantity(
   const [, number, unit] = /^(\d{1,12}(?:\.\d{1,6})?)([a-z]*)$/.exec(text.toLowerCase()) ?? []
   const scale = unit === undefined || !Object.hasOwn(units, unit) ? undefined : units[unit]
   if (number !== undefined && scale !== undefined && Number(number) > 0) return Number(number) * scale
-  throw new QuorateError("USAGE", `--${option}: expected ${expected}, found ${text}`)
+  throw flagError(option, `expected ${expected}, found ${text}`)
 }
 
 /** The values of an option that may be repeated, and may list several names with commas. */
@@ -130,5 +128,5 @@ export function parseShard(text: string | undefined): Shard | undefined {
   if (text === undefined) return undefined
   const [, index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.map(Number) ?? []
   if (index >= 1 && index <= count) return { index, count }
-  throw new QuorateError("USAGE", `--shard: expected a shard such as 3/16, from 1/16 to 16/16, found ${text}`)
+  throw flagError("shard", `expected a shard such as 3/16, from 1/16 to 16/16, found ${text}`)
 }

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 
@@ -16,22 +16,24 @@ export function isTrace(file: string): boolean {
   }
 }
 
+const wrongFileError = (code: ErrorCode, says: string, command: readonly [string, ...string[]]): QuorateError =>
+  new QuorateError(code, `${says}:\n  ${formatCommandLine(...command)}`, { details: { hasNextStep: true } })
+
 /** Rejects code that is given as a scenario. */
 export function refuseModule(file: string, program: string): void {
   if (!/\.[cm]?[jt]s$/.test(file)) return
-  throw new QuorateError(
-    "BAD_SPEC",
-    `${file}: this is code, not a scenario. To load it:\n  ${formatCommandLine(program, "check", "--module", file)}`,
-  )
+  throw wrongFileError("BAD_SPEC", `${file}: this is code, not a scenario. To load it`, [
+    program,
+    "check",
+    "--module",
+    file,
+  ])
 }
 
 /** Rejects a scenario that is given as a trace, by its file or its name. */
 export function refuseScenario(given: string, root: string, program: string): void {
   if (existsSync(given) ? !isScenario(given) : !isScenarioName(given, root)) return
-  throw new QuorateError(
-    "BAD_TRACE",
-    `${given}: this is a scenario, not a trace. To check it:\n  ${formatCommandLine(program, "check", given)}`,
-  )
+  throw wrongFileError("BAD_TRACE", `${given}: this is a scenario, not a trace. To check it`, [program, "check", given])
 }
 
 function isScenario(file: string): boolean {
@@ -55,8 +57,12 @@ function isScenarioName(given: string, root: string): boolean {
 /** Rejects a failure that `chaos` has saved, because that needs its application. */
 export function refuseChaosFile(file: string, program: string): void {
   if (!file.endsWith(".json") || partAt(readDocument(file, "BAD_TRACE").data, ["format"]) !== "quorate-chaos/1") return
-  throw new QuorateError(
-    "BAD_TRACE",
-    `${file}: this is a failure saved by chaos, not a trace. To run it again:\n  ${formatCommandLine(program, "chaos", "--replay", file, "--", "COMMAND")}`,
-  )
+  throw wrongFileError("BAD_TRACE", `${file}: this is a failure saved by chaos, not a trace. To run it again`, [
+    program,
+    "chaos",
+    "--replay",
+    file,
+    "--",
+    "COMMAND",
+  ])
 }

@@ -2,6 +2,7 @@ import { accessSync, constants, realpathSync, statSync, writeFileSync } from "no
 import { dirname, resolve } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
+import { flagError } from "../../support/option-error.ts"
 import type { Io } from "../io.ts"
 import { checkPageFile } from "./page-file.ts"
 
@@ -18,7 +19,7 @@ export function checkOutputFiles(
   for (const option of outputs) {
     const file = values[option]
     if (file === undefined) continue
-    if (file === "") throw new QuorateError("USAGE", `--${option}: expected a file, found nothing`)
+    if (file === "") throw flagError(option, "expected a file, found nothing")
     const obstacle = whyUnwritable(file)
     if (obstacle !== undefined) throw new QuorateError("FILE", `--${option} ${file}: ${obstacle}`)
     const other = named.get(resolveRealPath(file))

@@ -3,6 +3,7 @@ import { dirname, extname } from "node:path"
 import type { PageData } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
+import { flagError } from "../../support/option-error.ts"
 import type { Io } from "../io.ts"
 import { replaceFile } from "../process/replace-file.ts"
 import { renderPage } from "./page-text.ts"
@@ -10,8 +11,7 @@ import { renderPage } from "./page-text.ts"
 /** The value of `--html`. A wrong one is rejected before the work begins, and so is a file that is no page. */
 export function checkPageFile(file: string | undefined): string | undefined {
   if (file === undefined) return undefined
-  if (!/^\.html?$/i.test(extname(file)))
-    throw new QuorateError("USAGE", `--html: expected a file that ends with .html, found ${file}`)
+  if (!/^\.html?$/i.test(extname(file))) throw flagError("html", `expected a file that ends with .html, found ${file}`)
   const folder = dirname(file)
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError("FILE", `--html ${file}: there is no folder ${folder}; create it first`)

@@ -5,6 +5,7 @@ import { readBugEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/release-bugs.ts"
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
+import { findTracedBugId } from "../../formats/trace/traced-bug.ts"
 import { describeRemedies } from "../print/known-bug-text.ts"
 import type { ReplayedTrace } from "./outcome.ts"
 
@@ -14,7 +15,7 @@ export function findKnownBugs(
   root: string,
 ): readonly CatalogueBug[] {
   const folder = join(root, "spec/bugs")
-  const [, id] = /^([\w-]+): /.exec(trace.data.says ?? "") ?? []
+  const id = findTracedBugId(trace.data.says)
   const entry = id !== undefined && existsSync(join(folder, `${id}.yaml`)) ? readBugEntry(id, folder) : ""
   if (typeof entry !== "string") return [toCatalogueBug(entry)]
   const isOfRelease = trace.incident !== undefined || profileIn(trace.system, trace.config) !== null

@@ -1,7 +1,7 @@
 import { parseSettings } from "../../serve/pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupBy } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { flagError } from "../../support/option-error.ts"
 import { type parse, parseWholeNumber } from "../input/arguments.ts"
 import { readSettingsFiles } from "./settings-file.ts"
 
@@ -22,9 +22,9 @@ function parseTopic(text: string): readonly [string, TopicOptions] {
   const [, name, partitions, replicas, rest] =
     /^([^:]+)(?::(\d+)(?::(\d+))?)?((?::[\w.]+=[^:=]*)*)$/.exec(text.trim()) ?? []
   if (name === undefined)
-    throw new QuorateError(
-      "USAGE",
-      `--topic: expected NAME or NAME:PARTITIONS, such as orders:6, found ${text}. Settings can follow: orders:6:cleanup.policy=compact`,
+    throw flagError(
+      "topic",
+      `expected NAME or NAME:PARTITIONS, such as orders:6, found ${text}. Settings can follow: orders:6:cleanup.policy=compact`,
     )
   return [
     name,
@@ -56,12 +56,15 @@ export function parseClusterOptions(
 ): ClusterOptions {
   const topics = topic.flatMap((text) => text.split(betweenTopics)).map(parseTopic)
   for (const [name, same] of groupBy(topics, ([one]) => one))
-    if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
+    if (same.length > 1) throw flagError("topic", `expected each topic once, found ${name} twice`)
   return {
     port: parseWholeNumber("port", port, 0, 65535),
     brokers: parseWholeNumber("brokers", brokers, 1, 7),
     topics: Object.fromEntries(topics),
     kafka,
-    set: Object.assign(readSettingsFiles(files, note), ...set.map((text) => parseSettings(text, "--set"))),
+    set: Object.assign(
+      readSettingsFiles(files, note),
+      ...set.map((text) => parseSettings(text, "--set", { flag: "set" })),
+    ),
   }
 }

@@ -1,4 +1,5 @@
 import type { CellDifference, SurvivalAdvice } from "../../commands/survive/advice.ts"
+import { noFailure } from "../../commands/survive/failures.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
@@ -71,9 +72,9 @@ function describeByFailure(
     ]
     return { fails, says: parts.join(", and ") }
   })
-  const atOnce = texts.filter(({ fails }) => fails === "nothing").map(({ says }) => `with no failure, ${says}`)
+  const atOnce = texts.filter(({ fails }) => fails === noFailure.says).map(({ says }) => `with no failure, ${says}`)
   const later = groupBy(
-    texts.filter(({ fails }) => fails !== "nothing"),
+    texts.filter(({ fails }) => fails !== noFailure.says),
     ({ says }) => says,
   )
   const quoted = (same: typeof texts): readonly string[] => same.map(({ fails }) => `"${fails}"`)

@@ -1,3 +1,4 @@
+import { brokersWithoutClients } from "../../commands/survive/failures.ts"
 import type { FailureRow } from "../../commands/survive/rows.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { alignColumns, widest } from "../../support/columns.ts"
@@ -27,7 +28,7 @@ const cellsOf = ({ fails, outcome }: FailureRow, replicationFactor: number): rea
 ]
 
 /** No setting helps a broker that clients cannot reach. */
-export const isUnavoidable = (fails: string): boolean => fails.endsWith("cut off from clients")
+export const isUnavoidable = (fails: string): boolean => fails === brokersWithoutClients(1).says
 
 export const isAlarming = (cell: string): boolean => cell === "STOP" || cell === "LOST"
 

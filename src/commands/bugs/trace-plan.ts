@@ -12,6 +12,9 @@ interface MutantIdentity {
   readonly wrong: string
 }
 
+/** Ends the `says` of a mutant's trace, and so tells which mutant a file belongs to. */
+export const describeMutant = ({ wrong }: Pick<MutantIdentity, "wrong">): string => `Wrong here: ${wrong}`
+
 /** A trace that `traces/` should hold. */
 interface WantedTrace<Of> {
   readonly of: Of
@@ -72,7 +75,7 @@ function assignFiles<W extends MutantIdentity>(
   const own = mutants.map((one) =>
     files
       .filter((file) => file.replace(/(-\d+)?\.yaml$/, "") === stem(one) || file === `${stem(one)}.yaml`)
-      .find((file) => readDescription(join(root, file)).endsWith(`Wrong here: ${one.wrong}`)),
+      .find((file) => readDescription(join(root, file)).endsWith(describeMutant(one))),
   )
   const taken = new Set(own)
   return mutants.map((of, index) => {

@@ -5,6 +5,7 @@ import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import { listLaterChoices } from "../../formats/trace/later-choices.ts"
 import { newestBaseline, type TraceData } from "../../formats/trace/trace.ts"
+import { describeTracedBug } from "../../formats/trace/traced-bug.ts"
 import { traceOf, withChanges } from "../../formats/trace/violation.ts"
 import { traceText } from "../../formats/trace/write.ts"
 import { invariant } from "../../support/errors.ts"
@@ -91,7 +92,7 @@ function withReleasedRules(bug: Bug, { system, config }: BugScenario): BugScenar
 const parseTrace = (bug: Bug, recorded: string): TraceData => parseText(recorded, bug.id).data as TraceData
 
 function formatWithHeader(bug: Bug, trace: TraceData): string {
-  const says = `${bug.id}: ${bug.says}`
+  const says = describeTracedBug(bug)
   const header = [says, ...bug.story.map((line, index) => `${index + 1}. ${line}`), `Fixed: ${bug.fix}`]
   const replayWith = `quorate replay traces/bugs/${bug.id}.yaml`
   return `${header.map((line) => `# ${line}\n`).join("")}#\n${traceText({ ...trace, says }, replayWith)}`

@@ -30,11 +30,14 @@ function formatCounts(
   title: string,
   counts: Readonly<Partial<Record<string, number>>>,
   never: string,
+  explainFirst: Readonly<Record<string, string>> = {},
 ): readonly string[] {
   const some = Object.entries(counts).flatMap(([name, count = 0]) =>
     count > 0 ? `${name} ${formatNumber(count)}` : [],
   )
-  const none = Object.keys(counts).filter((name) => counts[name] === 0)
+  const none = Object.keys(counts)
+    .filter((name) => counts[name] === 0)
+    .map((name, at) => (at === 0 && name in explainFirst ? `${name} (${explainFirst[name]})` : name))
   return [
     ...(some.length > 0 ? [`${title}: ${some.join(", ")}`] : []),
     ...(none.length > 0 ? [`${never}: ${none.join(", ")}`] : []),
@@ -122,9 +125,9 @@ export function describeChaosReport(report: ReportOf): ChaosReportText {
     remarks: [
       effort,
       ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
-      ...formatCounts("Checks", checks, "Nothing to check for").map((line) =>
-        line.replace(/for: nothing-lost/, "$& (it is about reported acknowledgements)"),
-      ),
+      ...formatCounts("Checks", checks, "Nothing to check for", {
+        "nothing-lost": "it is about reported acknowledgements",
+      }),
       ...formatCounts("Outputs", outputs, "Stayed empty"),
       ...(injected.length > 0
         ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]

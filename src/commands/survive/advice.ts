@@ -1,5 +1,6 @@
 import { type LayoutChange, proposeChanges } from "./changes.ts"
 import type { ClusterFailure } from "./failures.ts"
+import { noFailure } from "./failures.ts"
 import type { ClusterLayout, ClusterTopic } from "./layout.ts"
 import { brokersOf, canExist } from "./layout.ts"
 import { losesRecords } from "./losses.ts"
@@ -59,15 +60,13 @@ export function findAdvice(whole: ClusterLayout, kind: TopicClass, events: numbe
     if (change !== undefined) return buildAdvice(change, true)
   }
   // A missing address costs nothing to add, so it comes before more brokers.
-  const rank = ({ says }: ClusterFailure): number =>
-    says.includes("ZooKeeper") && layout.servers.some(({ unknownSeats }) => unknownSeats) ? 0 : 1
+  const rank = (failure: ClusterFailure): number =>
+    failure.kind === "zookeeper" && layout.servers.some(({ unknownSeats }) => unknownSeats) ? 0 : 1
   const ordered = [...failures.entries()].sort(([, a], [, b]) => rank(a) - rank(b))
   for (const part of parts.filter((one) => one !== "transactions" || layout.usesTransactions))
     for (const [index, failure] of ordered) {
-      if (rows[index]?.outcome[part] !== false || !isSingleFailure(failure.says)) continue
-      const change = changes.find((one) =>
-        isSafe(computeRow(one.changed, one.kind, failure).outcome, part, failure.says),
-      )
+      if (rows[index]?.outcome[part] !== false || !failure.getsAdvice) continue
+      const change = changes.find((one) => isSafe(computeRow(one.changed, one.kind, failure).outcome, part, failure))
       if (change !== undefined) return buildAdvice(change, false)
     }
   return null
@@ -105,15 +104,9 @@ export function adviseRepair(
   }
 }
 
-/**
- * Without a failed verdict, advice covers only single failures. Nobody adds servers for a second failure while the first one
- * does harm. No configuration helps a broker without clients.
- */
-export const isSingleFailure = (fails: string): boolean => /^(nothing|1 (?!broker cut off)|rolling)/.test(fails)
-
 /** Writes that continue with a single replica after a failure are no gain: its disk may be the next to fail. */
-const isSafe = (outcome: FailureOutcome, part: OutcomeColumn, fails: string): boolean =>
-  outcome[part] === true && (part !== "writes" || outcome.copies > 1 || fails === "nothing")
+const isSafe = (outcome: FailureOutcome, part: OutcomeColumn, failure: ClusterFailure): boolean =>
+  outcome[part] === true && (part !== "writes" || outcome.copies > 1 || failure === noFailure)
 
 /** The cells that work only in the second table. */
 export const diffRows = (worse: readonly FailureRow[], better: readonly FailureRow[]): readonly CellDifference[] =>

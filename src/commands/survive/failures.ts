@@ -32,9 +32,16 @@ export interface ClusterFailure {
   readonly cases: (scope: FailureScope) => readonly (readonly Incident[])[]
   /** The servers that it names. */
   readonly named?: readonly LayoutServer[]
+  /** The kind of the processes that fail, if they are all of one kind. */
+  readonly kind?: LayoutServer["kind"]
+  /**
+   * Without a failed verdict, advice covers only these: single failures that a configuration can help with. Nobody adds servers
+   * for a second failure while the first one does harm.
+   */
+  readonly getsAdvice?: boolean
 }
 
-export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]] }
+export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]], getsAdvice: true }
 
 const incident =
   (does: Incident["does"], says: string) =>
@@ -60,6 +67,8 @@ export const returnWithoutDisk = (server: LayoutServer): Incident => ({
 /** So many processes of one kind fail one after another. */
 export const failAny = (kind: LayoutServer["kind"], count: number): ClusterFailure => ({
   says: formatCount(count, kindNames[kind]),
+  kind,
+  getsAdvice: count === 1,
   cases: (scope) => chooseServers(scope, kind, count).map((servers) => servers.map(failureOf)),
 })
 
@@ -82,6 +91,7 @@ const rackIncident = (does: RackFault, rack: string, servers: readonly LayoutSer
 /** So many racks, one after another. */
 export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => ({
   says: `${formatCount(count, "rack")}${does === "fail" ? "" : " cut off"}`,
+  getsAdvice: count === 1,
   cases({ layout, replicas, down }) {
     const racks = [...racksOf(layout)].filter(([, servers]) => servers.some((one) => !down.includes(one)))
     const pools = groupBy(racks, ([rack, servers]) =>
@@ -101,7 +111,7 @@ export const failRack = (does: RackFault, rack: string, servers: readonly Layout
   named: servers,
 })
 
-/** Brokers run, but no client reaches them. */
+/** Brokers run, but no client reaches them. No configuration helps with that. */
 export const brokersWithoutClients = (count: number): ClusterFailure => ({
   says: `${formatCount(count, "broker")} cut off from clients`,
   cases: (scope) =>
@@ -117,6 +127,7 @@ export const brokersWithoutClients = (count: number): ClusterFailure => ({
 /** Servers fail, and then come back together with empty disks. Both moments count. */
 export const failDisks = (count: number): ClusterFailure => ({
   says: formatCount(count, "disk"),
+  getsAdvice: count === 1,
   cases: (scope) =>
     chooseServers(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
       const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
@@ -128,6 +139,7 @@ export const failDisks = (count: number): ClusterFailure => ({
 /** Each running broker in turn shuts down, while those before it are back. */
 export const rollingRestart: ClusterFailure = {
   says: "rolling restart",
+  getsAdvice: true,
   cases: (scope) => listRestarts(scope, returnOf),
 }
 

@@ -1,5 +1,4 @@
-import type { ErrorCode } from "../../support/errors.ts"
-import { QuorateError } from "../../support/errors.ts"
+import type { ErrorCode, QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
 import { shapeOf } from "../../support/shape.ts"
@@ -12,6 +11,7 @@ import { findUnsupportedFeatures, type UnsupportedFeatures } from "./newer-featu
 import type { NormalisedDocument } from "./normalise.ts"
 import { normaliseOverrides } from "./normalise-overrides.ts"
 import { isSwitchedOff } from "./optional-part.ts"
+import { OverrideError } from "./override-error.ts"
 import { applyOverrides, covers, findSetter, type Override, removeAt } from "./overrides.ts"
 import { plainConfig } from "./plain-config.ts"
 import { type Profile, readProfilesOf, resolveProfile } from "./profiles.ts"
@@ -88,7 +88,7 @@ export function readConfiguration(
   if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return plain
   const named = resolveProfile(root, name, system)
   if (typeof named === "string") {
-    if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${formatPath(at)}=${name}: ${formatPath(at)}: ${named}`)
+    if (setsProfile) throw new OverrideError(`${formatPath(at)}=${name}: ${formatPath(at)}: ${named}`)
     throw inputError(code, document.file, [
       { ...document.place(["config", ...at]), says: `config.${formatPath(at)}: ${named}` },
     ])
@@ -117,9 +117,9 @@ function unsupportedSettingsError(
 ): QuorateError {
   const set = refused.flatMap(({ path, says }) => {
     const text = where.setFor(path)
-    return text === undefined ? [] : [`--set ${text}: ${says}`]
+    return text === undefined ? [] : [`${text}: ${says}`]
   })
-  if (set.length > 0) return new QuorateError("BAD_SPEC", set.join("\n"))
+  if (set.length > 0) return new OverrideError(...set)
   const problems = refused.map(({ path, says }) => ({
     ...where.document.place(["config", ...path]),
     says: `config.${says}`,

@@ -7,6 +7,7 @@ import { type SchemaShape, shapeOf } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { isIncluded, resolveSettingPath, translateValue } from "./known-settings.ts"
 import { ensureFieldsAt, normaliseDocument } from "./normalise.ts"
+import { OverrideError } from "./override-error.ts"
 import { covers, findSetter, type Override, toOverride } from "./overrides.ts"
 import { resolveSetPath } from "./set-path.ts"
 import {
@@ -178,5 +179,4 @@ class OverrideReader {
   }
 }
 
-const refusal = ({ text }: Override, says: string): QuorateError =>
-  new QuorateError("BAD_SPEC", `--set ${text}: ${says}`)
+const refusal = ({ text }: Override, says: string): QuorateError => new OverrideError(`${text}: ${says}`)

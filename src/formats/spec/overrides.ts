@@ -5,6 +5,7 @@ import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape
 import { type KeyHint, partAt, type ValidationResult, validateData } from "../../support/validate.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { newKeyHints } from "./known-settings.ts"
+import { OverrideError } from "./override-error.ts"
 import { plainConfig } from "./plain-config.ts"
 import type { System } from "./system.ts"
 
@@ -81,14 +82,11 @@ export function applyOverrides(
   for (const one of overrides) set(data, one, shape, hints)
   const checked: ValidationResult<unknown> = validateData(plainConfig(system.config), data)
   if (checked.ok) return checked.value
-  throw new QuorateError(
-    "BAD_SPEC",
-    checked.problems
-      .map(
-        ({ path, says }) =>
-          `--set ${findCause(path, overrides)}: ${formatPath(path)}: ${says}${hintAtSeveralSettings(path, overrides)}`,
-      )
-      .join("\n"),
+  throw new OverrideError(
+    ...checked.problems.map(
+      ({ path, says }) =>
+        `${findCause(path, overrides)}: ${formatPath(path)}: ${says}${hintAtSeveralSettings(path, overrides)}`,
+    ),
   )
 }
 
@@ -140,7 +138,7 @@ function unknownKeyError(
   const where = above.length === 0 ? "" : ` in ${formatPath(above)}`
   const hint = hints(path)
   const meant = hint === undefined ? formatSuggestion(key, new Set([...keysAt(shape, above), ...names])) : `; ${hint}`
-  return new QuorateError("BAD_SPEC", `--set ${text}: expected a known key${where}, found ${key}${meant}`)
+  return new OverrideError(`${text}: expected a known key${where}, found ${key}${meant}`)
 }
 
 /** A value that has another setting in it: `a.b=1,c.d=2`. */

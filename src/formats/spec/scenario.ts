@@ -182,11 +182,14 @@ export function findSystem(
   const found = lookUpSystem(systems, name)
   if (found !== undefined) return found
   const valid = systems.map((system) => system.name)
-  const hint = name.startsWith(customModelPrefix)
+  const isCustom = name.startsWith(customModelPrefix)
+  const hint = isCustom
     ? "; this model is in your code. Pass --module FILE with the file that exports it, or replay it in a test with assertTraces(folder, { model, properties })"
     : formatSuggestion(name, valid)
   const says = `model: expected a known model, found ${name}${hint}`
-  throw inputError(code, document.file, [{ ...document.place(["model"]), says }])
+  throw inputError(code, document.file, [{ ...document.place(["model"]), says }], {
+    hasNextStep: isCustom && code === "BAD_TRACE",
+  })
 }
 
 /** The model and the properties; an error of the model's author is reported at the place of the configuration. */

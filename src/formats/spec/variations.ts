@@ -8,6 +8,7 @@ import { findUnmetCondition } from "./conditions.ts"
 import type { ResolvedConfiguration } from "./configuration.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
 import { describeContradiction, normaliseOverrides } from "./normalise-overrides.ts"
+import { OverrideError } from "./override-error.ts"
 import { applyOverrides, type Override, toOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 
@@ -48,12 +49,13 @@ export function readVariations(
   const read = (values: Readonly<Record<string, unknown>>, at: DataPath): readonly VaryAlternative[] => {
     const result = attempt(() => {
       const { overrides, replaced } = normaliseOverrides(system, written, toOverrides(values), defaults)
-      if (replaced[0] !== undefined) throw new QuorateError("BAD_SPEC", `--set ${describeContradiction(replaced[0])}`)
+      if (replaced[0] !== undefined) throw new OverrideError(describeContradiction(replaced[0]))
       applyOverrides(system, written, structuredClone(overrides))
       return overrides
     })
     if (!(result instanceof QuorateError)) return [result]
-    problems.push({ ...document.place(at), says: result.message.replace(/^--set /gm, `${at.join(".")}: `) })
+    const says = result instanceof OverrideError ? result.messageWith(`${at.join(".")}: `) : result.message
+    problems.push({ ...document.place(at), says })
     return []
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))

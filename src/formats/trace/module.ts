@@ -46,7 +46,7 @@ export function checkRequiredModule(
   if (missing.length === 0) return
   const lacking = source === undefined ? "" : `, which ${source.file} does not export`
   const says = `module: this trace needs your code for ${formatList(missing)}${lacking}. Pass ${formatCommandLine("--module", file)} to replay. In a test, pass that code to assertTraces`
-  throw inputError("BAD_TRACE", document.file, [{ ...document.place(["module"], "key"), says }])
+  throw inputError("BAD_TRACE", document.file, [{ ...document.place(["module"], "key"), says }], { hasNextStep: true })
 }
 
 /** The arguments of `replay` for a saved trace. */

@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { invariant } from "../../support/errors.ts"
 import { choice } from "../choice.ts"
 import type { Rules } from "../rules.ts"
 import { brokersMax, brokersWithSparesMax } from "../sizes.ts"
@@ -137,7 +138,7 @@ type InternalTopic = TopicConfig & { readonly uncleanElection?: false }
 /** The configuration of a topic that the scenario names. */
 export function topicConfig({ topicConfigs }: Kafka, topicName: TopicName): InternalTopic {
   const found = topicConfigs[topicName]
-  if (found === undefined) throw new Error(`this is a bug in quorate: no topic ${topicName}`)
+  if (found === undefined) invariant(false, `no topic ${topicName}`)
   return found
 }
 

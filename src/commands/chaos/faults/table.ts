@@ -1,5 +1,5 @@
-import { QuorateError } from "../../../support/errors.ts"
 import { formatSuggestion } from "../../../support/nearest.ts"
+import { OptionError } from "../../../support/option-error.ts"
 import type { ChaosOptions } from "../options/types.ts"
 import type { FaultKind, FaultName } from "../types.ts"
 import { clusterFaults } from "./cluster.ts"
@@ -32,9 +32,9 @@ export function findUnmetPrecondition(kind: FaultKind, requests: readonly string
 function parseFault(name: FaultName): FaultKind {
   const kind = faultId(name)
   if (Object.hasOwn(kafkaFaults, kind)) return kind
-  throw new QuorateError(
-    "USAGE",
-    `faults: expected a known fault, found ${name}${formatSuggestion(name, faultNames.map(faultLabel))}`,
+  throw new OptionError(
+    "faults",
+    `expected a known fault, found ${name}${formatSuggestion(name, faultNames.map(faultLabel))}`,
   )
 }
 

@@ -1,5 +1,6 @@
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
+import { OptionError } from "../../../support/option-error.ts"
 import type { TemplateOptions } from "./placeholders.ts"
 import { findSimilarPlaceholder, listCommandWords, mentions, namesInBraces, proxyNames } from "./placeholders.ts"
 import type { ChaosSetup } from "./resolved.ts"
@@ -7,9 +8,8 @@ import type { ChaosSetup } from "./resolved.ts"
 type OptionName = keyof ChaosSetup | "command" | "leading" | "elected" | "revoked"
 type Conflicts = Iterable<readonly [option: OptionName, says: string]>
 
-/** The message begins with the option, which the command line replaces with its flag or its line in a file. */
-export const optionError = (option: OptionName, message: string): QuorateError =>
-  new QuorateError("USAGE", `${option}: ${message}`)
+/** The command line replaces the option with its flag, or with its line in a file. */
+export const optionError = (option: OptionName, message: string): QuorateError => new OptionError(option, message)
 
 /** Throws if options contradict each other, or if one of them could have no effect. */
 export function rejectConflicts(setup: ChaosSetup): void {

@@ -1,4 +1,4 @@
-import { diffRows, isSingleFailure, type SurvivalAdvice } from "../advice.ts"
+import { diffRows, type SurvivalAdvice } from "../advice.ts"
 import { type LayoutChange, proposeQuorumChanges, proposeStorageChanges } from "../changes.ts"
 import { noReplicas } from "../cluster.ts"
 import type { ClusterFailure } from "../failures.ts"
@@ -46,7 +46,9 @@ function findAdvice(
   failures: readonly ClusterFailure[],
   rows: readonly FailureRow[],
 ): SurvivalAdvice | null {
-  const weak = rows.filter(({ fails, outcome }) => !outcome.keepsRecords || (isSingleFailure(fails) && !outcome.writes))
+  const weak = rows.filter(
+    ({ outcome }, index) => !outcome.keepsRecords || (failures[index]?.getsAdvice && !outcome.writes),
+  )
   if (weak.length === 0) return null
   for (const change of [
     ...proposeStorageChanges(layout),

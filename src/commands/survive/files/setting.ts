@@ -154,6 +154,8 @@ export interface InputNote extends InputLocation {
   readonly says: string
   /** Set if something is missing, assumed or not understood. The note can then make a verdict undecided. */
   readonly gap?: InputGap | undefined
+  /** Set if the note is about a variable that the server does not read. */
+  readonly isIgnored?: boolean
 }
 
 /** A part of the input that was not used. */

@@ -55,7 +55,7 @@ export function resolveDefault<T>(
   const set = all.filter(({ setting }) => setting !== undefined)
   const [first] = set
   if (first === undefined) {
-    interpretation.assume(`${name}=${standard}`)
+    interpretation.assume(`${name}=${standard}`, name)
     return standard
   }
   const worst = all.reduce(

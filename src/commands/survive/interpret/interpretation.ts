@@ -20,7 +20,8 @@ export interface ExtremeCase {
 /** Collects the settings that were read, the assumptions and the notes, while files and options are interpreted. */
 export class Interpretation {
   readonly #taken = new Map<string, UsedSetting>()
-  readonly #assumed = new Set<string>()
+  /** Each assumption, with the name of its setting if it is about one. */
+  readonly #assumed = new Map<string, string | undefined>()
   readonly notes: (InputNote | Pick<InputNote, "says" | "gap">)[] = []
   /** The gaps behind assumptions, by a text that says what would close each. */
   readonly guesses = new Map<string, InputGap>()
@@ -54,8 +55,9 @@ export class Interpretation {
 
   /** Processes come first, then settings, and then those of the internal topics. */
   get assumed(): readonly string[] {
-    const rank = (says: string): number => Number(says.includes("=")) + Number(/^(offsets|transaction)\./.test(says))
-    return [...this.#assumed].sort((a, b) => rank(a) - rank(b))
+    const rank = (setting: string | undefined): number =>
+      setting === undefined ? 0 : 1 + Number(/^(offsets|transaction)\./.test(setting))
+    return [...this.#assumed].sort(([, a], [, b]) => rank(a) - rank(b)).map(([says]) => says)
   }
 
   /** A default of an image or a chart is in no file, so its source is named too. */
@@ -66,7 +68,7 @@ export class Interpretation {
     topic?: string,
   ): void {
     if (isAssumed) {
-      this.assume(`${setting}=${value} (from ${suppliedBy})`)
+      this.assume(`${setting}=${value} (from ${suppliedBy})`, setting)
       return
     }
     const shown = escapeControlCharacters(suppliedBy === undefined ? value : `${value}, the default of ${suppliedBy}`)
@@ -84,8 +86,8 @@ export class Interpretation {
     this.take({ name: what, value: "", file, line }, String(count))
   }
 
-  assume(says: string): void {
-    this.#assumed.add(escapeControlCharacters(says))
+  assume(says: string, setting?: string): void {
+    this.#assumed.set(escapeControlCharacters(says), setting)
   }
 
   note(place: InputLocation | undefined, says: string, gap?: InputGap): void {

@@ -1,5 +1,6 @@
 import type { Where } from "../../../engine/property.ts"
 import { fillTemplate } from "../../timeline-parts.ts"
+import { partitionsIn } from "../coordinator/group.ts"
 import { type GroupModelState, type GroupSetup, latestGroup } from "../state.ts"
 
 const violationTemplates: Readonly<Record<string, string>> = {
@@ -41,7 +42,8 @@ export function explainGroupViolation(
         ? "Fix: call heartbeat() in the handler, or raise sessionTimeout. To check that: --set handler=quick"
         : "Fix: raise max.poll.interval.ms above the time needed to process one poll's records, or lower max.poll.records. To check that: --set handler=quick",
     ]
-  if (property === "groups-settle" && String(where.what).startsWith("Nobody owns") && hasMixedKafkajs(setup, state))
+  const isUnowned = partitionsIn(state.ends).some((partition) => where.what === describeUnowned(partition))
+  if (property === "groups-settle" && isUnowned && hasMixedKafkajs(setup, state))
     return [
       "A kafkajs leader assigns only its own topics, and to all members. Each member ignores the topics that it has not subscribed to.",
       "Fix: subscribe all members to the same topics, or use one group id for each subscription.",
@@ -66,6 +68,10 @@ export function explainGroupViolation(
       ]
     : []
 }
+
+/** One of the locations of a violation of `groups-settle`. */
+export const describeUnowned = (partition: string): string =>
+  `Nobody owns ${partition}, although a member subscribes to it`
 
 function hasMixedKafkajs({ names, config }: GroupSetup, { consumers }: GroupModelState): boolean {
   const running = names.filter(

@@ -82,6 +82,10 @@ export class ContainerReader {
     this.notes.push({ file, line, says })
   }
 
+  noteIgnored(variable: string, why: string, { file, line }: InputLocation): void {
+    this.notes.push({ file, line, says: `${variable} has no effect: ${why}`, isIgnored: true })
+  }
+
   noteGap(gap: InputGap | undefined, says: string, { file, line }: InputLocation = this.place): void {
     this.notes.push({ file, line, says, gap })
   }

@@ -167,7 +167,7 @@ function readCreatedTopics(reader: ContainerReader): readonly ConfiguredTopic[] 
   if (list === undefined) return []
   const { file, line, name: written } = list
   if (family !== "wurstmeister" && family !== "debezium" && family !== "unknown") {
-    reader.note(`${written} has no effect: ${reader.image.title} does not read it`, list)
+    reader.noteIgnored(written, `${reader.image.title} does not read it`, list)
     return []
   }
   const separator = reader.variable("KAFKA_CREATE_TOPICS_SEPARATOR")?.value ?? ","

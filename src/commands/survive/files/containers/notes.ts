@@ -100,6 +100,5 @@ export function noteIgnored(
     return isRelevant(name) && name !== "cluster.id" && given?.value !== variable.value && !given?.isUnknown
   }
   for (const variable of reader.variables.values())
-    if (variable.value !== "" && isIgnored(variable))
-      reader.note(`${variable.name} has no effect: ${reader.whyIgnored}`, variable)
+    if (variable.value !== "" && isIgnored(variable)) reader.noteIgnored(variable.name, reader.whyIgnored, variable)
 }

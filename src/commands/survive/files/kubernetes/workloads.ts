@@ -145,7 +145,7 @@ function addServer(
     (ids !== undefined && (isId(name) || /(BROKER|NODE|SERVER|MY)_ID(_COMMAND)?$/.test(name))) ||
     (id === "broker.id" && name.endsWith("QUORUM_VOTERS"))
   const notes = [...pod.notes, ...contained.notes, ...edited]
-  const awareness = notes.find((note) => namesIn(note).some(isRack) && !note.says.includes("no effect"))
+  const awareness = notes.find((note) => namesIn(note).some(isRack) && !note.isIgnored)
   for (const note of notes) {
     const names = namesIn(note)
     const isCovered = names.every((name) => isResolved(name) || (note === awareness && isRack(name)))

@@ -1,21 +1,22 @@
-import { formatPath } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
+import { coveredBudgetsOf } from "./covered-budgets.ts"
 import { hasOptionalPart, isOptional } from "./optional-part.ts"
-import type { Override } from "./overrides.ts"
+import { type Override, toOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 
-/** For `otherBudgets`: how often the faults and requests that a scenario does not name may happen. */
+/** For `otherBudgets`: how often the faults and requests that a scenario does not name may happen. Later budgets get 0. */
 export function otherBudgets({ data }: SpecDocument, system: System, times: number): readonly Override[] {
   const shape = shapeOf(system.config)
-  return keysAt(shape, ["budgets"])
-    .map((name) => ["budgets", name])
-    .filter((path) => partAt(data, ["config", ...path]) === undefined)
-    .filter((path) =>
+  const all = keysAt(shape, ["budgets"])
+  const covered = coveredBudgetsOf(system.name) ?? all
+  return all
+    .map((name) => toOverride(["budgets", name], covered.includes(name) ? times : 0))
+    .filter(({ path }) => partAt(data, ["config", ...path]) === undefined)
+    .filter(({ path, value }) =>
       isOptional(system, path)
         ? hasOptionalPart(system, partAt(data, ["config"]))
-        : shapesAt(shape, path).some((one) => Number(one.default ?? 0) !== times),
+        : shapesAt(shape, path).some((one) => Number(one.default ?? 0) !== value),
     )
-    .map((path) => ({ text: `${formatPath(path)}=${times}`, path, value: times }))
 }

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
 import { type BugFigures, type ExaminedBug, examineBug, isAsExpected } from "../../commands/bugs/examine.ts"
-import { readRecordedFigures } from "../../commands/bugs/recorded.ts"
+import { readAllFigures, readRecordedFigures } from "../../commands/bugs/recorded.ts"
 import {
   type Bug,
   type BugCorpus,
@@ -28,6 +28,7 @@ import { formatTraceLines, timelineOnly } from "../print/violation-lines.ts"
 import { bugsHelp } from "./help.ts"
 import { type BugCatalogue, reportMatches } from "./matches.ts"
 import { runMatrix } from "./matrix.ts"
+import { newSearchProgress, searchTitles } from "./progress.ts"
 import { type BugsReport, reportRelease, reportUpgrade } from "./release.ts"
 import { parseReleases, releaseOptions } from "./release-options.ts"
 
@@ -93,14 +94,23 @@ function reproduce(
   ids: readonly string[],
   corpus: BugCorpus,
   isJson: boolean,
-  { io, systems }: CommandContext,
+  { io, root, systems }: CommandContext,
 ): number {
   const chosen = ids.map((given) => requireBugEntry(given, corpus))
   const outside = chosen.filter((entry) => "outOfScope" in entry)
+  const recorded = readAllFigures(root)
+  const progress = newSearchProgress(io)
   const examined: ExaminedBug[] = []
   for (const bug of chosen.filter((entry) => "document" in entry)) {
     if (io.isInterrupted()) break
-    const one = examineBug(bug, systems, { shouldStop: io.isInterrupted })
+    const known = recorded.find(({ id }) => id === bug.id)
+    if (!isJson) for (const line of [...formatEntry(bug, io), ...formatRecordedResult(bug, known, io)]) io.out(line)
+    const one = examineBug(bug, systems, {
+      shouldStop: io.isInterrupted,
+      onSearch: (search) => progress.begin(`${bug.id} ${searchTitles[search]}`),
+      onProgress: progress.onProgress,
+    })
+    progress.end()
     examined.push(one)
     if (!isJson) for (const line of formatExaminedBug(one, io)) io.out(line)
   }
@@ -137,12 +147,11 @@ function formatBugList(all: readonly Bug[], figures: readonly BugFigures[], io: 
       const { before, after, random } = figures[index] as BugFigures
       const runs =
         random.medianRuns === null ? "seldom found by random runs" : `found in ${describeRuns(random.medianRuns)}`
-      const gone = `${after.verdict === "holds" ? "holds" : `holds to depth ${after.depth}`} with ${describeFixedRules(bug)}`
       return [
         ...alignColumns([[strong(id), `${formatCount(before.length ?? 0, "step")}, ${runs}`]], { widths }),
         ...wrapText(says, io.width, "  "),
         ...wrapText(
-          `Violates ${property}. ${describeReleases(toCatalogueBug(bug))} The property ${gone}.`,
+          `Violates ${property}. ${describeReleases(toCatalogueBug(bug))} ${describeFixedResult(bug, after)}`,
           io.width,
           "  ",
         ).map(faint),
@@ -166,8 +175,34 @@ function describeFixedRules({ mended = {} }: Bug): string {
   return set.length > 0 ? set.join(" and ") : "the current rule"
 }
 
+const describeFixedResult = (bug: Bug, { verdict, depth }: BugFigures["after"]): string =>
+  `The property ${verdict === "holds" ? "holds" : `holds to depth ${depth}`} with ${describeFixedRules(bug)}.`
+
+function formatEntry(bug: Bug, io: Io): readonly string[] {
+  return [
+    ...wrapText(`${bug.id}: ${bug.says}`, io.width).map(createStyles(io).strong),
+    ...bug.story.flatMap((sentence) => wrapText(sentence, io.width, "  ")),
+    ...describeRemedies(toCatalogueBug(bug)).flatMap((text) => wrapText(text, io.width, "  ", "    ")),
+    ...formatEvidenceRuns(bug, io),
+    "",
+  ]
+}
+
+/** What the searches found when the package was built. They can take minutes, so this is printed before them. */
+function formatRecordedResult(bug: Bug, figures: BugFigures | undefined, io: Io): readonly string[] {
+  if (figures === undefined) return []
+  const { before, after } = figures
+  return [
+    `Recorded result: violates ${bug.property} in ${formatCount(before.length ?? 0, "step")}. ${describeFixedResult(bug, after)}`,
+    `To see its trace without a search: ${io.program} replay ${bug.id}`,
+    `Searching again, through more than ${formatCount(after.distinct, "state")}. Ctrl-C stops the search.`,
+  ]
+    .flatMap((text) => wrapText(text, io.width, "  ", "    "))
+    .concat("")
+}
+
 function formatExaminedBug({ bug, figures, found, pair }: ExaminedBug, io: Io): readonly string[] {
-  const { strong, good, bad } = createStyles(io)
+  const { good, bad } = createStyles(io)
   const { before, after, random } = figures
   const set = parseOverrides(bug.choice).map(({ text }) => text)
   const rules = set.length === 0 ? "the current rules" : set.join(" and ")
@@ -175,9 +210,6 @@ function formatExaminedBug({ bug, figures, found, pair }: ExaminedBug, io: Io): 
   const mark = isAsExpected(bug, figures) ? good("✓") : bad("✗")
   const line = (text: string): readonly string[] => wrapText(text, io.width, "  ", "    ")
   return [
-    ...wrapText(`${bug.id}: ${bug.says}`, io.width).map(strong),
-    ...bug.story.flatMap((sentence) => wrapText(sentence, io.width, "  ")),
-    "",
     ...line(
       `${mark} With ${rules}: ${before.verdict}, ${bug.property}${length}${before.shortest ? ". No shorter trace exists" : ""}`,
     ),
@@ -190,8 +222,6 @@ function formatExaminedBug({ bug, figures, found, pair }: ExaminedBug, io: Io): 
     random.medianRuns === null
       ? "  Random runs do not find it with most seeds"
       : `  Found in ${describeRuns(random.medianRuns)} (median of ten seeds)`,
-    ...describeRemedies(toCatalogueBug(bug)).flatMap(line),
-    ...formatEvidenceRuns(bug, io),
     "",
   ]
 }

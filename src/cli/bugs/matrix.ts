@@ -15,6 +15,7 @@ import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parseDuration, parseWholeNumber } from "../input/arguments.ts"
 import { createStyles, type Io } from "../io.ts"
+import { newSearchProgress } from "./progress.ts"
 
 /** Distinct states of a search at most, by default. */
 const statesMax = 2_000_000
@@ -44,6 +45,7 @@ export function runMatrix(
   const leftOut = [...others, ...outside.map(({ id, outOfScope }) => ({ id, why: `out of scope: ${outOfScope}` }))]
   const end = io.now() + budget
   const say = options.json === true ? () => undefined : io.out
+  const progress = newSearchProgress(io)
   const rows: MatrixRow[] = []
   const versioned = systems.filter(({ name }) => compared.some(({ model }) => model === name))
   for (const { name } of versioned) {
@@ -60,9 +62,10 @@ export function runMatrix(
           return limit - used
         },
         shouldStop: () => io.isInterrupted() || io.now() > end,
-        ...newProgressCallbacks(bug.id, io),
+        onSearch: (profile) => progress.begin(`${bug.id} under ${profile.name}`),
+        onProgress: progress.onProgress,
       })
-      io.status("")
+      progress.end()
       say(formatRowLine(row, mine, width, io))
       rows.push(row)
     }
@@ -123,19 +126,6 @@ function formatRowLine({ bug, cells }: MatrixRow, profiles: readonly Profile[], 
     return cell === undefined ? "" : `${signs[cell.verdict]}${flags[compareWithEntry(cell)]}`
   }
   return formatMatrixLine(strong(bug.id), width, profiles.map(signOf))
-}
-
-function newProgressCallbacks(id: string, io: Io) {
-  let under = ""
-  const showProgress = (distinct: number): void =>
-    io.status(`… ${id} under ${under}: ${formatCount(distinct, "state")}`)
-  return {
-    onSearch: ({ name }: Profile) => {
-      under = name
-      showProgress(0)
-    },
-    onProgress: ({ distinct }: { readonly distinct: number }) => showProgress(distinct),
-  }
 }
 
 /** The differences between the search and the entries, with the explanations that the entries give. */

@@ -41,6 +41,14 @@ export interface ExaminedBug {
   readonly found: { readonly report: ExhaustiveReport; readonly violation: Violation } | null
 }
 
+/** The searches for a bug, in their order: with its rule, without it, and in random runs. */
+export type BugSearch = "before" | "after" | "random"
+
+interface BugWatch extends Partial<Watch> {
+  /** Called before each search. */
+  readonly onSearch?: (search: BugSearch) => void
+}
+
 /** How much deeper than the bug the scenario with the current rule is searched. */
 const depthFactor = 1.5
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const
@@ -51,14 +59,18 @@ const runDepth = 80
 export function examineBug(
   bug: Bug,
   systems: readonly System[],
-  watch: Partial<Watch> = {},
+  { onSearch, ...watch }: BugWatch = {},
   inRandomRuns = measureOverTenSeeds,
 ): ExaminedBug {
   const pair = buildScenarioPair(bug, systems)
+  onSearch?.("before")
   const before = search(pair.before, Number.POSITIVE_INFINITY, watch)
   const { violation } = before
   const length = violation?.length ?? null
+  onSearch?.("after")
   const after = search(pair.after, Math.ceil(depthFactor * ((length ?? bug.length) + 1)), watch)
+  onSearch?.("random")
+  const random = inRandomRuns(pair.before, bug, watch)
   return {
     bug,
     pair,
@@ -68,7 +80,7 @@ export function examineBug(
       property: bug.property,
       before: { verdict: before.verdict, length, shortest: violation?.shortest === true },
       after: { verdict: after.verdict, depth: after.depth, distinct: after.states.distinct },
-      random: inRandomRuns(pair.before, bug, watch),
+      random,
     },
     found: violation === undefined ? null : { report: before, violation },
   }

@@ -7,10 +7,16 @@ import type { BugFigures } from "./examine.ts"
 /** The file with the figures of the last run of the corpus. */
 export const recordFile = (root: string): string => join(root, "spec/bugs/recorded.json")
 
+/** The figures of the last run of the corpus. A new bug has none yet. */
+export function readAllFigures(root: string): readonly BugFigures[] {
+  const file = recordFile(root)
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as readonly BugFigures[]) : []
+}
+
 /** The figures of the last run of the corpus, in the order of the bugs. Fails with FILE if some are missing. */
 export function readRecordedFigures(root: string, bugs: readonly Bug[]): readonly BugFigures[] {
   const file = recordFile(root)
-  const all = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as readonly BugFigures[]) : []
+  const all = readAllFigures(root)
   return bugs.map(({ id }) => {
     const figures = all.find((one) => one.id === id)
     if (figures !== undefined) return figures

@@ -1,0 +1,43 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+# A new push to a pull request makes its earlier run useless.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  gate:
+    # This image has Java 17, Maven, Rust, Python, Postgres and Chrome.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      # The tests run the browser in its sandbox. Ubuntu's AppArmor allows that for Chrome, but not for the image's Chromium.
+      CHROMIUM: /usr/bin/google-chrome
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          # The oldest major version that the package supports.
+          node-version: 20
+          cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          # The image's Go is too old for this example.
+          go-version-file: examples/etcd-raft/go.mod
+          cache: false
+      # Only this step runs as root. It keeps PATH, which has Go and Rust.
+      - name: Install the missing programs
+        run: sudo env "PATH=$PATH" "CHROMIUM=$CHROMIUM" bash .ci/install
+      - name: Run the gate
+        run: bash .ci/run

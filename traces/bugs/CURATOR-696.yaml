@@ -5,7 +5,7 @@
 # Fixed: A client treats a node as its own only if its current session owns it.
 #
 # Violated: CURATOR-696: A client treats its previous session's lock as its own, and continues after that session expires and another client gets the lock.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/CURATOR-696.yaml
 
 property: one-client-holds-the-lock

@@ -5,7 +5,7 @@
 # Fixed: The periodic check no longer looks at reassignments.
 #
 # Violated: KAFKA-10149: The controller skips automatic preferred leader elections during a reassignment.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-10149.yaml
 
 property: preferred-replicas-lead

@@ -4,7 +4,7 @@
 # Fixed: The last member stays in the ISR when the partition has no leader. At first, this was so only where unclean election is off.
 #
 # Violated: KAFKA-1028: When the last ISR member of a partition dies, the controller stores an empty ISR, so no replica can lead again without losing records.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1028.yaml
 
 property: isr-within-replicas

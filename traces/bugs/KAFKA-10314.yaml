@@ -4,7 +4,7 @@
 # Fixed: The controller marks the replicas that a reassignment adds as new.
 #
 # Violated: KAFKA-10314: A broker with a failed log directory creates no log for a partition that moves to it, so the reassignment never completes.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10314.yaml
 
 property: cluster-heals

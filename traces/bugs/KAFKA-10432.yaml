@@ -5,7 +5,7 @@
 # Fixed: Recovery adds epoch 0 to the leader epoch cache, like any other epoch.
 #
 # Violated: KAFKA-10432: Log recovery after a power failure loses leader epoch 0, so a follower truncates to its high watermark and loses an acknowledged record.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10432.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -5,7 +5,7 @@
 # Fixed: The broker deletes the file that marks a clean shutdown before it loads any log.
 #
 # Violated: KAFKA-10471: A broker that crashes while it loads its logs treats them as cleanly closed at the next start, and retention deletes new records.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10471.yaml
 
 property: acknowledged-records-survive

@@ -5,7 +5,7 @@
 # Fixed: A leader that restarts neither leads nor votes in the epoch in which it was the leader.
 #
 # Violated: KAFKA-10527: A restarted quorum leader keeps leading in the same epoch, and reuses offsets that other logs already contain.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10527.yaml
 
 property: metadata-logs-match

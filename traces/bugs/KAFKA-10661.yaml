@@ -5,7 +5,7 @@
 # Fixed: A leader that restarts neither leads nor votes in the epoch in which it was the leader.
 #
 # Violated: KAFKA-10661: A quorum leader that restarts forgets that it was the leader, and votes for another controller in the same epoch.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10661.yaml
 
 property: controllers-agree-on-leaders

@@ -5,7 +5,7 @@
 # Fixed: A follower that truncates to the end of its log also removes the epochs that begin there.
 #
 # Violated: KAFKA-10706: A follower that led an epoch without appending a record keeps that epoch in its cache, so it truncates in a loop and replicates nothing.
-# by 3 steps, and 7 after faults stop, and then an endless loop of 2.
+# The trace has 3 steps, and 7 after faults stop, and then an endless loop of 2.
 # See it happen: quorate replay traces/bugs/KAFKA-10706.yaml
 
 property: cluster-heals

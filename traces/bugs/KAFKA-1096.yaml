@@ -5,7 +5,7 @@
 # Fixed: No broker watches /controller_epoch. A broker reads the epoch when it is elected, raises it, and keeps the value that it wrote until it resigns.
 #
 # Violated: KAFKA-1096: A deposed controller watches /controller_epoch and adopts its successor's epoch, so ZooKeeper and the brokers still accept its requests.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1096.yaml
 
 property: one-controller-acts

@@ -5,7 +5,7 @@
 # Fixed: When the leader receives the new replica list, it forgets all replicas that are not in the list, and rejects their fetches.
 #
 # Violated: KAFKA-1097: A late fetch from a replica that a reassignment has removed makes the leader add that replica to the ISR again.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1097.yaml
 
 property: isr-within-replicas

@@ -5,7 +5,7 @@
 # Fixed: The controller reconnects and resends the request, until the broker responds or is gone.
 #
 # Violated: KAFKA-1187: When a connection breaks, the controller does not send the lost request again, so the broker never learns the new state of its partitions.
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1187.yaml
 
 property: cluster-heals

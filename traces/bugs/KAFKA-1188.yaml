@@ -5,7 +5,7 @@
 # Fixed: The controller sends the request with the smaller ISR to all live replicas.
 #
 # Violated: KAFKA-1188: When the controller removes a dead broker from an ISR, the followers do not get the new leader epoch, and may later act on outdated requests.
-# by 1 step, and 3 after faults stop.
+# The trace has 1 step, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1188.yaml
 
 property: cluster-heals

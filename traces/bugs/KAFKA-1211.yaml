@@ -5,7 +5,7 @@
 # Fixed: A follower asks its leader for the end offset of its own latest leader epoch, and truncates to that offset, even below its high watermark.
 #
 # Violated: KAFKA-1211: After a power failure, a follower does not truncate below its high watermark, so it and its leader keep different records at the same offset.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1211.yaml
 
 property: replicas-agree

@@ -5,7 +5,7 @@
 # Fixed: A request to change the ISR stays pending until it gets a response. Until then, the leader makes no other request.
 #
 # Violated: KAFKA-12686: A leader that receives a new epoch while an ISR change is pending never sends its next ISR change, because it confuses the two responses.
-# by 2 steps, and 13 after faults stop.
+# The trace has 2 steps, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-12686.yaml
 
 property: cluster-heals

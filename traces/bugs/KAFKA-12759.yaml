@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a changed subscription triggers a rebalance.
 #
 # Violated: KAFKA-12759: If a static member rejoins with a new topic, that topic's partitions stay unassigned.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-12759.yaml
 
 property: groups-settle

@@ -4,7 +4,7 @@
 # Fixed: The ISR of a new partition contains only replicas whose broker may lead.
 #
 # Violated: KAFKA-13083: The ISR of a new partition contains all its replicas, even those on fenced brokers.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13083.yaml
 
 property: isr-members-are-live

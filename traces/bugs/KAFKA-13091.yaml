@@ -5,7 +5,7 @@
 # Fixed: When the controller responds that it has stored a different ISR, the leader tries again to move the high watermark.
 #
 # Violated: KAFKA-13091: A leader does not try to advance the high watermark after its ISR shrinks, so records can stay uncommitted forever.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13091.yaml
 
 property: cluster-heals

@@ -4,7 +4,7 @@
 # Fixed: A broker deletes the replicas that it should not have, and keeps the others.
 #
 # Violated: KAFKA-13127: When a broker starts, it deletes the replicas that it should keep.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13127.yaml
 
 property: acknowledged-records-survive

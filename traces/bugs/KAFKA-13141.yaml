@@ -5,7 +5,7 @@
 # Fixed: A fetch that gets a diverging epoch does not change what the leader knows about the follower.
 #
 # Violated: KAFKA-13141: A leader counts the fetch offset of a follower that must first truncate its log, and so acknowledges records that this follower does not have.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13141.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -4,7 +4,7 @@
 # Fixed: The controller fences one broker at a time. It applies the effects before it fences the next one.
 #
 # Violated: KAFKA-13173: If two brokers' sessions expire together, the controller moves leadership from one dead broker to the other.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13173.yaml
 
 property: isr-members-are-live

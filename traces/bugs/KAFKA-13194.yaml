@@ -4,7 +4,7 @@
 # Fixed: The cleaner stops at the last stable offset, which is never above the high watermark.
 #
 # Violated: KAFKA-13194: The cleaner passes the high watermark, so an uncommitted record replaces a committed one.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13194.yaml
 
 property: latest-values-survive

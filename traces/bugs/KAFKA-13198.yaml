@@ -4,7 +4,7 @@
 # Fixed: A broker deletes its replica when it reads that the partition is no longer assigned to it.
 #
 # Violated: KAFKA-13198: A broker keeps its replica of a partition that was moved to other brokers, and can still act as its leader.
-# by 1 step, and 10 after faults stop.
+# The trace has 1 step, and 10 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13198.yaml
 
 property: cluster-heals

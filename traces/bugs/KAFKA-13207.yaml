@@ -6,7 +6,7 @@
 # Fixed: Before the fetcher truncates a partition, it checks again whether it still has this partition. It does so under the lock that is also held when a partition is removed from the fetcher.
 #
 # Violated: KAFKA-13207: A follower that must truncate does so only after it has become the leader, and so deletes a record that it has acknowledged.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13207.yaml
 
 property: acknowledged-records-survive

@@ -5,7 +5,7 @@
 # Fixed: The controller sends UpdateMetadata, unless the failure has changed a partition and that change has already sent the new broker list.
 #
 # Violated: KAFKA-13225: While any partition has no leader, the controller does not announce that a broker is gone, so clients still see that broker as alive.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13225.yaml
 
 property: bootstrap-answers-agree

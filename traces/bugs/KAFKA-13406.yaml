@@ -4,7 +4,7 @@
 # Fixed: The leader does not check the result of the built-in assignor.
 #
 # Violated: KAFKA-13406: With a cooperative assignor, the group leader throws if a member claims a partition from an earlier generation.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13406.yaml
 
 property: consumers-fail-for-a-reason

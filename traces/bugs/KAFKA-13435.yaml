@@ -4,7 +4,7 @@
 # Fixed: The JoinGroup response says that the member is the leader and can skip the assignment (KIP-814).
 #
 # Violated: KAFKA-13435: After its static leader has restarted, a group does not notice new partitions.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13435.yaml
 
 property: groups-settle

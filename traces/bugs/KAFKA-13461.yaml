@@ -5,7 +5,7 @@
 # Fixed: A broker starts a new session after such a failure only if the old connection is gone.
 #
 # Violated: KAFKA-13461: After a failed authentication with ZooKeeper the controller resigns, but /controller still names it, so no broker is the controller.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-13461.yaml
 
 property: cluster-heals

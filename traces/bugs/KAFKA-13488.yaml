@@ -5,7 +5,7 @@
 # Fixed: If metadata has a topic id and the client knows none for the topic, the client accepts the metadata, whatever the leader epoch is.
 #
 # Violated: KAFKA-13488: A client that has seen its topic deleted ignores a new topic of the same name forever.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13488.yaml
 
 property: clients-recover

@@ -5,7 +5,7 @@
 # Fixed: The producer reads from its complete configuration, including defaults, whether idempotence is on. Before, it read only the settings that the user had made.
 #
 # Violated: KAFKA-13598: A 3.0 producer with default settings should be idempotent but is not, so retries create duplicate records.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13598.yaml
 
 property: idempotent-records-appear-once

@@ -4,7 +4,7 @@
 # Fixed: The cleaner collects the aborted transactions of the whole segment.
 #
 # Violated: KAFKA-13727: Aborted records become visible after the cleaner has compacted only part of a segment.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13727.yaml
 
 property: aborted-values-stay-hidden

@@ -5,7 +5,7 @@
 # Fixed: A broker skips a change of a partition if it knows a later partition epoch.
 #
 # Violated: KAFKA-13790: A leader that reads an outdated ISR change in the metadata log returns to that ISR, and acknowledges a record that the newest member lacks.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13790.yaml
 
 property: acknowledged-records-survive

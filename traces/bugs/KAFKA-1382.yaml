@@ -5,7 +5,7 @@
 # Fixed: When a write is rejected because of the version, the leader reads the stored state. If this is the state that it wanted to write, the leader adopts the stored version.
 #
 # Violated: KAFKA-1382: A leader that misses ZooKeeper's response to an ISR write keeps a stale version, so all its later ISR changes are rejected.
-# by 3 steps, and 7 after faults stop.
+# The trace has 3 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1382.yaml
 
 property: cluster-heals

@@ -4,7 +4,7 @@
 # Fixed: The change for KAFKA-13891 was reverted.
 #
 # Violated: KAFKA-13891: A cooperative consumer loses all partitions if a faster member starts the second rebalance round first.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13891.yaml
 
 property: members-are-kept

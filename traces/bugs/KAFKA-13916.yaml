@@ -5,7 +5,7 @@
 # Fixed: The controller rejects members that are fenced or shutting down, and leaders do not request them.
 #
 # Violated: KAFKA-13916: The controller accepts a fenced broker into the ISR, which may then have no member that can lead.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13916.yaml
 
 property: isr-members-are-live

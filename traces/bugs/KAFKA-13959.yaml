@@ -4,7 +4,7 @@
 # Fixed: A broker is unfenced once it has read its own registration.
 #
 # Violated: KAFKA-13959: A fenced broker is unfenced only after it has read everything in the metadata log, which keeps growing.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13959.yaml
 
 property: brokers-wait-for-no-later-metadata

@@ -5,7 +5,7 @@
 # Fixed: A broker rejects a request to stop a replica only if the request's leader epoch is below the replica's own. Before, it also rejected an equal epoch.
 #
 # Violated: KAFKA-13972: After a reassignment is cancelled, the added replica rejects the request to stop, because the request has the same leader epoch as the replica.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13972.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Since 3.1.0 the leader returns to the committed ISR, so it can request the change again later. Since 3.2.1 it removes the failed request from its queue first, so the retry itself works.
 #
 # Violated: KAFKA-14010: A leader does not retry an ISR change after an unexpected error, and makes no other ISR change in that epoch.
-# by 7 steps, and 1 after faults stop.
+# The trace has 7 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14010.yaml
 
 property: cluster-heals

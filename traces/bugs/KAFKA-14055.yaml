@@ -5,7 +5,7 @@
 # Fixed: The cleaner does not look up markers in the offset map.
 #
 # Violated: KAFKA-14055: The cleaner removes a transaction marker if a later record has the same bytes as its key.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14055.yaml
 
 property: latest-values-survive

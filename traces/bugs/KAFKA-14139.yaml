@@ -5,7 +5,7 @@
 # Fixed: Followers send their broker epoch when they fetch, and the leader includes these epochs in its request. The controller rejects a member that has restarted since.
 #
 # Violated: KAFKA-14139: The controller adds a follower to the ISR although the follower has lost its disk and restarted since the leader sent the request.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14139.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

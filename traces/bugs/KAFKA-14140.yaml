@@ -5,7 +5,7 @@
 # Fixed: The controller rejects an ISR if it believes that a member is dead or shutting down.
 #
 # Violated: KAFKA-14140: A broker that is shutting down continues to fetch as a follower, so the new leader adds it to the ISR again.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14140.yaml
 
 property: stopping-brokers-stay-out-of-isrs

@@ -5,7 +5,7 @@
 # Fixed: If the requested ISR is already stored, the request succeeds, whatever version the leader knows. The controller checks this before it compares versions.
 #
 # Violated: KAFKA-14144: If the response to an ISR change is lost, the controller rejects every retry, because the leader does not know the new version.
-# by 3 steps, and 19 after faults stop.
+# The trace has 3 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14144.yaml
 
 property: cluster-heals

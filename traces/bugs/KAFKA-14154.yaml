@@ -5,7 +5,7 @@
 # Fixed: If the leader has a later epoch than the controller's own state, the controller responds that it is not the controller. So the leader contacts another one.
 #
 # Violated: KAFKA-14154: A deposed controller rejects the ISR change of a newer leader, which then waits forever for a newer state.
-# by 3 steps, and 12 after faults stop.
+# The trace has 3 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14154.yaml
 
 property: cluster-heals

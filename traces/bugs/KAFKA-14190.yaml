@@ -5,7 +5,7 @@
 # Fixed: None. CMAK and tools with `--zookeeper` must not be used with 2.8 or later.
 #
 # Violated: KAFKA-14190: A pre-2.8 tool adds a partition and drops the topic id. The next controller generates a new id, and the brokers reject the topic.
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14190.yaml
 
 property: writes-go-on

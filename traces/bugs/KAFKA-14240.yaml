@@ -4,7 +4,7 @@
 # Fixed: A controller checks at its start that a snapshot reaches the start of its log.
 #
 # Violated: KAFKA-14240: A controller starts without the snapshot that its log needs, and can be elected although it cannot load the metadata.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14240.yaml
 
 property: quorum-leaders-have-all-metadata

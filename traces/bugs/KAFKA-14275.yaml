@@ -4,7 +4,7 @@
 # Fixed: The error is fatal on a standby controller, as it is on the active one.
 #
 # Violated: KAFKA-14275: A standby controller that could not apply a record takes over with incomplete metadata.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14275.yaml
 
 property: quorum-leaders-have-all-metadata

@@ -5,7 +5,7 @@
 # Fixed: The controller sets only once which offset the other brokers must have reached.
 #
 # Violated: KAFKA-14292: Every heartbeat prolongs a broker's controlled shutdown, as long as the metadata log grows.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14292.yaml
 
 property: brokers-wait-for-no-later-metadata

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `keepsIsr` the controller rejects such a request.
 #
 # Violated: KAFKA-14424: A cancelled or replaced reassignment deletes the only in-sync replicas, so the partition stays without a leader.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14424.yaml
 
 property: isr-within-replicas

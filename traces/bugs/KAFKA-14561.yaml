@@ -5,7 +5,7 @@
 # Fixed: Before a leader appends the first record of a transaction, it asks the coordinator whether the transaction includes its partition.
 #
 # Violated: KAFKA-14561: A record that arrives after its abort marker opens a hanging transaction that no coordinator knows, which blocks read_committed consumers.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14561.yaml
 
 property: open-transactions-are-listed

@@ -4,7 +4,7 @@
 # Fixed: A broker deletes the replicas that it should not have before it creates those that it lacks.
 #
 # Violated: KAFKA-14616: A broker that was down while a topic was deleted and recreated has no replica of the new topic.
-# by 3 steps, and 4 after faults stop.
+# The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14616.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Followers send their broker epoch when they fetch, and leaders send the epochs of all members to the controller. The controller rejects a member that has registered again since.
 #
 # Violated: KAFKA-14617: The controller adds a follower to the ISR although the follower has lost its disk and restarted since the leader sent the request.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14617.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

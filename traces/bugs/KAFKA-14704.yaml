@@ -5,7 +5,7 @@
 # Fixed: The follower uses only the truncation point of a response with a diverging epoch. It gets the high watermark with the next response.
 #
 # Violated: KAFKA-14704: A follower that must truncate first adopts its leader's high watermark, so a record that it will delete counts as committed.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14704.yaml
 
 property: replicas-agree

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `elects` the controller elects another leader at once. An administrator can request an unclean election, which chooses a replica in sync if there is one.
 #
 # Violated: KAFKA-14808: A replaced reassignment removes the leader, and no new leader is elected although a replica is in sync.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14808.yaml
 
 property: partitions-get-leaders

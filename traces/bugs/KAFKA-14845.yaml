@@ -6,7 +6,7 @@
 # Fixed: No fix was released. A proposed change lets the broker retry for a while. In the model, it registers when the node is gone.
 #
 # Violated: KAFKA-14845: A broker that misses its registration response and then loses its session treats its own znode as another broker's, and stays unregistered.
-# by 9 steps, and 9 after faults stop.
+# The trace has 9 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14845.yaml
 
 property: cluster-heals

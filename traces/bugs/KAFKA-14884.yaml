@@ -5,7 +5,7 @@
 # Fixed: The leader sets a verification guard before it contacts the coordinator. A marker clears the guard, and the append fails without it.
 #
 # Violated: KAFKA-14884: A leader appends a record whose transaction was aborted while the verification response was in flight, which leaves a hanging transaction.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14884.yaml
 
 property: open-transactions-are-listed

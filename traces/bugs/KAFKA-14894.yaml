@@ -4,7 +4,7 @@
 # Fixed: The broker removes everything that is not in the snapshot.
 #
 # Violated: KAFKA-14894: A broker that loads a snapshot keeps the topics that were deleted since it last read metadata.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14894.yaml
 
 property: bootstrap-answers-agree

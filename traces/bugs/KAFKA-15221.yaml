@@ -5,7 +5,7 @@
 # Fixed: The leader takes the position and the broker epoch of a follower from the same fetch.
 #
 # Violated: KAFKA-15221: The controller adds a follower that lost its records to the ISR, because the leader pairs an old fetch offset with a new broker epoch.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15221.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -4,7 +4,7 @@
 # Fixed: The content of the file is forced to disk before the file gets its final name.
 #
 # Violated: KAFKA-15312: After a power failure, a controller has an empty snapshot, although it has already deleted the records that the snapshot should contain.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15312.yaml
 
 property: snapshots-cover-the-start

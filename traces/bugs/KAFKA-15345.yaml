@@ -4,7 +4,7 @@
 # Fixed: A controller becomes active only when it has read the first record of its epoch. It can read this record only after it is committed.
 #
 # Violated: KAFKA-15345: A newly elected controller becomes active before a record of its epoch is committed.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15345.yaml
 
 property: active-controllers-lead

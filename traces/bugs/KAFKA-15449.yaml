@@ -5,7 +5,7 @@
 # Fixed: The group coordinator asks the transaction coordinator before it appends the first offset of a transaction, as leaders do for records.
 #
 # Violated: KAFKA-15449: An offset commit that arrives after its transaction has ended stays pending, so the partition's next owner cannot start.
-# by 6 steps, and 5 after faults stop.
+# The trace has 6 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-15449.yaml
 
 property: groups-go-on

@@ -4,7 +4,7 @@
 # Fixed: A leader resigns if a majority does not fetch from it.
 #
 # Violated: KAFKA-15489: A quorum leader that is isolated from the majority continues to lead, so brokers that still reach it keep old metadata.
-# by 2 steps, and 7 after faults stop.
+# The trace has 2 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-15489.yaml
 
 property: quorum-leaders-have-a-majority

@@ -5,7 +5,7 @@
 # Fixed: The high watermark waits until the ISR is as large as min.insync.replicas again.
 #
 # Violated: KAFKA-15583: The high watermark moves while the ISR is smaller than min.insync.replicas, so consumers read records that an eligible leader replica lacks.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15583.yaml
 
 property: consumers-read-what-stays

@@ -5,7 +5,7 @@
 # Fixed: The change apache/kafka#23234 is in no release yet. With it, a log that never had a record takes only sequence number 0.
 #
 # Violated: KAFKA-15591: The second batch of an idempotent producer overtakes its first in an empty partition, so the first is lost or stored out of order.
-# by 20 steps.
+# The trace has 20 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15591.yaml
 
 property: idempotent-records-appear-once

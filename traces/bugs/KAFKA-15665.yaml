@@ -4,7 +4,7 @@
 # Fixed: A reassignment is complete once all replicas that stay are in the ISR.
 #
 # Violated: KAFKA-15665: A reassignment to fewer replicas removes an in-sync replica before the remaining replicas are in sync, so the ISR becomes smaller.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15665.yaml
 
 property: reassignments-keep-the-isr

@@ -4,7 +4,7 @@
 # Fixed: The leader of a quorum with one voter does not wait for fetches.
 #
 # Violated: KAFKA-16144: The only voter of a quorum resigns every few seconds, because no other voter fetches from it.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16144.yaml
 
 property: quorum-leaders-stay

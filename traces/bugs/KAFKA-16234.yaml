@@ -5,7 +5,7 @@
 # Fixed: A partition remembers its topic id when its log goes offline.
 #
 # Violated: KAFKA-16234: After a log directory fails, the broker recreates its replicas, empty, in another directory.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16234.yaml
 
 property: acknowledged-records-survive

@@ -5,7 +5,7 @@
 # Fixed: Each marker carries the pending completion that it belongs to. Its response can remove only that one.
 #
 # Violated: KAFKA-16352: A marker response from an earlier coordinator epoch leaves a transaction prepared until the next failover.
-# by 5 steps, and 2 after faults stop.
+# The trace has 5 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-16352.yaml
 
 property: transactions-end

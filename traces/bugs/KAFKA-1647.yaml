@@ -6,7 +6,7 @@
 # Fixed: The broker opens or creates the log, and reads its high watermark from disk, whether the leader is alive or not.
 #
 # Violated: KAFKA-1647: A restarted replica whose leader is dead is missing from the next high watermark checkpoint, and later truncates its log to offset 0.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1647.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -5,7 +5,7 @@
 # Fixed: A leader counts itself only if it is a voter in the newest record.
 #
 # Violated: KAFKA-16530: A quorum leader that is being removed from the voters still counts itself, so a minority can commit a record.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16530.yaml
 
 property: commits-reach-a-majority

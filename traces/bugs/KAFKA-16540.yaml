@@ -5,7 +5,7 @@
 # Fixed: When the setting changes, no replica of the topic stays eligible.
 #
 # Violated: KAFKA-16540: Replicas stay eligible as leaders when min.insync.replicas changes, although records can then be acknowledged without them.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16540.yaml
 
 property: acknowledged-records-survive

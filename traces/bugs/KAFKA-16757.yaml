@@ -3,7 +3,7 @@
 # Fixed: A process that registers again keeps its state.
 #
 # Violated: KAFKA-16757: The controller fences a running broker that registers again after an upgrade.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16757.yaml
 
 property: registrations-last

@@ -5,7 +5,7 @@
 # Fixed: The deletion thread is woken when it starts, if there are topics to delete.
 #
 # Violated: KAFKA-1681: A new controller reads which topics must be deleted, but does not start to delete them until another event wakes its deletion thread.
-# by 2 steps, and 8 after faults stop.
+# The trace has 2 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1681.yaml
 
 property: cluster-heals

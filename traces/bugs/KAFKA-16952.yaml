@@ -3,7 +3,7 @@
 # Fixed: A process that registers again keeps its broker epoch.
 #
 # Violated: KAFKA-16952: A running broker that registers again after an upgrade gets a new broker epoch, so requests that it has already sent are rejected.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16952.yaml
 
 property: registrations-last

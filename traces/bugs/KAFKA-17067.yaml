@@ -5,7 +5,7 @@
 # Fixed: After it has voted, such a controller continues to search for a leader, as it did before.
 #
 # Violated: KAFKA-17067: A non-voter controller becomes a candidate after it has voted, which is a fatal error.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17067.yaml
 
 property: only-voters-stand

@@ -4,7 +4,7 @@
 # Fixed: The cleaner keeps the last batch of each pass, even if it is empty.
 #
 # Violated: KAFKA-17076: Compaction removes the last batch of a log, so a reader never reaches the end offset.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17076.yaml
 
 property: readers-reach-the-end

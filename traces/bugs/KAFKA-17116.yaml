@@ -4,7 +4,7 @@
 # Fixed: The client generates its member id (KIP-1082). Earlier releases had KIP-848 only as a preview.
 #
 # Violated: KAFKA-17116: A KIP-848 consumer that closes before its first heartbeat response cannot leave, and holds its partitions until its session expires.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17116.yaml
 
 property: no-needless-wait

@@ -5,7 +5,7 @@
 # Fixed: Controllers write all fetched records to disk, whether they are voters or not.
 #
 # Violated: KAFKA-17332: A quorum leader counts records that a new voter has not written to disk, because this voter does not know its new role yet.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17332.yaml
 
 property: commits-reach-a-majority

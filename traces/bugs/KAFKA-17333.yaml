@@ -4,7 +4,7 @@
 # Fixed: A leader that has resigned does not announce itself as leader.
 #
 # Violated: KAFKA-17333: A quorum leader that restarts has resigned, but still announces itself as leader, so its controller becomes active.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17333.yaml
 
 property: active-controllers-lead

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 bumps the epoch after each transaction, but only for KIP-890 producers (KAFKA-14562). In the model, an older producer requests a new epoch after each transaction.
 #
 # Violated: KAFKA-17754: With a KIP-98 producer, a late duplicate EndTxn ends the next transaction.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17754.yaml
 
 property: only-committed-is-visible

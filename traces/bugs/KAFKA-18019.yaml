@@ -5,7 +5,7 @@
 # Fixed: INVALID_PRODUCER_ID_MAPPING is fatal for the producer.
 #
 # Violated: KAFKA-18019: A fenced producer gets a new producer id once its transactional id has expired, and commits again.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18019.yaml
 
 property: successors-fence

@@ -4,7 +4,7 @@
 # Fixed: If a broker registers and cannot confirm a clean shutdown, the controller removes it from all ISRs, and other replicas lead in its place.
 #
 # Violated: KAFKA-18106: A leader that crashes and registers again before it is fenced continues to lead in the same epoch, although it may have lost records.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18106.yaml
 
 property: isr-members-are-live

@@ -4,7 +4,7 @@
 # Fixed: A new controller starts a session for every broker that is not fenced.
 #
 # Violated: KAFKA-18138: A broker that dies shortly before the controller changes is never fenced, and stays the leader of its partitions.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18138.yaml
 
 property: cluster-heals

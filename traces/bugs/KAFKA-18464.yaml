@@ -4,7 +4,7 @@
 # Fixed: The coordinator looks for a pending change before it checks the epoch, and returns CONCURRENT_TRANSACTIONS.
 #
 # Violated: KAFKA-18464: A producer that aborts right after its previous transaction is fenced, although no newer producer exists.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18464.yaml
 
 property: producers-fail-for-a-reason

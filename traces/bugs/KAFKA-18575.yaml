@@ -5,7 +5,7 @@
 # Fixed: At first, the leader returned CONCURRENT_TRANSACTIONS while the earlier transaction was open. That was slow, so now a marker of the guard's own epoch keeps the guard.
 #
 # Violated: KAFKA-18575: A marker clears the verification guard of the next transaction, so the leader rejects its first record although nothing failed.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18575.yaml
 
 property: producers-fail-for-a-reason

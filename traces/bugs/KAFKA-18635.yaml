@@ -5,7 +5,7 @@
 # Fixed: When a broker registers, it says whether its last shutdown was clean. If not, its replicas are no longer eligible.
 #
 # Violated: KAFKA-18635: A replica stays eligible as leader after its broker was killed, although it may have lost the end of its log.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18635.yaml
 
 property: acknowledged-records-survive

@@ -4,7 +4,7 @@
 # Fixed: The background thread takes the position for an automatic commit only when a poll begins, and the poll waits for that.
 #
 # Violated: KAFKA-18641: Auto commit commits the offsets of records that the application is still processing. If the consumer then crashes, the group skips them.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18641.yaml
 
 property: groups-skip-nothing

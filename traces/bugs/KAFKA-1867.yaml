@@ -5,7 +5,7 @@
 # Fixed: If there is no partition, the controller sends the request with an empty list of partitions.
 #
 # Violated: KAFKA-1867: In a cluster without topics, brokers do not learn which brokers are alive, because the controller sends no UpdateMetadata request without a partition.
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1867.yaml
 
 property: bootstrap-answers-agree

@@ -5,7 +5,7 @@
 # Fixed: Followers do not append records of a later epoch than their own.
 #
 # Violated: KAFKA-18723: A deposed quorum leader responds to an old fetch with records of the next epoch, and the follower appends them before it knows that epoch.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18723.yaml
 
 property: metadata-has-no-later-epoch

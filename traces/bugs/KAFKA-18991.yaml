@@ -6,7 +6,7 @@
 # Fixed: A follower ignores a fetch response if its leader epoch has changed since it sent the fetch.
 #
 # Violated: KAFKA-18991: A follower accepts a late fetch response from an earlier leader epoch, and truncates a record that has since been committed and read.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18991.yaml
 
 property: consumers-read-what-stays

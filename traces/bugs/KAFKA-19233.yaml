@@ -4,7 +4,7 @@
 # Fixed: A heartbeat with epoch 0 is always accepted.
 #
 # Violated: KAFKA-19233: A KIP-848 member that rejoins is fenced repeatedly, until its session expires.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19233.yaml
 
 property: no-needless-wait

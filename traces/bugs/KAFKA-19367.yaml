@@ -4,7 +4,7 @@
 # Fixed: With KIP-890, the coordinator no longer bumps the epoch in memory before its own abort.
 #
 # Violated: KAFKA-19367: The abort that fences an old producer bumps the epoch twice, which overflows in the last epoch of a producer id.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19367.yaml
 
 property: no-illegal-transition

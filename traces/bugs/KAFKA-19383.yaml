@@ -5,7 +5,7 @@
 # Fixed: The broker searches for the topic's name only among the topics that exist.
 #
 # Violated: KAFKA-19383: A deleted topic reappears on a broker that reads the deletion together with a min.insync.replicas change of a new topic with the same name.
-# by 3 steps, and 3 after faults stop.
+# The trace has 3 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19383.yaml
 
 property: bootstrap-answers-agree

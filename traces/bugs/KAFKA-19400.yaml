@@ -4,7 +4,7 @@
 # Fixed: The leader responds to a controller that adds itself as soon as the record is appended (KIP-1186). Before, it waited until the record was committed.
 #
 # Violated: KAFKA-19400: A controller cannot join the voters: it does not fetch until its request completes, and that request waits for its next fetch.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19400.yaml
 
 property: quorum-leaders-stay

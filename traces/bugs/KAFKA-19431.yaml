@@ -4,7 +4,7 @@
 # Fixed: The partitions of such a topic are revoked in every state.
 #
 # Violated: KAFKA-19431: With KIP-848, a member stays assigned to a topic that it has unsubscribed from.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19431.yaml
 
 property: assigned-is-subscribed

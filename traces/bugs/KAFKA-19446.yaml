@@ -5,7 +5,7 @@
 # Fixed: A marker names the protocol of its transaction. With KIP-890, a leader rejects a marker that has the epoch of the open transaction.
 #
 # Violated: KAFKA-19446: A late duplicate marker closes the producer's next transaction. So consumers see records that the application never commits.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19446.yaml
 
 property: only-committed-is-visible

@@ -4,7 +4,7 @@
 # Fixed: A deletion also removes a topic that was created in the same change.
 #
 # Violated: KAFKA-19497: If a topic is created and deleted between two metadata reads of a broker, the broker lists this topic forever.
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19497.yaml
 
 property: bootstrap-answers-agree

@@ -4,7 +4,7 @@
 # Fixed: The last known leader is elected only if it may lead.
 #
 # Violated: KAFKA-19522: The last known leader of a partition is elected as soon as it registers, while it is still fenced.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19522.yaml
 
 property: isr-members-are-live

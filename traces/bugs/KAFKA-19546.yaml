@@ -4,7 +4,7 @@
 # Fixed: The downgrade rebalances if the subscription has changed.
 #
 # Violated: KAFKA-19546: A classic static member replaces the last KIP-848 member, and its new topic is never assigned.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19546.yaml
 
 property: groups-settle

@@ -4,7 +4,7 @@
 # Fixed: The leader checks the epoch before the verification guard, and returns INVALID_PRODUCER_EPOCH.
 #
 # Violated: KAFKA-19690: A producer whose transaction times out while its record is verified gets INVALID_TXN_STATE, which is fatal for Kafka Streams.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19690.yaml
 
 property: producers-fail-for-a-reason

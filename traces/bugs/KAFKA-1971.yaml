@@ -5,7 +5,7 @@
 # Fixed: A broker that stops no longer deletes the node of its ID. ZooKeeper removes the node with the session.
 #
 # Violated: KAFKA-1971: A broker that is started with the ID of another broker cannot register, and deletes the other broker's registration when it stops.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-1971.yaml
 
 property: one-registration-per-broker

@@ -4,7 +4,7 @@
 # Fixed: A reassignment waits only for the replicas that it adds, unless it reduces the number of replicas.
 #
 # Violated: KAFKA-19975: A reassignment never completes if a replica that it neither adds nor removes is down.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19975.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: A leader appends a marker with the epoch that it knows if the producer has no open transaction there.
 #
 # Violated: KAFKA-19999: A leader rejects a marker that a new coordinator repeats. The transaction stays prepared, and its transactional id cannot be used again.
-# by 8 steps, and 2 after faults stop.
+# The trace has 8 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19999.yaml
 
 property: transactions-end

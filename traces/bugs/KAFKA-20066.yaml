@@ -4,7 +4,7 @@
 # Fixed: The coordinator keeps the epoch in which each partition was assigned (KIP-1251).
 #
 # Violated: KAFKA-20066: With KIP-848, an offset commit that races with a heartbeat fails, even for a partition that the member keeps.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20066.yaml
 
 property: members-are-kept

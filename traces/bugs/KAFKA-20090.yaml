@@ -5,7 +5,7 @@
 # Fixed: The coordinator's own abort takes a new producer id when the epochs have run out. An abort in the maximum epoch succeeds.
 #
 # Violated: KAFKA-20090: After a timeout in its last epoch, a producer gets the maximum epoch, so its next transaction can never end.
-# by 10 steps, and 2 after faults stop.
+# The trace has 10 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20090.yaml
 
 property: transactions-end

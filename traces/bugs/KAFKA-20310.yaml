@@ -5,7 +5,7 @@
 # Fixed: The records of the coordinator's log have the previous and the next producer id.
 #
 # Violated: KAFKA-20310: A new coordinator does not know the next producer id of a prepared transaction, and leaves the id in the maximum epoch.
-# by 17 steps, and 3 after faults stop.
+# The trace has 17 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20310.yaml
 
 property: transactions-end

@@ -4,7 +4,7 @@
 # Fixed: A revocation begins only inside a poll, before records are collected.
 #
 # Violated: KAFKA-20332: With KIP-848, a poll returns records of a partition that the consumer has just given up.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20332.yaml
 
 property: polls-return-what-is-owned

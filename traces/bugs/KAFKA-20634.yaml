@@ -5,7 +5,7 @@
 # Fixed: The coordinator gets no high watermark once its broker has stopped leading. Its waiting commits fail when it is unloaded.
 #
 # Violated: KAFKA-20634: A group coordinator whose broker has become a follower acknowledges an offset that the new coordinator lacks.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20634.yaml
 
 property: acknowledged-offsets-survive

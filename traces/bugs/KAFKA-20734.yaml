@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. With `awaited` the coordinator keeps the marker until the partition has a leader, as it did until 4.2.
 #
 # Violated: KAFKA-20734: A transaction coordinator treats a partition without a leader as deleted and writes no marker to it, so the transaction hangs.
-# by 3 steps, and 5 after faults stop.
+# The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20734.yaml
 
 property: transactions-end

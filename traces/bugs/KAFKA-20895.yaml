@@ -5,7 +5,7 @@
 # Fixed: When a leader announces that it resigns, its followers forget that they have fetched from it.
 #
 # Violated: KAFKA-20895: A quorum follower rejects a pre-vote because it has fetched from its leader, although that leader has resigned.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20895.yaml
 
 property: resigned-leaders-are-forgotten

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the coordinator drops a join that a later request has overtaken.
 #
 # Violated: KAFKA-20985: A static member's abandoned JoinGroup arrives after the retry, and fences the member.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20985.yaml
 
 property: consumers-fail-for-a-reason

@@ -6,7 +6,7 @@
 # Fixed: The follower also requests the start offset of the leader's log. It deletes its own log only if that offset is above the end of its own log. If not, it continues to fetch from the end of its log.
 #
 # Violated: KAFKA-2143: A follower deletes its whole log after an out-of-range error, if the leader's log has meanwhile grown to the end of the follower's log.
-# by 15 steps.
+# The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-2143.yaml
 
 property: followers-keep-what-their-leader-has

@@ -5,7 +5,7 @@
 # Fixed: A controller also resigns when /controller changes and names another broker. Before, it resigned only when the node was removed.
 #
 # Violated: KAFKA-2437: A controller that finds another broker's ID in /controller does not resign, so the cluster has two controllers.
-# by 1 step, and 13 after faults stop.
+# The trace has 1 step, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-2437.yaml
 
 property: cluster-heals

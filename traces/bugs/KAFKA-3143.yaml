@@ -5,7 +5,7 @@
 # Fixed: When its replica state machine starts, the controller marks the replicas on dead brokers as offline, as it does when a broker dies later.
 #
 # Violated: KAFKA-3143: If brokers died before a new controller was elected, it leaves them in the ISR, and as leaders where no other replica can take over.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-3143.yaml
 
 property: cluster-heals

@@ -4,7 +4,7 @@
 # Fixed: The first flush of a segment also flushes its directory.
 #
 # Violated: KAFKA-3968: After a power failure, a flushed segment is missing, because its directory was not flushed.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-3968.yaml
 
 property: acknowledged-records-survive

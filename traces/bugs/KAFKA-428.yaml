@@ -5,7 +5,7 @@
 # Fixed: The leader's write succeeds only if the stored state still has the version that the leader knows.
 #
 # Violated: KAFKA-428: A deposed leader writes its ISR over the newer state that the controller has stored in ZooKeeper, and so makes itself the leader again.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-428.yaml
 
 property: epochs-never-fall

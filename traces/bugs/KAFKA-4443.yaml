@@ -5,7 +5,7 @@
 # Fixed: The controller sends UpdateMetadata with the live brokers before it starts the state machines, which send LeaderAndIsr.
 #
 # Violated: KAFKA-4443: A new controller sends LeaderAndIsr before the list of live brokers, so a broker that has just started does not follow any leader.
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-4443.yaml
 
 property: cluster-heals

@@ -4,7 +4,7 @@
 # Fixed: The cleaner compares the modification times of segments, and not the timestamps of their records.
 #
 # Violated: KAFKA-4529: The cleaner removes a tombstone before delete.retention.ms has passed, so a consumer keeps a deleted key.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-4529.yaml
 
 property: deleted-keys-stay-deleted

@@ -5,7 +5,7 @@
 # Fixed: A controller that resigns stops the thread that sends its requests before it closes the connection.
 #
 # Violated: KAFKA-4959: A controller that resigns while it sends requests over TLS can never become controller again. Eventually no broker can.
-# by 4 steps, and 5 after faults stop.
+# The trace has 4 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-4959.yaml
 
 property: cluster-heals

@@ -4,7 +4,7 @@
 # Fixed: A consumer tries to join until its SyncGroup succeeds.
 #
 # Violated: KAFKA-5154: A consumer that is disconnected during SyncGroup fetches partitions that it has revoked.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5154.yaml
 
 property: polls-return-what-is-owned

@@ -5,7 +5,7 @@
 # Fixed: A controller that resigns clears everything that it had in memory, including reassignments.
 #
 # Violated: KAFKA-5310: A re-elected controller restarts a reassignment that it still has in memory, although it was cancelled under another controller.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5310.yaml
 
 property: reassignments-stand

@@ -5,7 +5,7 @@
 # Fixed: Every controller has its own epoch, and sends it with each request. A broker rejects requests with an earlier epoch than the latest one that it has acted on.
 #
 # Violated: KAFKA-532: Brokers cannot distinguish a new controller's requests from those of its predecessor, so they act on an old request that arrives late.
-# by 3 steps, and 13 after faults stop.
+# The trace has 3 steps, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-532.yaml
 
 property: bootstrap-answers-agree

@@ -4,7 +4,7 @@
 # Fixed: The coordinator clears the pending state when the write has failed.
 #
 # Violated: KAFKA-5351: After one failed log write, the coordinator returns CONCURRENT_TRANSACTIONS to every request for that transactional id.
-# by 3 steps, and 1 after faults stop.
+# The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5351.yaml
 
 property: transactions-end

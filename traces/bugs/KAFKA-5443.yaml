@@ -4,7 +4,7 @@
 # Fixed: The consumer continues after the last offset of the batch. The Java client was fixed before its release, and other libraries years later.
 #
 # Violated: KAFKA-5443: A consumer fetches the same batch for ever if compaction has removed its last record, as in old kafkajs and kafka-python.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5443.yaml
 
 property: readers-reach-the-end

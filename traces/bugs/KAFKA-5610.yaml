@@ -5,7 +5,7 @@
 # Fixed: A broker without the replica returns UNKNOWN_TOPIC_OR_PARTITION, after which the coordinator resends the marker.
 #
 # Violated: KAFKA-5610: A marker is lost if it reaches a broker from which its partition has moved, so the transaction stays open there.
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5610.yaml
 
 property: transactions-end

@@ -5,7 +5,7 @@
 # Fixed: The log knows the high watermark, and deletes no segment that reaches beyond it.
 #
 # Violated: KAFKA-5634: Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset.
-# by 3 steps, and 5 after faults stop.
+# The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5634.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Only the leader checks sequence numbers.
 #
 # Violated: KAFKA-6003: A follower that deletes the records of an idempotent producer before its leader does cannot fetch that producer's next record.
-# by 3 steps, and 1 after faults stop.
+# The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6003.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Every write of a controller also checks that /controller_epoch still has the version from that controller's own election.
 #
 # Violated: KAFKA-6082: A deposed controller continues with the events in its queue, and ZooKeeper accepts its writes as well as those of the new controller.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6082.yaml
 
 property: one-controller-acts

@@ -5,7 +5,7 @@
 # Fixed: The abort after a timeout bumps the producer epoch, as the abort for a new producer does.
 #
 # Violated: KAFKA-6119: A producer whose transaction has timed out can continue and commit it, without the records that the timeout has aborted.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6119.yaml
 
 property: commits-survive

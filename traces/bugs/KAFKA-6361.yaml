@@ -5,7 +5,7 @@
 # Fixed: The response also contains the epoch that it is about. A follower that does not know that epoch asks again, for an earlier epoch.
 #
 # Violated: KAFKA-6361: A follower keeps a record that its leader lacks, because the OffsetsForLeaderEpoch response does not name its epoch.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6361.yaml
 
 property: replicas-agree

@@ -5,7 +5,7 @@
 # Fixed: If partitions are added to a topic that is being deleted, the controller restores the previous assignment.
 #
 # Violated: KAFKA-6612: If a partition is added to a topic that is being deleted, the next controller can never finish the deletion.
-# by 3 steps, and 14 after faults stop.
+# The trace has 3 steps, and 14 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6612.yaml
 
 property: cluster-heals

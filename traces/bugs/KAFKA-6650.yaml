@@ -5,7 +5,7 @@
 # Fixed: Replicas without leadership information go offline like all other replicas.
 #
 # Violated: KAFKA-6650: The deletion of a topic never ends if one of its partitions has no state, because the replicas of that partition cannot go offline.
-# by 3 steps, and 14 after faults stop.
+# The trace has 3 steps, and 14 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6650.yaml
 
 property: cluster-heals

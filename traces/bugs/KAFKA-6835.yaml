@@ -4,7 +4,7 @@
 # Fixed: The change of the setting makes the controller try the elections of that topic again.
 #
 # Violated: KAFKA-6835: A partition stays without a leader after unclean leader election is enabled for its topic.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6835.yaml
 
 property: allowed-elections-happen

@@ -5,7 +5,7 @@
 # Fixed: Fetches carry the leader epoch that the follower knows, and a leader rejects a fetch with an earlier epoch.
 #
 # Violated: KAFKA-6880: A follower that missed another leader's epoch continues to fetch from its old leader, and keeps a record that this leader has truncated.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6880.yaml
 
 property: replicas-agree

@@ -4,7 +4,7 @@
 # Fixed: Partition ownership claims carry a generation, and the later one wins (KIP-341).
 #
 # Violated: KAFKA-7026: The sticky assignor gives one partition to two consumers.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7026.yaml
 
 property: one-holder

@@ -5,7 +5,7 @@
 # Fixed: The follower must also have reached the offset at which the leader's epoch began.
 #
 # Violated: KAFKA-7128: A new leader whose high watermark still lags adds a follower to the ISR, although the follower lacks an acknowledged record.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7128.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -4,7 +4,7 @@
 # Fixed: A follower whose log is as long as the leader's stays in the ISR.
 #
 # Violated: KAFKA-7152: A follower that has every record leaves the ISR if it does not fetch for a while, and then cannot replace its leader.
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7152.yaml
 
 property: partitions-are-led

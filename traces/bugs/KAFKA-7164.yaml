@@ -5,7 +5,7 @@
 # Fixed: A follower that missed an epoch now truncates and restarts its fetcher even if the leader is the same as before. Since 2.1.0, it does so in every epoch.
 #
 # Violated: KAFKA-7164: A follower that missed another leader's epoch does not truncate when its old leader leads again, and joins the ISR without an acknowledged record.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7164.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

@@ -5,7 +5,7 @@
 # Fixed: If the node belongs to the session of the broker's last registration, the broker deletes it and creates it again.
 #
 # Violated: KAFKA-7165: A broker whose session expired cannot register again while its old registration still exists, and then runs forever without a registration.
-# by 1 step, and 2 after faults stop.
+# The trace has 1 step, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7165.yaml
 
 property: cluster-heals

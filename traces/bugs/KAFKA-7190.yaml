@@ -4,7 +4,7 @@
 # Fixed: A broker keeps the state of a producer until its id expires (KIP-360).
 #
 # Violated: KAFKA-7190: A broker forgets an active producer when retention deletes its last batch.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7190.yaml
 
 property: producers-are-remembered

@@ -5,7 +5,7 @@
 # Fixed: The controller stores the zxid of each broker's registration. If the zxid is larger than before, the broker has been away.
 #
 # Violated: KAFKA-7235: The controller does not notice a broker that leaves and returns quickly, so this broker never learns which partitions it must lead or follow.
-# by 2 steps, and 4 after faults stop.
+# The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7235.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Brokers keep the id of their cluster on disk, and refuse to start if ZooKeeper has another one.
 #
 # Violated: KAFKA-7335: After ZooKeeper loses its data, a broker joins the new cluster with its old logs, and a new topic gets an old topic's records.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7335.yaml
 
 property: deleted-topics-stay-deleted

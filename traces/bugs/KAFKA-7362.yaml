@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `deleted` the controller names all replicas of a broker, which deletes the others.
 #
 # Violated: KAFKA-7362: A broker that misses the request to delete a removed replica keeps it forever.
-# by 2 steps, and 6 after faults stop.
+# The trace has 2 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7362.yaml
 
 property: removed-replicas-stop

@@ -6,7 +6,7 @@
 # Fixed: A replica records the start of its epoch when it becomes the leader. So it always knows a later epoch than any of its followers.
 #
 # Violated: KAFKA-7415: A leader without records in its epoch cannot say where the previous epoch ends, so a follower truncates too much and loses an acknowledged record.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7415.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

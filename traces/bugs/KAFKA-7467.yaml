@@ -4,7 +4,7 @@
 # Fixed: Consumers, the cleaner and the loaders of producer state and of offsets skip an empty control batch.
 #
 # Violated: KAFKA-7467: A read_committed consumer fails at a control batch whose marker the cleaner has removed.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7467.yaml
 
 property: readers-reach-the-end

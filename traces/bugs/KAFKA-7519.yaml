@@ -4,7 +4,7 @@
 # Fixed: The coordinator clears the pending state of an expired id if the write has failed.
 #
 # Violated: KAFKA-7519: After failing to delete an expired transactional id, the coordinator returns CONCURRENT_TRANSACTIONS to every request for it.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7519.yaml
 
 property: transactions-end

@@ -4,7 +4,7 @@
 # Fixed: 2.1.1 ends such joins after five minutes. Since KIP-394 in 2.2.0, a new member gets its id first.
 #
 # Violated: KAFKA-7610: Each retry of a new member's JoinGroup adds a phantom member, and the group waits for it.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7610.yaml
 
 property: no-needless-wait

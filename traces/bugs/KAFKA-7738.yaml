@@ -6,7 +6,7 @@
 # Fixed: A client remembers the latest leader epoch that it has seen for each partition. It ignores metadata about a partition that has an earlier epoch.
 #
 # Violated: KAFKA-7738: A client accepts metadata from a broker that does not know the latest election, and goes back from the new leader to the old one.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7738.yaml
 
 property: epochs-never-fall

@@ -6,7 +6,7 @@
 # Fixed: When a consumer learns of a new leader, it asks that leader where the epoch of its last record ends. If that is before its position, the consumer goes back to that offset, or informs the application.
 #
 # Violated: KAFKA-7747: After an unclean election, a consumer continues at its old offset in the new leader's log, and never learns that it has missed records.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7747.yaml
 
 property: consumers-notice-truncation

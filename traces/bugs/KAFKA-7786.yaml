@@ -5,7 +5,7 @@
 # Fixed: A follower ignores a response about the end of an epoch if its leader epoch has changed since it sent the request.
 #
 # Violated: KAFKA-7786: A follower truncates its log because of a late response from an earlier leader epoch, and so deletes an acknowledged record.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7786.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

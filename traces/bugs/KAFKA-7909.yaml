@@ -4,7 +4,7 @@
 # Fixed: The join phase ends when the last pending id is used or expires.
 #
 # Violated: KAFKA-7909: All members have joined, but the group waits for the rebalance timeout.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7909.yaml
 
 property: no-needless-wait

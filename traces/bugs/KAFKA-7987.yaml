@@ -5,7 +5,7 @@
 # Fixed: After a failed authentication a broker waits for a second and opens a new session.
 #
 # Violated: KAFKA-7987: After one failed authentication with ZooKeeper, a broker never reconnects, and runs without a registration.
-# by 1 step, and 1 after faults stop.
+# The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7987.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: Since 3.8, a client can be configured to return to its bootstrap addresses. Since 4.0, it does so by default.
 #
 # Violated: KAFKA-8206: A client whose known brokers are all gone never finds the other brokers, until somebody restarts it.
-# by 4 steps, and 3 after faults stop.
+# The trace has 4 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8206.yaml
 
 property: clients-recover

@@ -5,7 +5,7 @@
 # Fixed: The thread drops the partition that has failed, and continues with the others.
 #
 # Violated: KAFKA-8346: A follower that cannot apply the response for one partition stops fetching all partitions of that leader, until its broker is restarted.
-# by 10 steps, and 6 after faults stop.
+# The trace has 10 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8346.yaml
 
 property: writes-go-on

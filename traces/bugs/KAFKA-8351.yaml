@@ -4,7 +4,7 @@
 # Fixed: The cleaner carries the state of transactions from one segment to the next.
 #
 # Violated: KAFKA-8351: The cleaner removes a transaction marker although an earlier segment still has records of that transaction.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8351.yaml
 
 property: markers-outlive-their-records

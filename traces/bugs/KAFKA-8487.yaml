@@ -4,7 +4,7 @@
 # Fixed: After REBALANCE_IN_PROGRESS the consumer only rejoins.
 #
 # Violated: KAFKA-8487: A commit during a rebalance resets the consumer's member id, and the group waits for the old id.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8487.yaml
 
 property: no-needless-wait

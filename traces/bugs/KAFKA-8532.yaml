@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, nothing blocks the new session. Three causes of the same failure are gone. Since 1.1.0 a broker retries if it cannot open the session at once (KAFKA-5473), and two locks that could deadlock were changed in 1.1.0 and 1.1.1 (KAFKA-6517, KAFKA-6879).
 #
 # Violated: KAFKA-8532: A broker whose session has expired never opens a new one, and runs without a registration.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-8532.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: After the abort, the producer gets its next epoch with InitProducerId, and starts its sequence numbers at 0 again.
 #
 # Violated: KAFKA-8805: After a send fails permanently, the producer's sequence numbers have a gap, so the leader rejects its next record.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8805.yaml
 
 property: producers-fail-for-a-reason

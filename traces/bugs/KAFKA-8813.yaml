@@ -5,7 +5,7 @@
 # Fixed: The broker notes changes for the logs that it is creating, and reads their settings again afterwards.
 #
 # Violated: KAFKA-8813: A broker misses a change of a topic's settings that arrives while it creates the log.
-# by 3 steps, and 4 after faults stop.
+# The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8813.yaml
 
 property: new-logs-get-changed-settings

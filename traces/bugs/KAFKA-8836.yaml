@@ -4,7 +4,7 @@
 # Fixed: Leaders send ISR changes to the controller, and do not wait for the response.
 #
 # Violated: KAFKA-8836: A leader serves no clients while it waits for ZooKeeper to store a smaller ISR, so the partition stops when ZooKeeper fails.
-# by 3 steps, and 8 after faults stop.
+# The trace has 3 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8836.yaml
 
 property: writes-go-on

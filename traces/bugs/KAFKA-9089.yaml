@@ -4,7 +4,7 @@
 # Fixed: The controller counts a reassignment as running from the moment that it is stored, also after an error.
 #
 # Violated: KAFKA-9089: After an unexpected error the controller forgets a reassignment that it has begun to store.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9089.yaml
 
 property: controllers-know-reassignments

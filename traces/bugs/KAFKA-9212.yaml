@@ -4,7 +4,7 @@
 # Fixed: After the controller has written the state with the raised epoch, it also stores this state in its cache.
 #
 # Violated: KAFKA-9212: During a reassignment, the controller sends brokers the previous leader epoch, so clients learn an epoch that the leader rejects.
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-9212.yaml
 
 property: bootstrap-answers-agree

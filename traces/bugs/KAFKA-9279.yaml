@@ -4,7 +4,7 @@
 # Fixed: A send error inside the producer also makes the transaction abortable.
 #
 # Violated: KAFKA-9279: A commit succeeds although the producer has rejected one record of the transaction, such as one that is too large.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9279.yaml
 
 property: commits-survive

@@ -5,7 +5,7 @@
 # Fixed: One flag says whether the state machines run. It is set when a controller is elected, and cleared when it resigns. Before, a flag said forever that they had been stopped.
 #
 # Violated: KAFKA-928: A broker that resigned as controller when its session expired ignores new topics and brokers when it is elected controller again.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-928.yaml
 
 property: bootstrap-answers-agree

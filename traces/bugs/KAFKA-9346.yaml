@@ -5,7 +5,7 @@
 # Fixed: Consumers request stable offsets. While one is pending, the coordinator returns UNSTABLE_OFFSET_COMMIT, and they retry.
 #
 # Violated: KAFKA-9346: A partition's new owner ignores an offset that is pending in a transaction, so a record is processed twice.
-# by 18 steps.
+# The trace has 18 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9346.yaml
 
 property: processed-once

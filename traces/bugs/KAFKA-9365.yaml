@@ -5,7 +5,7 @@
 # Fixed: TxnOffsetCommit names the member and its generation, and the group coordinator checks both.
 #
 # Violated: KAFKA-9365: A consumer that has lost its partition can still commit an offset in a transaction, so a record is processed twice.
-# by 18 steps.
+# The trace has 18 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9365.yaml
 
 property: processed-once

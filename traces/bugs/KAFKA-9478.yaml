@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. Before that, tools can use the API. With `started` the controller starts such a request, as it did before 1.1. From 1.1 to 2.3 it removed the request, but only when another reassignment ended.
 #
 # Violated: KAFKA-9478: A request that a tool adds to /admin/reassign_partitions is never started, and keeps the node from being deleted.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9478.yaml
 
 property: controllers-know-reassignments

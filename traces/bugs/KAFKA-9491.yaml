@@ -6,7 +6,7 @@
 # Fixed: Whenever the start of a log moves, the high watermark is raised to at least that offset.
 #
 # Violated: KAFKA-9491: A follower that restarts its log at its leader's start offset keeps a lower high watermark, so its own followers fail when it becomes the leader.
-# by 9 steps, and 7 after faults stop.
+# The trace has 9 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9491.yaml
 
 property: cluster-heals

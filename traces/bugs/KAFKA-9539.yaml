@@ -6,7 +6,7 @@
 # Fixed: The request carries the leader epoch of each partition that the controller knows. A broker with a later epoch rejects the request.
 #
 # Violated: KAFKA-9539: A late StopReplica request stops a replica that was added again in the meantime, because the request does not carry a leader epoch.
-# by 9 steps, and 15 after faults stop.
+# The trace has 9 steps, and 15 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9539.yaml
 
 property: cluster-heals

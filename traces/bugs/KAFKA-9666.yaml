@@ -5,7 +5,7 @@
 # Fixed: The coordinator notes that its abort has failed, and does not bump the epoch in the next attempt.
 #
 # Violated: KAFKA-9666: Each failed attempt to fence a producer bumps its epoch, until no epoch is left and the transaction cannot be aborted.
-# by 8 steps, and 3 after faults stop.
+# The trace has 8 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9666.yaml
 
 property: transactions-end

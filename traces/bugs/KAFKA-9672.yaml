@@ -6,7 +6,7 @@
 # Fixed: If a leader has no information about an ISR member, it treats this member as out of sync. Before, it failed when it looked up that information.
 #
 # Violated: KAFKA-9672: If the ISR contains a broker that is no longer a replica, the leader cannot remove any broker from the ISR.
-# by 3 steps, and 3 after faults stop.
+# The trace has 3 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9672.yaml
 
 property: replicas-catch-up

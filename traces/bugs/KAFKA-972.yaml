@@ -5,7 +5,7 @@
 # Fixed: When a broker starts, the controller sends UpdateMetadata to all brokers. It does the same when a broker fails that led no partition.
 #
 # Violated: KAFKA-972: The controller does not announce a new broker to the existing brokers, so their metadata responses omit it.
-# by 1 step, and 1 after faults stop.
+# The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-972.yaml
 
 property: bootstrap-answers-agree

@@ -4,7 +4,7 @@
 # Fixed: The member's return triggers another rebalance.
 #
 # Violated: KAFKA-9801: A static member that restarts while the group leader assigns gets no partitions, so its share is not consumed.
-# by 4 steps, and 4 after faults stop.
+# The trace has 4 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9801.yaml
 
 property: groups-settle

@@ -5,7 +5,7 @@
 # Fixed: The leader reads the high watermark once, and uses that value for the comparison and as the end of the fetch.
 #
 # Violated: KAFKA-9807: A fetch with read_committed returns a record of an open transaction if the high watermark rises during the fetch.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9807.yaml
 
 property: only-committed-is-visible

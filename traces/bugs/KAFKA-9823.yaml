@@ -4,7 +4,7 @@
 # Fixed: A consumer remembers the generation in which it sent each request.
 #
 # Violated: KAFKA-9823: An error response to an old heartbeat makes a healthy consumer lose its partitions.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9823.yaml
 
 property: members-are-kept

@@ -5,7 +5,7 @@
 # Fixed: A broker rejects a request only if the request's broker epoch is below its own.
 #
 # Violated: KAFKA-9839: A broker that registers again rejects the controller's requests if they carry its new broker epoch before the broker itself knows this epoch.
-# by 1 step, and 27 after faults stop.
+# The trace has 1 step, and 27 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9839.yaml
 
 property: cluster-heals

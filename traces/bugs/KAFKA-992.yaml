@@ -5,7 +5,7 @@
 # Fixed: If the node has the broker's own host and port, the broker waits until the node is gone, and then registers.
 #
 # Violated: KAFKA-992: A broker that registers again mistakes the node of its expired session for its new registration, and is unregistered when ZooKeeper removes that node.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-992.yaml
 
 property: one-registration-per-broker

@@ -5,7 +5,7 @@
 # Fixed: A follower asks its leader for the end offset of its own latest leader epoch, and truncates to that offset.
 #
 # Violated: KIP-101: A replica that starts to follow a new leader truncates its log to its own high watermark, which lags, and so loses an acknowledged record.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KIP-101.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

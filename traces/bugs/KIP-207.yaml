@@ -6,7 +6,7 @@
 # Fixed: A leader whose high watermark has not reached the start of its leader epoch returns OFFSET_NOT_AVAILABLE, and the consumer retries the request.
 #
 # Violated: KIP-207: After a leader change, consumers can get a smaller latest offset than before, because the new leader's high watermark still lags.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-207.yaml
 
 property: latest-offsets-never-fall

@@ -5,7 +5,7 @@
 # Fixed: Control requests carry the zxid of the broker registration that they are meant for. A broker rejects requests for an earlier registration.
 #
 # Violated: KIP-380: A broker that has restarted acts on a control request that the controller had sent before the restart.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KIP-380.yaml
 
 property: requests-reach-the-life-they-are-meant-for

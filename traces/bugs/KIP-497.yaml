@@ -5,7 +5,7 @@
 # Fixed: The high watermark waits for the maximal ISR. This is the ISR together with any replica that is being added.
 #
 # Violated: KIP-497: While a leader waits to add a replica to the ISR, it acknowledges records that this replica lacks, although the controller may already have added it.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-497.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

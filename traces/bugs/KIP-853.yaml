@@ -5,7 +5,7 @@
 # Fixed: In a dynamic quorum, a vote request names the directory id of the voter. A controller with another id rejects it. A static quorum still has the problem.
 #
 # Violated: KIP-853: A static voter can still vote with a new disk or a different voter list, so the next leader can lack committed metadata.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KIP-853.yaml
 
 property: committed-metadata-stays

@@ -5,7 +5,7 @@
 # Fixed: Each batch carries the ID and the epoch of its producer, and a sequence number. All of these are kept in the log, so every replica can recognise a batch that it already has.
 #
 # Violated: KIP-98: If the leader changes before a record is acknowledged, the producer resends the record, and the new leader appends it a second time.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-98.yaml
 
 property: idempotent-records-appear-once

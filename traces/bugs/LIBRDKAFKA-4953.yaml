@@ -5,7 +5,7 @@
 # Fixed: A proposed change sends a record again without a new epoch if it was rejected only because an earlier one had failed. The Java client renumbers only the records of the partition that had the gap.
 #
 # Violated: LIBRDKAFKA-4953: An idempotent producer bumps its epoch for one partition and renumbers another partition's unacknowledged records, so one is stored twice.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/LIBRDKAFKA-4953.yaml
 
 property: idempotent-records-appear-once

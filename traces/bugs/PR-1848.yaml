@@ -4,7 +4,7 @@
 # Fixed: The change is combined with the order of ZOOKEEPER-4643, in which the epoch is written last.
 #
 # Violated: PR-1848: With only the change proposed for ZOOKEEPER-3023, a follower still writes the new epoch before the history, so acknowledged writes can be lost.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/PR-1848.yaml
 
 property: acknowledged-writes-survive

@@ -4,7 +4,7 @@
 # Fixed: The change is combined with the one for ZOOKEEPER-4646, so no part of the history goes through the log thread.
 #
 # Violated: PR-1930: With only the change proposed for ZOOKEEPER-4643, a follower's log thread acknowledges a proposal before NEWLEADER is acknowledged, and the leader closes the connection.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/PR-1930.yaml
 
 property: messages-are-legal

@@ -4,7 +4,7 @@
 # Fixed: Before the follower acknowledges NEWLEADER, it also applies what is committed, and then writes the epoch.
 #
 # Violated: PR-1993: With only the change proposed for ZOOKEEPER-4646, a follower logs the whole history, but serves clients before it has applied it.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/PR-1993.yaml
 
 property: followers-serve-what-is-decided

@@ -4,7 +4,7 @@
 # Fixed: The follower also applies what is committed before it acknowledges NEWLEADER.
 #
 # Violated: PR-2111: With the change for ZOOKEEPER-4785, a follower serves clients before it has applied the committed part of the history.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/PR-2111.yaml
 
 property: followers-serve-what-is-decided

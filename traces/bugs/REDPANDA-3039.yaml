@@ -6,7 +6,7 @@
 # Fixed: At first, the leader responded with an error that is fatal for the producer. Later, it kept the last five batches of each producer. If one of them arrives again, the leader only acknowledges it, as Kafka does.
 #
 # Violated: REDPANDA-3039: A leader mistakes a repeated batch for a gap in the sequence, so the producer sends it under a new epoch, and it appears twice.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/REDPANDA-3039.yaml
 
 property: idempotent-records-appear-once

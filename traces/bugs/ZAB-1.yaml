@@ -5,7 +5,7 @@
 # Fixed: The paper does not say to which followers a leader sends its proposals. They must go to all followers that it has sent NEWLEADER, whether they have acknowledged it or not.
 #
 # Violated: ZAB-1: If a leader sends proposals only to followers that have acknowledged its history, a late follower misses a proposal that it must then commit.
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZAB-1.yaml
 
 property: ShouldNotBeTriggered

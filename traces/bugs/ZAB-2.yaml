@@ -5,7 +5,7 @@
 # Fixed: The paper does not say that a leader's history can already contain a transaction that the leader has not proposed yet. So a follower must ignore a proposal that it already has.
 #
 # Violated: ZAB-2: A late follower receives a transaction first with NEWLEADER and then again with PROPOSE, and treats the second one as an error.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZAB-2.yaml
 
 property: ShouldNotBeTriggered

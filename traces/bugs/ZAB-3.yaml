@@ -5,7 +5,7 @@
 # Fixed: The paper does not say which zxid COMMIT-LD carries. It must be the last zxid that the leader has committed.
 #
 # Violated: ZAB-3: If COMMIT-LD carries the zxid that a late follower has acknowledged, the follower delivers more or fewer transactions than its leader has committed.
-# by 25 steps.
+# The trace has 25 steps.
 # See it happen: quorate replay traces/bugs/ZAB-3.yaml
 
 property: ShouldNotBeTriggered

@@ -5,7 +5,7 @@
 # Fixed: A transaction that creates a node contains the counter of its parent, which counts only creates. Replaying the transaction sets the counter.
 #
 # Violated: ZOOKEEPER-1046: A server that starts from a snapshot taken during a delete miscounts the changes of the parent node, and can reuse a sequential node's name.
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1046.yaml
 
 property: servers-agree

@@ -5,7 +5,7 @@
 # Fixed: Such a follower must first truncate its log to the last transaction that both servers have.
 #
 # Violated: ZOOKEEPER-1154: A follower keeps a transaction that its leader does not have, because the leader sends it only transactions with larger zxids.
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1154.yaml
 
 property: followers-have-their-leaders-history

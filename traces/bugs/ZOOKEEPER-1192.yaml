@@ -4,7 +4,7 @@
 # Fixed: A leader waits until a quorum has acknowledged the epoch.
 #
 # Violated: ZOOKEEPER-1192: A leader uses its proposed epoch as soon as a quorum is connected, without waiting until a quorum has promised to accept this epoch.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1192.yaml
 
 property: epochs-begin-with-a-majority

@@ -5,7 +5,7 @@
 # Fixed: When the leader prepares the end of a session, it marks the session as closing, and rejects all later requests of this session.
 #
 # Violated: ZOOKEEPER-1208: If a create request is prepared after the end of its session, it makes an ephemeral node that is never removed.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1208.yaml
 
 property: ephemerals-have-a-session

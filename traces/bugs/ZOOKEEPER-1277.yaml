@@ -4,7 +4,7 @@
 # Fixed: A leader that reaches the last counter of its epoch stops, so that an election starts a new epoch.
 #
 # Violated: ZOOKEEPER-1277: A leader that has used up the transaction counter of its epoch continues into the next epoch, and no further write is committed.
-# by 2 steps, and 19 after faults stop.
+# The trace has 2 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1277.yaml
 
 property: proposals-are-settled

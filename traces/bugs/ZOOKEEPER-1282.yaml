@@ -5,7 +5,7 @@
 # Fixed: A follower stores the epoch when it receives NEWLEADER, before it acknowledges it.
 #
 # Violated: ZOOKEEPER-1282: A follower that leaves between acknowledging NEWLEADER and storing the new epoch can later elect a leader from an older epoch.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1282.yaml
 
 property: acknowledged-writes-survive

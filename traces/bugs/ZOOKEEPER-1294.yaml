@@ -5,7 +5,7 @@
 # Fixed: The leader counts only servers that have a vote.
 #
 # Violated: ZOOKEEPER-1294: A leader also counts observers when it checks whether it has a quorum, so it continues to serve after all followers have left.
-# by 1 step, and 2 after faults stop.
+# The trace has 1 step, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1294.yaml
 
 property: trees-converge

@@ -5,7 +5,7 @@
 # Fixed: A leader also bumps its epoch if a follower has accepted an equal one. Before, it did so only if a follower had accepted a greater one.
 #
 # Violated: ZOOKEEPER-1343: A new leader can propose an epoch that a follower has already accepted from another leader.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1343.yaml
 
 property: proposed-epochs-are-new

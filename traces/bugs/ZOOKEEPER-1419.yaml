@@ -5,7 +5,7 @@
 # Fixed: Transactions are compared only between votes of the same epoch. Server numbers are compared only between votes with the same epoch and the same transaction. Before, the larger number won at the same transaction, whatever the epochs.
 #
 # Violated: ZOOKEEPER-1419: Two servers never agree on a leader, because each of their two votes counts as better than the other.
-# by 23 steps.
+# The trace has 23 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1419.yaml
 
 property: votes-only-improve

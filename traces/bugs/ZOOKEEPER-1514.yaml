@@ -5,7 +5,7 @@
 # Fixed: If others name a server as their leader, the server accepts this only if they name its current round.
 #
 # Violated: ZOOKEEPER-1514: If other servers report a server as their leader, it returns to their earlier election round, and leads without followers.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1514.yaml
 
 property: leaders-are-voted-for

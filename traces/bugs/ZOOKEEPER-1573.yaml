@@ -5,7 +5,7 @@
 # Fixed: If a transaction fails when it is replayed, the server only records this and continues.
 #
 # Violated: ZOOKEEPER-1573: A server cannot start from a snapshot taken while a node and its parent were deleted, because it cannot replay the create of that node.
-# by 16 steps.
+# The trace has 16 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1573.yaml
 
 property: servers-start-from-their-disks

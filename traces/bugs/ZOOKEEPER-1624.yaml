@@ -5,7 +5,7 @@
 # Fixed: The leader also keeps the pending records of parent nodes, and restores them when it rolls back a multi.
 #
 # Violated: ZOOKEEPER-1624: A leader that rolls back a multi forgets pending changes to the parent node, and reuses the name of a sequential node.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1624.yaml
 
 property: sequential-names-are-new

@@ -5,7 +5,7 @@
 # Fixed: An additional file says that an epoch is being written. A server that finds this file uses the epoch of its last zxid as its own.
 #
 # Violated: ZOOKEEPER-1653: A follower that crashes after writing its leader's tree to a snapshot, but before writing the new epoch, refuses to start.
-# by 15 steps.
+# The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1653.yaml
 
 property: servers-start-from-their-disks

@@ -5,7 +5,7 @@
 # Fixed: In a proposed change, a leader with nothing to commit asks a quorum whether it still leads before it responds to a sync (apache/zookeeper#2069). Until then, the documentation says that a sync and a read are not linearizable.
 #
 # Violated: ZOOKEEPER-1675: A deposed leader still serves a sync, so the client's next read misses a write that the new leader has committed.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1675.yaml
 
 property: syncs-are-fresh

@@ -5,7 +5,7 @@
 # Fixed: For servers outside an election, only the leader and its epoch are compared. As soon as a server serves, it names the epoch that the ensemble has agreed on.
 #
 # Violated: ZOOKEEPER-1732: A server cannot join an ensemble that has a leader and a quorum, because its members name different election rounds for the same leader.
-# by 1 step, and 29 after faults stop.
+# The trace has 1 step, and 29 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1732.yaml
 
 property: trees-converge

@@ -4,7 +4,7 @@
 # Fixed: Since 3.4.11 and 3.5.4, the system property zookeeper.tcpKeepAlive switches keepalive on. It is off by default.
 #
 # Violated: ZOOKEEPER-1748: A firewall drops the idle election connection between two servers. Both keep using it, so they cannot elect a leader.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1748.yaml
 
 property: majorities-have-a-leader

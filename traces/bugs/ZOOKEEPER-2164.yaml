@@ -4,7 +4,7 @@
 # Fixed: If a server sends a wildcard address, the other one uses the address in its own configuration.
 #
 # Violated: ZOOKEEPER-2164: A server that restarts cannot rejoin its ensemble if the servers know their own addresses as 0.0.0.0.
-# by 1 step, and 1 after faults stop.
+# The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2164.yaml
 
 property: trees-converge

@@ -5,7 +5,7 @@
 # Fixed: A server first writes an epoch to its file, and only then uses it in memory.
 #
 # Violated: ZOOKEEPER-2307: A server that fails to write its accepted epoch uses this epoch anyway, and refuses to start after its next crash.
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2307.yaml
 
 property: servers-start-from-their-disks

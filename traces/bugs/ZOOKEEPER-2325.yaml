@@ -5,7 +5,7 @@
 # Fixed: A server that finds transactions in its log but no snapshot refuses to start.
 #
 # Violated: ZOOKEEPER-2325: A server whose snapshots are all missing or empty starts from its log alone, and serves a tree that lacks everything from before the log.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2325.yaml
 
 property: servers-agree

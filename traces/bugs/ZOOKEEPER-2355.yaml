@@ -5,7 +5,7 @@
 # Fixed: The follower no longer uses the zxid in DIFF as its own zxid. Its own zxid now moves with each transaction that it applies.
 #
 # Violated: ZOOKEEPER-2355: A follower that is interrupted while it is synchronised counts missing transactions as applied, so an ephemeral node can stay in its tree forever.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2355.yaml
 
 property: servers-agree

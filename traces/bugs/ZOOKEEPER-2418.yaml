@@ -5,7 +5,7 @@
 # Fixed: A leader that finds such a gap sends its whole tree.
 #
 # Violated: ZOOKEEPER-2418: A leader with a slow disk synchronises a learner from its log and its memory, and leaves out the transactions between them.
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2418.yaml
 
 property: servers-agree

@@ -5,7 +5,7 @@
 # Fixed: Before a server looks for a leader again, it applies everything in its log.
 #
 # Violated: ZOOKEEPER-2845: A server that looks for a leader again reports only the transactions in its tree, although its log contains more.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2845.yaml
 
 property: followers-have-their-leaders-history

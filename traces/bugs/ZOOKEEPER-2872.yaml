@@ -5,7 +5,7 @@
 # Fixed: The snapshot is forced to disk before the learner acknowledges.
 #
 # Violated: ZOOKEEPER-2872: A learner acknowledges its leader's snapshot before the snapshot is on disk, so after a power failure it starts with a gap in its history.
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2872.yaml
 
 property: servers-agree

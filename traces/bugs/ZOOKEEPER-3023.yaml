@@ -5,7 +5,7 @@
 # Fixed: The follower applies what is committed before it acknowledges NEWLEADER.
 #
 # Violated: ZOOKEEPER-3023: A follower starts to serve before it has applied transactions that were committed in earlier epochs, so its clients read outdated data.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3023.yaml
 
 property: followers-serve-what-is-decided

@@ -5,7 +5,7 @@
 # Fixed: The leader queues NEWLEADER last, after the snapshot and after everything that the snapshot may contain.
 #
 # Violated: ZOOKEEPER-3104: If a leader applies a transaction while it sends its tree, the follower has this transaction only in memory, and under an older zxid.
-# by 24 steps.
+# The trace has 24 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3104.yaml
 
 property: servers-agree

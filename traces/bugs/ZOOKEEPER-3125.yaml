@@ -5,7 +5,7 @@
 # Fixed: A delete first sets the parent's zxid for the last change of its children, and only then searches for the child.
 #
 # Violated: ZOOKEEPER-3125: A server that starts from a snapshot taken during a delete lacks the delete's zxid on the parent, so a renewed child watch does not fire.
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3125.yaml
 
 property: servers-agree

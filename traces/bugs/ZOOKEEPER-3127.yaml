@@ -5,7 +5,7 @@
 # Fixed: The last processed zxid moves only after all changes of a multi are applied.
 #
 # Violated: ZOOKEEPER-3127: A snapshot taken in the middle of a multi counts as containing the whole multi, so a server that uses it lacks the other changes.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3127.yaml
 
 property: servers-agree

@@ -5,7 +5,7 @@
 # Fixed: The accepted epoch and the current epoch have files of their own. A server writes them before it responds.
 #
 # Violated: ZOOKEEPER-335: A server does not store which epoch it has accepted, so after a restart it accepts the same epoch from another leader.
-# by 24 steps.
+# The trace has 24 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-335.yaml
 
 property: no-split-brain-in-zookeeper

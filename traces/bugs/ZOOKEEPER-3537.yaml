@@ -5,7 +5,7 @@
 # Fixed: The server checks the votes of its round. For each vote, it remembers in which state the sender was.
 #
 # Violated: ZOOKEEPER-3537: A server that looks for a leader does not join one that has just announced itself, because it checks older notifications instead of the current votes.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3537.yaml
 
 property: leaders-are-joined-when-heard

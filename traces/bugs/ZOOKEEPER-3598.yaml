@@ -5,7 +5,7 @@
 # Fixed: With `awaited` the server waits for the thread. ZooKeeper made that change, and reverted it before any release.
 #
 # Violated: ZOOKEEPER-3598: A server does not wait for its commit thread when it leaves its leader, so an old write can overwrite newer data.
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3598.yaml
 
 property: servers-agree

@@ -5,7 +5,7 @@
 # Fixed: If a server looks for a leader again before its snapshot is complete, it drops its tree in memory and reads its disk.
 #
 # Violated: ZOOKEEPER-3642: A server that loses its leader before it has written the leader's snapshot to disk keeps using it, and loses these transactions when it restarts.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3642.yaml
 
 property: applied-transactions-are-logged

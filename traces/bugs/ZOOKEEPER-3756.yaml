@@ -4,7 +4,7 @@
 # Fixed: A server opens each election connection in a thread of its own.
 #
 # Violated: ZOOKEEPER-3756: While one server is unresponsive, the others do not receive each other's votes, and no leader is elected.
-# by 1 step, and 3 after faults stop.
+# The trace has 1 step, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3756.yaml
 
 property: majorities-have-a-leader

@@ -5,7 +5,7 @@
 # Fixed: Before the follower acknowledges NEWLEADER, it hands everything that came before NEWLEADER to its log thread.
 #
 # Violated: ZOOKEEPER-3911: A follower acknowledges NEWLEADER before it has logged the earlier transactions, so these count as committed although they are on only one disk.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3911.yaml
 
 property: acknowledged-writes-survive

@@ -5,7 +5,7 @@
 # Fixed: For each session, the leader stores the server to which the session has moved. It rejects requests that arrive through another server with SESSIONMOVED.
 #
 # Violated: ZOOKEEPER-417: If a server forwards a write late, after its client has moved to another server, the old write can replace the client's newer one.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-417.yaml
 
 property: writes-keep-their-order

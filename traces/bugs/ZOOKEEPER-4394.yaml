@@ -5,7 +5,7 @@
 # Fixed: Before a follower acknowledges NEWLEADER, it logs and applies only what is committed. Other proposals stay in the list that it searches when a commit arrives.
 #
 # Violated: ZOOKEEPER-4394: A follower that acknowledges NEWLEADER forgets the earlier proposals, so it fails when one of them is committed, and possibly every time that it returns.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4394.yaml
 
 property: messages-are-legal

@@ -5,7 +5,7 @@
 # Fixed: The follower stores the epoch after the history.
 #
 # Violated: ZOOKEEPER-4643: A follower stores its leader's epoch before the history of that epoch, so after an interruption it can win an election without this history.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4643.yaml
 
 property: acknowledged-writes-survive

@@ -5,7 +5,7 @@
 # Fixed: The history is on disk before the follower acknowledges NEWLEADER.
 #
 # Violated: ZOOKEEPER-4646: A follower acknowledges NEWLEADER before its log thread has written the history to disk, so a crash can lose transactions that count as committed.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4646.yaml
 
 property: acknowledged-writes-survive

@@ -5,7 +5,7 @@
 # Fixed: The follower hands nothing to its log thread before it has acknowledged NEWLEADER. If something must be on disk before that, the follower writes it itself.
 #
 # Violated: ZOOKEEPER-4685: A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER, so the leader closes the connection.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4685.yaml
 
 property: messages-are-legal

@@ -5,7 +5,7 @@
 # Fixed: Before a server looks for a leader again, its log thread writes everything that it has received, and stops.
 #
 # Violated: ZOOKEEPER-4712: When a server re-enters leader election, its log thread keeps writing transactions after the server has reported its last zxid.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4712.yaml
 
 property: followers-have-their-leaders-history

@@ -5,7 +5,7 @@
 # Fixed: Not fixed yet. The proposed change ignores snapshots that are newer than the truncation point. In the model, a learner that has no usable older snapshot also gets SNAP instead of TRUNC.
 #
 # Violated: ZOOKEEPER-4837: A server that has truncated its log loads a snapshot that is newer than the truncation point, and so keeps the truncated transaction.
-# by 19 steps.
+# The trace has 19 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4837.yaml
 
 property: servers-agree

@@ -5,7 +5,7 @@
 # Fixed: A change is proposed and not merged. With it, a server whose memory is ahead of its log loads its disk again.
 #
 # Violated: ZOOKEEPER-4882: A server whose disk was full for a moment has a gap in its log. After its next restart, it lacks a committed transaction.
-# by 15 steps.
+# The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4882.yaml
 
 property: applied-transactions-are-logged

@@ -5,7 +5,7 @@
 # Fixed: The follower remembers these transactions, and rejects a transaction that would leave a gap.
 #
 # Violated: ZOOKEEPER-4925: A follower does not remember the transactions that it applied during synchronisation, so as a leader it can send others a history with a gap.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4925.yaml
 
 property: remembered-transactions-have-no-gaps

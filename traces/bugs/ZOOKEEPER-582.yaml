@@ -5,7 +5,7 @@
 # Fixed: The zxid of the newest snapshot also counts, if it is larger than the last zxid of the log.
 #
 # Violated: ZOOKEEPER-582: A server with a snapshot but no later log starts again with old epoch numbers, so its new writes count as older than the snapshot.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-582.yaml
 
 property: no-split-brain-in-zookeeper

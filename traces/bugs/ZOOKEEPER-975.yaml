@@ -5,7 +5,7 @@
 # Fixed: Only votes that agree can end an election. A leader's own notification counts as one vote, and needs a quorum like any other vote.
 #
 # Violated: ZOOKEEPER-975: A server ends its election as soon as every server has sent it a vote, and becomes the leader although only it voted for itself.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-975.yaml
 
 property: leaders-are-voted-for

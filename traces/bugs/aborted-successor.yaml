@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the coordinator checks the epoch before it aborts.
 #
 # Violated: aborted-successor: A fenced producer that requests an epoch bump aborts its successor's open transaction.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/aborted-successor.yaml
 
 property: the-fenced-do-no-harm

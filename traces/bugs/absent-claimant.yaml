@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a static member that has missed a rebalance gets UNKNOWN_MEMBER_ID.
 #
 # Violated: absent-claimant: A static cooperative member that has missed a rebalance rejoins, and overwrites the new owner's offset.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/absent-claimant.yaml
 
 property: only-holders-commit

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the group no longer waits for the old id of a replaced member.
 #
 # Violated: awaited-predecessor: A healthy group rebalances minutes after a static member has repeated its JoinGroup.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/awaited-predecessor.yaml
 
 property: no-needless-wait

@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a fenced consumer rejoins only in its next poll, as it does with a rebalance listener.
 #
 # Violated: background-rejoin: With KIP-848, a fenced consumer rejoins in the background, so its transaction commits a second output for an input.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/background-rejoin.yaml
 
 property: one-output-per-input

@@ -4,7 +4,7 @@
 # Fixed: Every change of a partition keeps its eligible replicas. The fix has no ticket.
 #
 # Violated: cleared-elr: A broker that reports a new disk clears the eligible replicas of its partitions, and can then lead them with empty logs.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/cleared-elr.yaml
 
 property: eligible-replicas-stay

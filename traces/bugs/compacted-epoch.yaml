@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a follower that crosses a gap takes the start offsets of epochs from its leader.
 #
 # Violated: compacted-epoch: Compaction hides where a leader epoch starts, so a replica keeps a record that was never committed.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/compacted-epoch.yaml
 
 property: replicas-agree-on-keys

@@ -5,7 +5,7 @@
 # Fixed: In the model, a controller that knows the leader of its epoch restarts as its follower.
 #
 # Violated: defeated-candidate: A controller that has lost an election and followed the winner restarts as a candidate, and can then exit or fail to start.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/defeated-candidate.yaml
 
 property: controllers-do-not-fail

@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, the leader epoch cache keeps the start offsets of deleted epochs.
 #
 # Violated: deleted-epoch: Retention hides where a leader epoch starts, so a returning replica keeps a transaction open that no other replica has.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/deleted-epoch.yaml
 
 property: readers-reach-the-end

@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model the controller names all topics when it sends the live brokers, and a broker drops the others.
 #
 # Violated: deleted-topic-listed: A broker that has no session while a topic is deleted lists that topic for its clients until it restarts.
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/deleted-topic-listed.yaml
 
 property: bootstrap-answers-agree

@@ -5,7 +5,7 @@
 # Fixed: In the model the follower ignores a response if the topic id of its request is not that of its replica.
 #
 # Violated: deleted-topic-record: A fetch response arrives after its topic was recreated, so the follower replicates a record of the old topic into the new one.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/deleted-topic-record.yaml
 
 property: deleted-topics-stay-deleted

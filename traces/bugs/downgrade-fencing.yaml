@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, members keep their own epochs until the rebalance ends.
 #
 # Violated: downgrade-fencing: A downgrade to the classic protocol makes a healthy member lose its partitions without a commit.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/downgrade-fencing.yaml
 
 property: members-are-kept

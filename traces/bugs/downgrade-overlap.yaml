@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a downgrade rebalances if another member still has to revoke.
 #
 # Violated: downgrade-overlap: A downgrade to the classic protocol reassigns a partition that a member still owns.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/downgrade-overlap.yaml
 
 property: members-do-not-overlap

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `repeated` the controller does the work again.
 #
 # Violated: dropped-event: After an unexpected error, the controller drops the rest of an event and never retries it.
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/dropped-event.yaml
 
 property: cluster-heals

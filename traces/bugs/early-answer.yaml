@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a leader first reads the metadata up to its ISR change, and only then uses the controller's response. That prevents the loss only together with the fix of raised-min-isr, because the leader can read both changes at once. The two together were tried in the model only.
 #
 # Violated: early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/early-answer.yaml
 
 property: acknowledged-records-survive

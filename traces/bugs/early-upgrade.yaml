@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, an upgrade reads a member's first assignor if none is chosen.
 #
 # Violated: early-upgrade: A KIP-848 consumer fails if it joins during the initial delay of a classic group.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/early-upgrade.yaml
 
 property: consumers-fail-for-a-reason

@@ -4,7 +4,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a new reassignment replaces an earlier one.
 #
 # Violated: endless-reassignment: A reassignment that moves a partition back to its original replicas never ends if the earlier reassignment is still running.
-# by 2 steps, and 12 after faults stop.
+# The trace has 2 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/endless-reassignment.yaml
 
 property: cluster-heals

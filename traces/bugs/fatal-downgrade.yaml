@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a classic group responds to such a heartbeat with UNKNOWN_MEMBER_ID.
 #
 # Violated: fatal-downgrade: The last KIP-848 member fails if it is removed from a group that has classic members.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/fatal-downgrade.yaml
 
 property: consumers-fail-for-a-reason

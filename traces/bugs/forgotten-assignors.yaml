@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the record of a group keeps all assignors of each member.
 #
 # Violated: forgotten-assignors: After the coordinator moves, a new member cannot join although every member supports its assignor.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/forgotten-assignors.yaml
 
 property: consumers-fail-for-a-reason

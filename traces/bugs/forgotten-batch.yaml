@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, a follower that starts at the leader's log start offset copies the leader's producer state. The same harm follows if a log is empty after a restart or a truncation, so such a log keeps its producer state too.
 #
 # Violated: forgotten-batch: An idempotent producer's batches are stored again if the oldest one was deleted before the new leader replicated it, and is then retried.
-# by 16 steps.
+# The trace has 16 steps.
 # See it happen: quorate replay traces/bugs/forgotten-batch.yaml
 
 property: idempotent-records-appear-once

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the record of a downgrade says that the group must rebalance.
 #
 # Violated: forgotten-downgrade: If the coordinator moves just after a downgrade, the departed member's partitions stay unassigned.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/forgotten-downgrade.yaml
 
 property: groups-settle

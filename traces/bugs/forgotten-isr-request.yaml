@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the leader continues to wait for the members that it has requested to add. That also covers a snapshot, which makes a leader apply an unchanged partition again.
 #
 # Violated: forgotten-isr-request: A leader that reads an already known ISR change forgets its pending ISR request, which the controller can still accept.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/forgotten-isr-request.yaml
 
 property: acknowledged-records-survive

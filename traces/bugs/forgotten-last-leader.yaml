@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, the controller keeps the last known leader. An administrator can request an unclean election, but that elects the first replica that runs, which may lack records.
 #
 # Violated: forgotten-last-leader: If min.insync.replicas changes while a partition has no leader, it gets none when its brokers return.
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/forgotten-last-leader.yaml
 
 property: partitions-get-leaders

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, an upgrade always bumps the group epoch, as it did in 4.0.0.
 #
 # Violated: forgotten-rebalance: An upgrade to KIP-848 drops a running rebalance, so the departed member's partitions stay unassigned.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/forgotten-rebalance.yaml
 
 property: groups-settle

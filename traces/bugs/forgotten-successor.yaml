@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a new coordinator returns UNKNOWN_MEMBER_ID while it knows only the id from its log.
 #
 # Violated: forgotten-successor: A static member that returns during a rebalance is fenced by its own old id if the coordinator then moves.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/forgotten-successor.yaml
 
 property: consumers-fail-for-a-reason

@@ -4,7 +4,7 @@
 # Fixed: No fix is known. In the model, a leader computes its high watermark when it reads the lower value. Any write to the partition also does that.
 #
 # Violated: hidden-records: Records that have waited for a larger ISR stay above the high watermark after min.insync.replicas was lowered, until the next write.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/hidden-records.yaml
 
 property: replicas-catch-up

@@ -5,7 +5,7 @@
 # Fixed: A change is proposed and not merged. In the model, a learner that leaves between TRUNC and NEWLEADER loads its disk again.
 #
 # Violated: interrupted-truncation: A follower whose connection breaks after TRUNC has a gap in its log. After its next restart, it lacks a committed write or does not start.
-# by 19 steps.
+# The trace has 19 steps.
 # See it happen: quorate replay traces/bugs/interrupted-truncation.yaml
 
 property: applied-transactions-are-logged

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the learner cuts its log before the first transaction above the zxid.
 #
 # Violated: kept-transaction: TRUNC to a zxid that a follower has only in a snapshot leaves one transaction too many, so that server can permanently serve a write that was never committed.
-# by 25 steps.
+# The trace has 25 steps.
 # See it happen: quorate replay traces/bugs/kept-transaction.yaml
 
 property: servers-agree

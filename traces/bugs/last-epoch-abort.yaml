@@ -4,7 +4,7 @@
 # Fixed: An abort in the maximum epoch succeeds. That came with the fix of KAFKA-20090, which is about KIP-890.
 #
 # Violated: last-epoch-abort: Without KIP-890, a transaction in the last producer epoch stays open if the coordinator fails to write its own abort.
-# by 8 steps, and 3 after faults stop.
+# The trace has 8 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/last-epoch-abort.yaml
 
 property: transactions-end

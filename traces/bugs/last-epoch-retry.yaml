@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the coordinator compares the epochs before it checks whether they have run out.
 #
 # Violated: last-epoch-retry: A producer that is given the last epoch of its producer id gets a fatal error if it must retry that InitProducerId.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/last-epoch-retry.yaml
 
 property: no-illegal-transition

@@ -5,7 +5,7 @@
 # Fixed: In the model, the leader ignores the response.
 #
 # Violated: late-acknowledgement: The active controller exits if a slow voter responds to its announcement after that voter was removed.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/late-acknowledgement.yaml
 
 property: controllers-do-not-fail

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the coordinator drops a heartbeat that a later request has overtaken.
 #
 # Violated: late-heartbeat: With KIP-848, a late duplicate of a member's first heartbeat reassigns a partition that it is reading.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/late-heartbeat.yaml
 
 property: members-do-not-overlap

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.2 rejects such a marker only for KIP-890 producers (KAFKA-19446). In the model, a marker names its decision, and a leader appends each only once.
 #
 # Violated: late-marker: With a KIP-98 producer, a late duplicate marker ends the next transaction.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/late-marker.yaml
 
 property: only-committed-is-visible

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `recognised` the controller reads the state that exists, and continues with it.
 #
 # Violated: leaderless-partition: A controller that loses ZooKeeper's response while it creates a partition's state treats its own node as an error, and the partition gets no leader.
-# by 7 steps, and 12 after faults stop.
+# The trace has 7 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/leaderless-partition.yaml
 
 property: partitions-come-back

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `dropped` the controller forgets the hold together with the topic.
 #
 # Violated: leftover-hold: A broker failure during the deletion of a topic keeps the controller from deleting the next topic of that name.
-# by 6 steps, and 1 after faults stop.
+# The trace has 6 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/leftover-hold.yaml
 
 property: deletions-complete

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the leader resigns whenever its removal is committed.
 #
 # Violated: lingering-leader: A quorum leader that was removed from the voters keeps leading if its removal is committed only after the request has timed out.
-# by 2 steps, and 4 after faults stop.
+# The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/lingering-leader.yaml
 
 property: removed-leaders-leave

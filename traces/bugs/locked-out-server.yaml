@@ -5,7 +5,7 @@
 # Fixed: No fix is known. With `stepsDown` the leader steps down when such a server connects.
 #
 # Violated: locked-out-server: A server that has accepted a later epoch than that of the leader cannot join its ensemble until the next election.
-# by 13 steps, and 15 after faults stop, and then an endless loop of 4.
+# The trace has 13 steps, and 15 after faults stop, and then an endless loop of 4.
 # See it happen: quorate replay traces/bugs/locked-out-server.yaml
 
 property: trees-converge

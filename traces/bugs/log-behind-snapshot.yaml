@@ -5,7 +5,7 @@
 # Fixed: A change was proposed and not merged. In the model, a learner deletes its old log once it has written its leader's history to a snapshot.
 #
 # Violated: log-behind-snapshot: A leader sends a DIFF from a log that lacks what it once got in a snapshot, so a follower permanently lacks an acknowledged write.
-# by 27 steps.
+# The trace has 27 steps.
 # See it happen: quorate replay traces/bugs/log-behind-snapshot.yaml
 
 property: followers-have-their-leaders-history

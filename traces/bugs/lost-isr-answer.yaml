@@ -6,7 +6,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `comparedAgain` the controller reads the state that is stored, and responds with it.
 #
 # Violated: lost-isr-answer: A controller that misses the response to its ISR write treats that write as another process's, so the leader never learns its ISR.
-# by 3 steps, and 18 after faults stop.
+# The trace has 3 steps, and 18 after faults stop.
 # See it happen: quorate replay traces/bugs/lost-isr-answer.yaml
 
 property: leaders-know-their-isr

@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a leader that missed an epoch forgets how far its followers have replicated.
 #
 # Violated: missed-epoch: A leader that missed another leader's epoch relies on outdated follower positions, and acknowledges a record that one of its followers has truncated.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/missed-epoch.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

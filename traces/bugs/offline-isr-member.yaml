@@ -6,7 +6,7 @@
 # Fixed: No fix is known. In the model, the controller rejects a new ISR member whose log directory is offline. That helps only if it knows the directory: with unassigned-directory the working replica is deleted all the same, and the failed one is elected.
 #
 # Violated: offline-isr-member: A replica whose disk is known to have failed joins the ISR, which ends a reassignment and deletes the last working replica.
-# by 9 steps, and 2 after faults stop.
+# The trace has 9 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/offline-isr-member.yaml
 
 property: partitions-come-back

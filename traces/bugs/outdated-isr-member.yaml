@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `oneWrite` the old replicas leave the ISR in the write that begins the new leader epoch.
 #
 # Violated: outdated-isr-member: At the end of a reassignment the leader commits a record without an old replica that is still in the ISR. That replica can be elected, and the record is lost.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/outdated-isr-member.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

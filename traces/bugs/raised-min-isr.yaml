@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a broker applies a larger min.insync.replicas before the partition changes that it reads with it. A patched Kafka 4.4.0 that applies settings first lost no record.
 #
 # Violated: raised-min-isr: A leader that reads a larger min.insync.replicas together with a smaller ISR acknowledges a record that an eligible leader replica lacks.
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/raised-min-isr.yaml
 
 property: acknowledged-records-survive

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `skipped` the controller resumes no reassignment of a topic that it is deleting.
 #
 # Violated: recreated-replica: A deletion during a reassignment leaves a log behind, and that broker rejects the next topic of the same name.
-# by 7 steps, and 1 after faults stop.
+# The trace has 7 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/recreated-replica.yaml
 
 property: replicas-catch-up

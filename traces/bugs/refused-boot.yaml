@@ -5,7 +5,7 @@
 # Fixed: No fix is known. If a server's last transaction belongs to a later epoch than its current epoch, the server could adopt that later epoch. It has everything from before it.
 #
 # Violated: refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653.
-# by 23 steps.
+# The trace has 23 steps.
 # See it happen: quorate replay traces/bugs/refused-boot.yaml
 
 property: servers-start-from-their-disks

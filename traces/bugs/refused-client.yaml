@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, a leader reports the zxid of its last transaction to clients until its epoch has a transaction of its own.
 #
 # Violated: refused-client: After an election, a client that has read from the new leader is rejected by every follower until the first transaction of the epoch.
-# by 15 steps.
+# The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/refused-client.yaml
 
 property: up-to-date-servers-take-every-client

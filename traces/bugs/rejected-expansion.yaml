@@ -4,7 +4,7 @@
 # Fixed: No fix is known. In the model, a leader computes its high watermark when it returns to the committed ISR.
 #
 # Violated: rejected-expansion: Records that have waited for a new ISR member stay above the high watermark after the controller rejects that member, until the next write.
-# by 6 steps, and 5 after faults stop.
+# The trace has 6 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/rejected-expansion.yaml
 
 property: replicas-catch-up

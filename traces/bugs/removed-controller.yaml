@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a removed controller can start an election until its removal is committed.
 #
 # Violated: removed-controller: A controller whose removal from the voters is not yet committed does not start an election, although the other voters need it.
-# by 2 steps, and 4 after faults stop.
+# The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/removed-controller.yaml
 
 property: cluster-heals

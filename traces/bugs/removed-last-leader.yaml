@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, an election leaves out a last known leader that is not a replica.
 #
 # Violated: removed-last-leader: A crashed broker cannot register if a cancelled reassignment made it the only ISR member and removed the last known leader.
-# by 4 steps, and 1 after faults stop.
+# The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/removed-last-leader.yaml
 
 property: brokers-register

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, only replicas of the partition are eligible.
 #
 # Violated: removed-replica: A replica stays eligible after a reassignment has removed it, so it can lead with an empty log if its broker gets the partition back.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/removed-replica.yaml
 
 property: acknowledged-records-survive

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, an unknown member that claims partitions gets UNKNOWN_MEMBER_ID.
 #
 # Violated: returning-claimant: A KIP-848 group readmits a removed classic member, which then overwrites the new owner's offset.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/returning-claimant.yaml
 
 property: only-holders-commit

@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a tombstone or a marker stays until all replicas have removed the records that it applies to.
 #
 # Violated: returning-key: A replica that is away for longer than delete.retention.ms misses a tombstone or a transaction marker.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/returning-key.yaml
 
 property: deleted-keys-stay-deleted

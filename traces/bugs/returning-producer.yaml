@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, an EndTxn counts as a retry only if the end of the last transaction has bumped the epoch.
 #
 # Violated: returning-producer: A fenced producer gets its successor's epoch when it aborts, if that successor has an older client. A record that it then commits can be lost.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/returning-producer.yaml
 
 property: one-instance-per-epoch

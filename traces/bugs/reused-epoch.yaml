@@ -5,7 +5,7 @@
 # Fixed: No release with ZooKeeper has a fix. In the model, a broker reports a possible loss when it registers, and a new controller treats such a leader as restarted.
 #
 # Violated: reused-epoch: A leader that loses records during a controller failover leads again in the same epoch, and acknowledges new records that its followers never fetch.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/reused-epoch.yaml
 
 property: acknowledgements-need-min-insync-replicas

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the coordinator rejects a request that names a producer id for an unknown transactional id.
 #
 # Violated: revived-producer: A fenced producer that requests its next epoch after its transactional id has expired gets a new producer id, and can commit again.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/revived-producer.yaml
 
 property: successors-fence

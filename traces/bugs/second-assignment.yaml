@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, the group rebalances if the leader's second assignment differs, or arrives before the first is committed.
 #
 # Violated: second-assignment: If the leader of a classic group assigns twice in one generation, the members get the first assignment, and a new partition stays unassigned.
-# by 5 steps, and 4 after faults stop.
+# The trace has 5 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/second-assignment.yaml
 
 property: groups-settle

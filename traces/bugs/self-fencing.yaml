@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the holder of an instance id may rejoin. Kafka's pull request 23542 is about this bug.
 #
 # Violated: self-fencing: A static KIP-848 member fails if the response to its first heartbeat is lost.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/self-fencing.yaml
 
 property: consumers-fail-for-a-reason

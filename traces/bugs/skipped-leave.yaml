@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, a fenced consumer also sends the leave heartbeat.
 #
 # Violated: skipped-leave: A fenced KIP-848 consumer closes without leaving, so its partitions are unread until its session times out.
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/skipped-leave.yaml
 
 property: no-needless-wait

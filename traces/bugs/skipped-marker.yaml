@@ -6,7 +6,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper, and a KRaft broker has all metadata before it leads. With `confirmed` the coordinator skips a partition only if its topic was deleted.
 #
 # Violated: skipped-marker: A transaction coordinator that has just started has no metadata yet, so it treats a partition as deleted. It skips the marker, and the transaction hangs.
-# by 2 steps, and 10 after faults stop.
+# The trace has 2 steps, and 10 after faults stop.
 # See it happen: quorate replay traces/bugs/skipped-marker.yaml
 
 property: transactions-end

@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a follower starts an empty log if the leader has deleted its last epoch.
 #
 # Violated: skipped-truncation: Deleting records hides where a leader epoch starts, so a follower joins the ISR with a record that it should have truncated.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/skipped-truncation.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

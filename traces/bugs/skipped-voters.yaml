@@ -5,7 +5,7 @@
 # Fixed: In the model, a truncation moves the reader of voter records back to the end of the log.
 #
 # Violated: skipped-voters: After a truncation, a controller skips changes of the voters, so a minority can elect it and committed metadata is lost.
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/skipped-voters.yaml
 
 property: committed-metadata-stays

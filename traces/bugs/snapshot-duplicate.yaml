@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, a producer snapshot has the last five batches of each producer. That was not tried on Kafka.
 #
 # Violated: snapshot-duplicate: An idempotent producer's pipelined batches are stored again if they are retried at a leader that has restarted, because it remembers only the last one.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/snapshot-duplicate.yaml
 
 property: idempotent-records-appear-once

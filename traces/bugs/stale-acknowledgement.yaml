@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the leader forgets a learner's acknowledgements when it synchronises that learner again.
 #
 # Violated: stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has.
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/stale-acknowledgement.yaml
 
 property: acknowledged-writes-survive

@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the index forgets the replicas that are no longer eligible.
 #
 # Violated: stale-elr-index: A crashed broker cannot register if it was in a topic's ELR when min.insync.replicas changed, and the topic was later deleted.
-# by 4 steps, and 1 after faults stop.
+# The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/stale-elr-index.yaml
 
 property: brokers-register

@@ -6,7 +6,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, responses name the coordinator's leader epoch, and the consumer rejects an offset from an older coordinator than it or its producer has seen.
 #
 # Violated: stale-offset: A consumer gets a stale committed offset from a deposed group coordinator, so a transactional application processes a record twice.
-# by 27 steps.
+# The trace has 27 steps.
 # See it happen: quorate replay traces/bugs/stale-offset.yaml
 
 property: processed-once

@@ -4,7 +4,7 @@
 # Fixed: No fix is known. In the model, the controller looks again after an election. An administrator can retry the request.
 #
 # Violated: stalled-reassignment: A reassignment of a partition without a leader is not completed when a replica outside the ISR is elected.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/stalled-reassignment.yaml
 
 property: reassignments-complete

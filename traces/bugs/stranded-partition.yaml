@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a downgrade also rebalances if the target is up to date.
 #
 # Violated: stranded-partition: After a downgrade to the classic protocol, nobody reads a partition, and the group looks stable.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/stranded-partition.yaml
 
 property: groups-settle

@@ -4,7 +4,7 @@
 # Fixed: No fix is known. In the model, a broker deletes each replica that the snapshot does not assign to it. That was not tried on Kafka.
 #
 # Violated: stray-after-snapshot: A running broker that learns from a metadata snapshot that a partition has moved away keeps its replica, and can keep acting as its leader.
-# by 3 steps, and 1 after faults stop.
+# The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/stray-after-snapshot.yaml
 
 property: removed-replicas-stop

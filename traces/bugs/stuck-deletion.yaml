@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `proceeds` the controller gives up the reassignment, and deletes the topic.
 #
 # Violated: stuck-deletion: A topic that is deleted during a reassignment stays forever if its leader and the controller fail.
-# by 4 steps, and 2 after faults stop.
+# The trace has 4 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/stuck-deletion.yaml
 
 property: deletions-complete

@@ -6,7 +6,7 @@
 # Fixed: According to third-party notes, KAFKA-21349 has fixed it on trunk, after 4.4.0. There and in the model, a new coordinator waits until the high watermark has reached the end of its log.
 #
 # Violated: torn-transaction: A new transaction coordinator acts on an unreplicated commit decision. Its successor lacks it and aborts, so consumers read part of the transaction.
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/torn-transaction.yaml
 
 property: one-outcome

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, committed transactions count even if the leader has not applied them yet.
 #
 # Violated: truncated-commit: A leader makes a follower truncate transactions that are already committed, because the leader itself has not applied them yet.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/truncated-commit.yaml
 
 property: acknowledged-writes-survive

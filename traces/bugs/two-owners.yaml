@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a heartbeat also lists the partitions that the consumer has yet to add.
 #
 # Violated: two-owners: With KIP-848 and without any fault, two members own one partition.
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/two-owners.yaml
 
 property: members-do-not-overlap

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, a broker reports the directory of an added replica like that of any new one. A patched Kafka 4.4.0 that does so failed over.
 #
 # Violated: unassigned-directory: A broker does not report the log directory of a replica that a reassignment adds, so that replica stays the leader after its disk has failed.
-# by 3 steps, and 1 after faults stop.
+# The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/unassigned-directory.yaml
 
 property: partitions-get-leaders

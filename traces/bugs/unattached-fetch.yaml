@@ -5,7 +5,7 @@
 # Fixed: In the model, the controller follows that leader.
 #
 # Violated: unattached-fetch: A restarted controller exits if its leader is not among its voters, and responds to its first fetch.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/unattached-fetch.yaml
 
 property: controllers-do-not-fail

@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, an observer gives up a leader from which it cannot fetch, and then grants pre-votes.
 #
 # Violated: unaware-voter: A new voter that has not yet read its own addition rejects every pre-vote after the leader is gone, so a running majority elects nobody.
-# by 4 steps, and 3 after faults stop, and then an endless loop of 3.
+# The trace has 4 steps, and 3 after faults stop, and then an endless loop of 3.
 # See it happen: quorate replay traces/bugs/unaware-voter.yaml
 
 property: majorities-elect-a-leader

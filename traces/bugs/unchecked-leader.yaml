@@ -4,7 +4,7 @@
 # Fixed: No fix is known. In the model, only a leader that is itself the only voter needs no fetches.
 #
 # Violated: unchecked-leader: A leader that removes itself from a two-voter quorum keeps leading if it loses the other voter before the removal commits.
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/unchecked-leader.yaml
 
 property: quorum-leaders-have-a-majority

@@ -6,7 +6,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. In the model the write succeeds only if nobody has changed the node since it was read, and the controller epoch is the same.
 #
 # Violated: undone-reassignment: Adding partitions during a reassignment writes the old assignment back, which undoes the move and leaves a stray replica.
-# by 3 steps, and 31 after faults stop.
+# The trace has 3 steps, and 31 after faults stop.
 # See it happen: quorate replay traces/bugs/undone-reassignment.yaml
 
 property: cluster-heals

@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, a heartbeat with a newly failed directory does not unfence its broker. That was not tried on Kafka.
 #
 # Violated: unfenced-offline-leader: A heartbeat that unfences a broker and reports its failed disk makes that broker the leader of partitions on the disk.
-# by 3 steps, and 5 after faults stop.
+# The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/unfenced-offline-leader.yaml
 
 property: partitions-get-leaders

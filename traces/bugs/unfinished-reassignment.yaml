@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `noticed` the controller checks the reassignment after an election too. An administrator can retry the request.
 #
 # Violated: unfinished-reassignment: A reassignment away from a dead broker stays open after an unclean election has made its target the leader.
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/unfinished-reassignment.yaml
 
 property: reassignments-complete

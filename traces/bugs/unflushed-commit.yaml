@@ -5,7 +5,7 @@
 # Fixed: No fix is known, because the bug is unreported. In the model, the voter writes the record to disk first.
 #
 # Violated: unflushed-commit: The only voter of a quorum commits a record before it is on disk, so a power failure can undo an acknowledged change.
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/unflushed-commit.yaml
 
 property: committed-metadata-stays

@@ -5,7 +5,7 @@
 # Fixed: In the model, a resignation has the endpoint of the leader.
 #
 # Violated: unknown-endpoints: A controller exits if it learns of the resignation of a leader that is not among its own voters.
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/unknown-endpoints.yaml
 
 property: controllers-do-not-fail

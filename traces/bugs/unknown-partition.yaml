@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `epochChecked` the controller checks its epoch in ZooKeeper before it rejects the request.
 #
 # Violated: unknown-partition: A deposed controller rejects the ISR change of a partition that its successor has created, and the leader never retries.
-# by 4 steps, and 8 after faults stop.
+# The trace has 4 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/unknown-partition.yaml
 
 property: replicas-catch-up

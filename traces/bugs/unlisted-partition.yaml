@@ -5,7 +5,7 @@
 # Fixed: No release has a fix. In the model, a response that needs no write waits for the high watermark. The fix of torn-transaction (KAFKA-21349) ends it too.
 #
 # Violated: unlisted-partition: A new transaction coordinator confirms a partition whose addition is not committed. Its successor lacks the partition, which gets no marker.
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/unlisted-partition.yaml
 
 property: open-transactions-are-listed

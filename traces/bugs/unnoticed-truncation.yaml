@@ -5,7 +5,7 @@
 # Fixed: No fix is known. In the model, the consumer treats an older epoch in the response as a truncation, and resets its offset.
 #
 # Violated: unnoticed-truncation: After an unclean election, a consumer does not notice that records it has read were replaced by records of an older leader epoch.
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/unnoticed-truncation.yaml
 
 property: consumers-notice-truncation

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, the group rebalances if a subscribed partition is assigned to nobody.
 #
 # Violated: unwatched-partition: A partition that is added while the static leader of a classic group restarts stays unassigned.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/unwatched-partition.yaml
 
 property: groups-settle

@@ -4,7 +4,7 @@
 # Fixed: No release has a fix. In the model, an upgrade keeps the claims of each member as partitions to revoke.
 #
 # Violated: upgrade-overlap: An upgrade to KIP-848 reassigns a partition that a cooperative member is still revoking.
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/upgrade-overlap.yaml
 
 property: members-do-not-overlap

@@ -5,7 +5,7 @@
 # Fixed: Kafka 4.0 has no ZooKeeper. With `retried` the broker creates its znode again, as releases before 2.2 do.
 #
 # Violated: vanished-registration: A broker stays unregistered if the znode of its last session expires while the broker registers again.
-# by 1 step, and 8 after faults stop.
+# The trace has 1 step, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/vanished-registration.yaml
 
 property: cluster-heals

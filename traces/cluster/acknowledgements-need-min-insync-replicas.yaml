@@ -1,5 +1,5 @@
 # Violated: A record is acknowledged with acks=all only if at least min.insync.replicas replicas have stored it, or all replicas if there are fewer. Wrong here: acks=all does not require min.insync.replicas
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/cluster/acknowledgements-need-min-insync-replicas.yaml
 
 property: acknowledgements-need-min-insync-replicas

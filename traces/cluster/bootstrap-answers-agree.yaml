@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. Topics that are being deleted do not count. Wrong here: a broker that starts gets no metadata
-# by 1 step, and 39 after faults stop.
+# The trace has 1 step, and 39 after faults stop.
 # See it happen: quorate replay traces/cluster/bootstrap-answers-agree.yaml
 
 property: bootstrap-answers-agree

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every running broker is registered, and may lead. Wrong here: a broker never connects again after a failed authentication (KAFKA-7987)
-# by 1 step, and 20 after faults stop.
+# The trace has 1 step, and 20 after faults stop.
 # See it happen: quorate replay traces/cluster/brokers-register.yaml
 
 property: brokers-register

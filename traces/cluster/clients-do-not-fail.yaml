@@ -1,5 +1,5 @@
 # Violated: No response makes a client throw an exception, fail a send because of its sequence number, or move to a negative offset. Wrong here: a producer fails a send because the leader has forgotten the producer (aiokafka, issue 510)
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/cluster/clients-do-not-fail.yaml
 
 property: clients-do-not-fail

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, the cluster recovers. Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)
-# by 6 steps, and 12 after faults stop.
+# The trace has 6 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/cluster/cluster-heals.yaml
 
 property: cluster-heals

@@ -1,5 +1,5 @@
 # Violated: After a consumer has read a record, every later read at the same offset returns the same record, unless the topic was recreated or an in-sync replica lost data on disk. Wrong here: consumers read to the end of the leader's log
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/consumers-read-what-stays.yaml
 
 property: consumers-read-what-stays

@@ -1,5 +1,5 @@
 # Violated: A deleted topic stays deleted, and a new topic of the same name has none of its records. Wrong here: brokers keep the logs of deleted topics, and topics have no id
-# by 31 steps.
+# The trace has 31 steps.
 # See it happen: quorate replay traces/cluster/deleted-topics-stay-deleted.yaml
 
 property: deleted-topics-stay-deleted

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, topic deletion completes. It may wait for a broker that is gone, or for a failed disk. Wrong here: a new controller does not continue the deletion of a topic (KAFKA-1681)
-# by 2 steps, and 31 after faults stop.
+# The trace has 2 steps, and 31 after faults stop.
 # See it happen: quorate replay traces/cluster/deletions-complete.yaml
 
 property: deletions-complete

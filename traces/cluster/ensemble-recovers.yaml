@@ -1,5 +1,5 @@
 # Violated: Once faults stop, all ZooKeeper servers serve the same tree under one leader. Wrong here: a server that returns after an election is rejected by the leader
-# by 1 step, and 9 after faults stop.
+# The trace has 1 step, and 9 after faults stop.
 # See it happen: quorate replay traces/cluster/ensemble-recovers.yaml
 
 property: ensemble-recovers

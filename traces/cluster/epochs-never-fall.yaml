@@ -1,5 +1,5 @@
 # Violated: Every leader change bumps the leader epoch, and no epoch ever decreases in the metadata or in a running process. Wrong here: an election does not raise the leader epoch
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/cluster/epochs-never-fall.yaml
 
 property: epochs-never-fall

@@ -1,5 +1,5 @@
 # Violated: Below a leader's high watermark, every record is stored once, and an idempotent producer's records are in send order, unless an in-sync replica lost data on disk. Wrong here: a leader treats a duplicate batch as a sequence gap, so the producer renumbers the batch
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/cluster/idempotent-records-appear-once.yaml
 
 property: idempotent-records-appear-once

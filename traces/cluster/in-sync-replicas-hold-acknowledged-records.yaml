@@ -1,5 +1,5 @@
 # Violated: Every in-sync replica has all records acknowledged with acks=all, unless it lost them on disk. Wrong here: followers truncate to their own high watermark (before KIP-101)
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/cluster/in-sync-replicas-hold-acknowledged-records.yaml
 
 property: in-sync-replicas-hold-acknowledged-records

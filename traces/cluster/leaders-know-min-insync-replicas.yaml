@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every leader uses its topic's stored min.insync.replicas. Wrong here: a broker misses a configuration change while it creates a log (KAFKA-8813)
-# by 3 steps, and 4 after faults stop.
+# The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/cluster/leaders-know-min-insync-replicas.yaml
 
 property: leaders-know-min-insync-replicas

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every leader knows its partition's stored ISR. Wrong here: a controller that has lost its connection does not recognize its own write, and the leader waits forever
-# by 5 steps, and 17 after faults stop.
+# The trace has 5 steps, and 17 after faults stop.
 # See it happen: quorate replay traces/cluster/leaders-know-their-isr.yaml
 
 property: leaders-know-their-isr

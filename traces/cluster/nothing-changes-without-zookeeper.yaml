@@ -1,5 +1,5 @@
 # Violated: Without a ZooKeeper majority no topic is created or deleted, and no configuration changes. Wrong here: two of four ZooKeeper servers commit a write
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/cluster/nothing-changes-without-zookeeper.yaml
 
 property: nothing-changes-without-zookeeper

@@ -1,5 +1,5 @@
 # Violated: In each controller epoch the writes of at most one controller take effect, and a replaced controller changes nothing. Wrong here: controllers write without checking that no other one has been elected (before KAFKA-6082)
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/one-controller-acts.yaml
 
 property: one-controller-acts

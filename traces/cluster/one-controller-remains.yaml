@@ -1,5 +1,5 @@
 # Violated: Once faults stop, exactly one broker is the controller, if any broker runs. Wrong here: a controller resigns after a failed authentication, and keeps /controller (KAFKA-13461)
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/cluster/one-controller-remains.yaml
 
 property: one-controller-remains

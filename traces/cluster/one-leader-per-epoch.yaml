@@ -1,5 +1,5 @@
 # Violated: A partition has at most one leader in each leader epoch. Wrong here: an election does not raise the leader epoch
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/cluster/one-leader-per-epoch.yaml
 
 property: one-leader-per-epoch

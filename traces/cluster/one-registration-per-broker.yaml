@@ -1,5 +1,5 @@
 # Violated: A broker stays registered under its ID as long as it keeps its session. Wrong here: a second broker takes over a registered id
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/cluster/one-registration-per-broker.yaml
 
 property: one-registration-per-broker

@@ -1,5 +1,5 @@
 # Violated: If nothing else has happened, a controlled shutdown first moves each of the broker's leaderships to another in-sync replica. Wrong here: a broker shuts down without asking the controller
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/cluster/orderly-stops-hand-over.yaml
 
 property: orderly-stops-hand-over

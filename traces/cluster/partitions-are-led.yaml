@@ -1,5 +1,5 @@
 # Violated: While faults last, every partition eventually has a leader. Wrong here: a partition has one replica, and its broker is gone
-# by 1 step, and 1 after faults stop.
+# The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/cluster/partitions-are-led.yaml
 
 property: partitions-are-led

@@ -1,5 +1,5 @@
 # Violated: Once a reassignment is accepted, only a later request can replace it. Wrong here: a controller that resigns keeps its reassignments, and starts them again when it is next elected (before KAFKA-5310)
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/cluster/reassignments-stand.yaml
 
 property: reassignments-stand

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, no broker leads or fetches a partition not assigned to it. Wrong here: a broker rejects StopReplica with the replica's current epoch (KAFKA-13972)
-# by 2 steps, and 2 after faults stop.
+# The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/cluster/removed-replicas-stop.yaml
 
 property: removed-replicas-stop

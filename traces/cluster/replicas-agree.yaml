@@ -1,5 +1,5 @@
 # Violated: Replicas of a partition agree on every record below their high watermarks, unless an in-sync replica lost data on disk. Wrong here: followers do not truncate
-# by 18 steps.
+# The trace has 18 steps.
 # See it happen: quorate replay traces/cluster/replicas-agree.yaml
 
 property: replicas-agree

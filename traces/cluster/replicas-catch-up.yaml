@@ -1,5 +1,5 @@
 # Violated: Once faults stop, the ISR of a partition with a leader has all running replicas, and only replicas. They have the leader's log and high watermark. Wrong here: the controller sends each request only once (KAFKA-1187)
-# by 4 steps, and 7 after faults stop.
+# The trace has 4 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/cluster/replicas-catch-up.yaml
 
 property: replicas-catch-up

@@ -1,5 +1,5 @@
 # Violated: A re-registered broker ignores controller requests meant for its earlier registration. Wrong here: brokers do not check the broker epoch in control requests (before KIP-380)
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/cluster/requests-reach-the-life-they-are-meant-for.yaml
 
 property: requests-reach-the-life-they-are-meant-for

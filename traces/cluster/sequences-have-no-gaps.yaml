@@ -1,5 +1,5 @@
 # Violated: In a leader's log, no batch of an idempotent producer skips a sequence number. Wrong here: a leader that has lost a batch accepts the next one
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/sequences-have-no-gaps.yaml
 
 property: sequences-have-no-gaps

@@ -1,5 +1,5 @@
 # Violated: While faults last, a new client can eventually write to every partition with acks=all. Wrong here: min.insync.replicas is as large as the replication factor, and a broker is gone
-# by 1 step, and 3 after faults stop.
+# The trace has 1 step, and 3 after faults stop.
 # See it happen: quorate replay traces/cluster/writes-go-on.yaml
 
 property: writes-go-on

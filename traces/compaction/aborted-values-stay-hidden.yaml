@@ -1,5 +1,5 @@
 # Violated: A read_committed consumer receives no record of an aborted or open transaction. Wrong here: a follower misses an abort marker, which a record with the same key has replaced
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/compaction/aborted-values-stay-hidden.yaml
 
 property: aborted-values-stay-hidden

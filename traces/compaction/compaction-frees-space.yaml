@@ -1,5 +1,5 @@
 # Violated: A cleaning pass leaves at most one record per key, no aborted record, and no tombstone whose time is up. Wrong here: the cleaner never removes a tombstone
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/compaction/compaction-frees-space.yaml
 
 property: compaction-frees-space

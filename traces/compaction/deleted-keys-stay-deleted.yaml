@@ -1,5 +1,5 @@
 # Violated: A consumer ends up without a deleted key, if it reaches the tombstone within delete.retention.ms. Wrong here: the first pass removes a tombstone
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/deleted-keys-stay-deleted.yaml
 
 property: deleted-keys-stay-deleted

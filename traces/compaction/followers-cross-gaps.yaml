@@ -1,5 +1,5 @@
 # Violated: Once faults stop, each follower reaches the end of its leader's log, and is in the ISR. Wrong here: a follower accepts only a batch that begins at its log end
-# by 4 steps, and 1 after faults stop.
+# The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/compaction/followers-cross-gaps.yaml
 
 property: followers-cross-gaps

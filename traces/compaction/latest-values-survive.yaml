@@ -1,5 +1,5 @@
 # Violated: A consumer ends up with the latest acknowledged value of each key, unless retention has deleted it. Wrong here: an aborted record replaces the value of its key
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/latest-values-survive.yaml
 
 property: latest-values-survive

@@ -1,5 +1,5 @@
 # Violated: A cleaning pass removes a transaction marker only if the log has no batch of that transaction. Wrong here: the cleaner looks for the records of a marker only in its own segment
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/markers-outlive-their-records.yaml
 
 property: markers-outlive-their-records

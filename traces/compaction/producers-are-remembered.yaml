@@ -1,5 +1,5 @@
 # Violated: Each in-sync replica recognises a retry of a producer's last batch, until the producer's id expires. Wrong here: the cleaner removes the last batch of an active producer
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/compaction/producers-are-remembered.yaml
 
 property: producers-are-remembered

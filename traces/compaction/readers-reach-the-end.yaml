@@ -1,5 +1,5 @@
 # Violated: On each in-sync replica, a read_committed consumer gets past all finished transactions and all gaps. Wrong here: a consumer does not get past an empty batch
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/compaction/readers-reach-the-end.yaml
 
 property: readers-reach-the-end

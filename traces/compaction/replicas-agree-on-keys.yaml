@@ -1,5 +1,5 @@
 # Violated: A read_committed consumer ends up with the same keys and values on each in-sync replica. Wrong here: a replica compacts the records of an open transaction
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/compaction/replicas-agree-on-keys.yaml
 
 property: replicas-agree-on-keys

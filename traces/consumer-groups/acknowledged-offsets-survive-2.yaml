@@ -1,5 +1,5 @@
 # Violated: The coordinator keeps an acknowledged offset until another commit replaces it, or it expires while no member subscribes to its topic. Wrong here: the offset of a running consumer expires
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/acknowledged-offsets-survive-2.yaml
 
 property: acknowledged-offsets-survive

@@ -1,5 +1,5 @@
 # Violated: The coordinator keeps an acknowledged offset until another commit replaces it. Wrong here: the coordinator acknowledges an offset before it is replicated
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/acknowledged-offsets-survive.yaml
 
 property: acknowledged-offsets-survive

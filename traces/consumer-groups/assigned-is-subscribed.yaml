@@ -1,5 +1,5 @@
 # Violated: With the consumer protocol, no heartbeat leaves a member assigned to a topic that it has unsubscribed from. Wrong here: an unsubscribed topic stays assigned
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/assigned-is-subscribed.yaml
 
 property: assigned-is-subscribed

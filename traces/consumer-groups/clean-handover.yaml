@@ -1,5 +1,5 @@
 # Violated: A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset. Wrong here: a consumer gives up its partitions without a commit
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/consumer-groups/clean-handover.yaml
 
 property: clean-handover

@@ -1,5 +1,5 @@
 # Violated: A consumer fails only if another process used its instance id, the group is full, or the members share no assignor. Wrong here: the group leader throws on a stale ownership claim
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/consumer-groups/consumers-fail-for-a-reason.yaml
 
 property: consumers-fail-for-a-reason

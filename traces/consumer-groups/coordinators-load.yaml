@@ -1,5 +1,5 @@
 # Violated: A group never has two members with one instance id, which would keep a new coordinator from loading it. Wrong here: a static member joins without replacing its predecessor
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/coordinators-load.yaml
 
 property: coordinators-load

@@ -1,5 +1,5 @@
 # Violated: No record repeatedly makes its consumer exceed max.poll.interval.ms. Wrong here: every poll takes longer than max.poll.interval.ms
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/consumer-groups/evictions-end.yaml
 
 property: evictions-end

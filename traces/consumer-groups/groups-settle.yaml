@@ -1,5 +1,5 @@
 # Violated: Once faults stop, the members are the running consumers, and each subscribed partition has one owner that reads it to its end. Wrong here: a downgrade never rebalances
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/groups-settle.yaml
 
 property: groups-settle

@@ -1,5 +1,5 @@
 # Violated: Once a group starts reading a partition, it skips no unprocessed record. Wrong here: a background thread commits what the handler has not finished
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/consumer-groups/groups-skip-nothing.yaml
 
 property: groups-skip-nothing

@@ -1,5 +1,5 @@
 # Violated: A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership. Wrong here: a commit needs the exact member epoch
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/consumer-groups/members-are-kept.yaml
 
 property: members-are-kept

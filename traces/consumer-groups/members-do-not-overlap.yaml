@@ -1,5 +1,5 @@
 # Violated: No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again. Wrong here: a member gets a partition that another has not revoked
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/members-do-not-overlap.yaml
 
 property: members-do-not-overlap

@@ -1,5 +1,5 @@
 # Violated: A group times out only unused member ids, consumers that are stalled, and members that could not leave. Wrong here: each retry of a join adds a member
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/consumer-groups/no-needless-wait.yaml
 
 property: no-needless-wait

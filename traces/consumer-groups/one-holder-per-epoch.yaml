@@ -1,5 +1,5 @@
 # Violated: A partition moves to another member only with a new generation or member epoch. A static member's replacement counts as the same member. Wrong here: a rebalance keeps the generation
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/consumer-groups/one-holder-per-epoch.yaml
 
 property: one-holder-per-epoch

@@ -1,5 +1,5 @@
 # Violated: The coordinator never assigns a partition to two members at once. Wrong here: a member gets a partition that another still holds
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/one-holder.yaml
 
 property: one-holder

@@ -1,5 +1,5 @@
 # Violated: The coordinator accepts no commit for a partition that another member holds. Wrong here: a classic group accepts a commit from an old generation
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/consumer-groups/only-holders-commit-2.yaml
 
 property: only-holders-commit

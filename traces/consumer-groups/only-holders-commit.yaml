@@ -1,5 +1,5 @@
 # Violated: The coordinator accepts no commit for a partition that another member holds. Wrong here: the coordinator accepts anybody's commit
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/consumer-groups/only-holders-commit.yaml
 
 property: only-holders-commit

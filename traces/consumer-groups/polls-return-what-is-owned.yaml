@@ -1,5 +1,5 @@
 # Violated: A poll returns records only from partitions that the consumer owns. Wrong here: a partition is revoked in the background
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/consumer-groups/polls-return-what-is-owned.yaml
 
 property: polls-return-what-is-owned

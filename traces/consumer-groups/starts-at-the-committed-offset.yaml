@@ -1,5 +1,5 @@
 # Violated: A new owner starts at the committed offset. It applies auto.offset.reset only if the coordinator reports none. Wrong here: a failed request for the committed offset resets the position
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/starts-at-the-committed-offset.yaml
 
 property: starts-at-the-committed-offset

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, each input record that a running instance subscribes to has a readable output and a committed offset. Wrong here: the application does not rewind after an abort
-# by 3 steps, and 1 after faults stop.
+# The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/exactly-once/every-input-gets-an-output.yaml
 
 property: every-input-gets-an-output

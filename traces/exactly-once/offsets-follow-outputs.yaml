@@ -1,5 +1,5 @@
 # Violated: Each input record below the group's committed offset has an output that is not aborted. Wrong here: a producer commits its offset although it has rejected the output
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/exactly-once/offsets-follow-outputs.yaml
 
 property: offsets-follow-outputs

@@ -1,5 +1,5 @@
 # Violated: No input record has two committed outputs, however its partition moves between the members. Wrong here: the group does not check the generation in TxnOffsetCommit
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/exactly-once/one-output-per-input-3.yaml
 
 property: one-output-per-input

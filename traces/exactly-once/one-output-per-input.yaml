@@ -1,5 +1,5 @@
 # Violated: No input record has two committed outputs, however its partition moves between the members. Wrong here: OffsetFetch ignores pending offsets
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/exactly-once/one-output-per-input.yaml
 
 property: one-output-per-input

@@ -1,5 +1,5 @@
 # Violated: A record acknowledged with acks=all stays on some replica, and every later leader has it, unless an unclean election or more faults than min.insync.replicas tolerates have cost that record. Wrong here: a broker that has lost its unflushed records stays eligible
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/acknowledged-records-are-durable.yaml
 
 property: acknowledged-records-are-durable

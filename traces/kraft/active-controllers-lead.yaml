@@ -1,5 +1,5 @@
 # Violated: The active controller leads the quorum, and has committed a record of its epoch. Wrong here: a restarted quorum leader is the active controller, though it no longer leads (KAFKA-17333)
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/active-controllers-lead.yaml
 
 property: active-controllers-lead

@@ -1,5 +1,5 @@
 # Violated: A change acknowledged by a controller stays in the metadata log. No broker has an uncommitted registration or ISR. Wrong here: the controller responds before a majority has its records
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/answered-is-committed.yaml
 
 property: answered-is-committed

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every running broker is registered, and may lead. Wrong here: the controller tries to elect a last known leader that is no longer a replica
-# by 4 steps, and 6 after faults stop.
+# The trace has 4 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/kraft/brokers-register-2.yaml
 
 property: brokers-register

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every running broker is registered, and may lead. Wrong here: the controller's index keeps the eligible replicas that a change of min.insync.replicas has cleared
-# by 4 steps, and 4 after faults stop.
+# The trace has 4 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/brokers-register.yaml
 
 property: brokers-register

@@ -1,5 +1,5 @@
 # Violated: A heartbeat unfences a broker that has read its own registration. A controlled shutdown waits only until the other brokers have read of it, not for later metadata. Wrong here: a broker must have read all metadata to be unfenced (before KAFKA-13959)
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/brokers-wait-for-no-later-metadata.yaml
 
 property: brokers-wait-for-no-later-metadata

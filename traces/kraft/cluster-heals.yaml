@@ -1,5 +1,5 @@
 # Violated: Once faults stop, the cluster recovers. Wrong here: a new controller starts no sessions, so it never fences a broker that is already dead (KAFKA-18138)
-# by 2 steps, and 1 after faults stop.
+# The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/kraft/cluster-heals.yaml
 
 property: cluster-heals

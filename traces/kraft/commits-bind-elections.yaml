@@ -1,5 +1,5 @@
 # Violated: Metadata is committed only when no voter that lacks it can win an election. Wrong here: a leader commits records of an older epoch because a majority has them
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/kraft/commits-bind-elections.yaml
 
 property: commits-bind-elections

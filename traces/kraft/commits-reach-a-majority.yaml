@@ -1,5 +1,5 @@
 # Violated: Metadata is committed only when a majority of the voters has it. Wrong here: a leader that is being removed from the voters counts itself (KAFKA-16530)
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/kraft/commits-reach-a-majority.yaml
 
 property: commits-reach-a-majority

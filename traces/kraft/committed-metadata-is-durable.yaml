@@ -1,5 +1,5 @@
 # Violated: Some controller has the committed metadata, also while nobody leads, unless half of the voters or more have lost their disks. Wrong here: the only voter commits a record before it is on disk
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/committed-metadata-is-durable.yaml
 
 property: committed-metadata-is-durable

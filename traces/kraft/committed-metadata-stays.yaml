@@ -1,5 +1,5 @@
 # Violated: Committed metadata is never lost: every later quorum leader has it. Wrong here: controllers vote for a candidate whose log is behind theirs
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/committed-metadata-stays.yaml
 
 property: committed-metadata-stays

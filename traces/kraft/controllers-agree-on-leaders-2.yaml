@@ -1,5 +1,5 @@
 # Violated: Two controllers never know different leaders for the same quorum epoch. Wrong here: a controller does not store its vote, and votes for two candidates
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/controllers-agree-on-leaders-2.yaml
 
 property: controllers-agree-on-leaders

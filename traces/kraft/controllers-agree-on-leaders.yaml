@@ -1,5 +1,5 @@
 # Violated: Two controllers never know different leaders for the same quorum epoch. Wrong here: a restarted leader votes for another one in the epoch that it has led (KAFKA-10661)
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/controllers-agree-on-leaders.yaml
 
 property: controllers-agree-on-leaders

@@ -1,5 +1,5 @@
 # Violated: No message and no restart ends a controller with an exception. Wrong here: a leader rejects the late acknowledgement of a voter that it has removed
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/controllers-do-not-fail.yaml
 
 property: controllers-do-not-fail

@@ -1,5 +1,5 @@
 # Violated: Every running controller acts on the voters that its own log lists. Wrong here: a controller does not read a change of the voters at an offset that it has truncated before
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/kraft/controllers-know-their-voters.yaml
 
 property: controllers-know-their-voters

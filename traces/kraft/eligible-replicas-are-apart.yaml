@@ -1,5 +1,5 @@
 # Violated: Only replicas outside the ISR are eligible, and only while the ISR is smaller than min.insync.replicas. Wrong here: a replica that a reassignment removes stays eligible
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-are-apart.yaml
 
 property: eligible-replicas-are-apart

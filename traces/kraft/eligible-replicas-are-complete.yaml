@@ -1,5 +1,5 @@
 # Violated: Every eligible leader replica holds all records acknowledged with acks=all. A broker that has lost some in a restart stays eligible only until it registers. Wrong here: replicas stay eligible when min.insync.replicas changes (KAFKA-16540)
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-are-complete.yaml
 
 property: eligible-replicas-are-complete

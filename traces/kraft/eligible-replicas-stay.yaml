@@ -1,5 +1,5 @@
 # Violated: While a partition has no ISR, a replica stays eligible until its own broker registers again, or the topic's settings change. Wrong here: the report of a new disk clears the eligible replicas (before 4.3)
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-stay.yaml
 
 property: eligible-replicas-stay

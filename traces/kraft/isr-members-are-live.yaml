@@ -1,5 +1,5 @@
 # Violated: No broker joins an ISR, or is made a leader, while it is fenced or shutting down. Wrong here: the controller accepts an ISR with a fenced broker (before KAFKA-13916)
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/kraft/isr-members-are-live.yaml
 
 property: isr-members-are-live

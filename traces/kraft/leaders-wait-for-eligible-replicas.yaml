@@ -1,5 +1,5 @@
 # Violated: A leader commits no record without all members of the controller's ISR, and all eligible leader replicas. Wrong here: a leader applies an AlterPartition response before it learns of a larger min.insync.replicas
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/leaders-wait-for-eligible-replicas.yaml
 
 property: leaders-wait-for-eligible-replicas

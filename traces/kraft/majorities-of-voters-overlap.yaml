@@ -1,5 +1,5 @@
 # Violated: Every majority of the voters shares a controller with every majority of the last committed voters. Wrong here: the voters change again before the last change is committed
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/majorities-of-voters-overlap.yaml
 
 property: majorities-of-voters-overlap

@@ -1,5 +1,5 @@
 # Violated: No controller has metadata from a later quorum epoch than its own. Wrong here: a follower appends records that its former leader has from a later epoch (KAFKA-18723)
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/metadata-has-no-later-epoch.yaml
 
 property: metadata-has-no-later-epoch

@@ -1,5 +1,5 @@
 # Violated: If two controllers have a record with the same offset and epoch, they also have the same records before it. Wrong here: a restarted leader keeps leading in its epoch (KAFKA-10527)
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/metadata-logs-match.yaml
 
 property: metadata-logs-match

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, an active controller commits all metadata, and every running broker reads it. Wrong here: a controller does not stand for election once its log has its removal
-# by 2 steps, and 4 after faults stop.
+# The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/metadata-spreads.yaml
 
 property: metadata-spreads

@@ -1,5 +1,5 @@
 # Violated: Only a voter runs for election, and it holds votes only while doing so. Wrong here: a non-voter runs for election after it has voted (KAFKA-17067)
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/only-voters-stand.yaml
 
 property: only-voters-stand

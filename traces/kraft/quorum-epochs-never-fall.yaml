@@ -1,5 +1,5 @@
 # Violated: No controller goes back to an earlier quorum epoch. Wrong here: a controller forgets its epoch when it restarts
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/quorum-epochs-never-fall.yaml
 
 property: quorum-epochs-never-fall

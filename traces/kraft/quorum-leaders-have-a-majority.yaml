@@ -1,5 +1,5 @@
 # Violated: Once the cluster settles, every quorum leader reaches a majority of the voters. Wrong here: an isolated leader keeps leading (KAFKA-15489)
-# by 2 steps, and 7 after faults stop.
+# The trace has 2 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/kraft/quorum-leaders-have-a-majority.yaml
 
 property: quorum-leaders-have-a-majority

@@ -1,5 +1,5 @@
 # Violated: A quorum leader that reaches a majority of the voters does not resign, unless it was removed from them. Wrong here: a controller that joins the voters waits for a response that needs its own fetch (KAFKA-19400)
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/quorum-leaders-stay.yaml
 
 property: quorum-leaders-stay

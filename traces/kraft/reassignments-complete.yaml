@@ -1,5 +1,5 @@
 # Violated: Once faults stop, a reassignment completes if the leader and all target replicas run. Wrong here: a second reassignment keeps the replicas that the first one was adding
-# by 2 steps, and 12 after faults stop.
+# The trace has 2 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/kraft/reassignments-complete.yaml
 
 property: reassignments-complete

@@ -1,5 +1,5 @@
 # Violated: A running broker keeps its broker epoch, and is not fenced while the controller receives its heartbeats. Wrong here: a running broker that registers again gets a new broker epoch (before KAFKA-16952)
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/kraft/registrations-last.yaml
 
 property: registrations-last

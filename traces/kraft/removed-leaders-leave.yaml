@@ -1,5 +1,5 @@
 # Violated: Once the cluster settles, the quorum leader is one of the voters. Wrong here: a leader whose removal is committed late keeps leading
-# by 2 steps, and 4 after faults stop.
+# The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/removed-leaders-leave.yaml
 
 property: removed-leaders-leave

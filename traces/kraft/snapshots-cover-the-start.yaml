@@ -1,5 +1,5 @@
 # Violated: A controller whose log lacks its first records has a snapshot of them. Wrong here: a snapshot is used before it is on disk, and the power fails (KAFKA-15312)
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/snapshots-cover-the-start.yaml
 
 property: snapshots-cover-the-start

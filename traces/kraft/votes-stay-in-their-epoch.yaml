@@ -1,5 +1,5 @@
 # Violated: A controller grants no vote and no pre-vote to a candidate of an earlier epoch. Wrong here: a controller votes for a candidate of an epoch that it has left
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/kraft/votes-stay-in-their-epoch.yaml
 
 property: votes-stay-in-their-epoch

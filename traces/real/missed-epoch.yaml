@@ -1,5 +1,5 @@
 # Violated: missed-epoch: A leader that missed an epoch acknowledges a record that the next leader has truncated.
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/real/missed-epoch.yaml
 
 property: acknowledged-records-survive

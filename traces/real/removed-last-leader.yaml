@@ -1,5 +1,5 @@
 # Violated: removed-last-leader: A reassignment is cancelled after an unclean election, and the broker that had crashed cannot register.
-# by 5 steps, and 1 of healing.
+# The trace has 5 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/real/removed-last-leader.yaml
 
 property: brokers-register

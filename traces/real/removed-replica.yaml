@@ -1,5 +1,5 @@
 # Violated: removed-replica: A replica that a reassignment has removed gets the partition back before a crash is noticed, and leads with an empty log.
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/real/removed-replica.yaml
 
 property: acknowledged-records-survive

@@ -1,5 +1,5 @@
 # Violated: stalled-reassignment: A replica is removed while its partition has no leader, and the election of the other one does not complete that. A third broker takes the request.
-# by 4 steps, and 2 of healing.
+# The trace has 4 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/real/stalled-reassignment.yaml
 
 property: reassignments-complete

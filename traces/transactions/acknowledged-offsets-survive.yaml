@@ -1,5 +1,5 @@
 # Violated: Every later group coordinator has the record of an acknowledged offset. Wrong here: a deposed group coordinator responds based on its high watermark as a follower
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/acknowledged-offsets-survive.yaml
 
 property: acknowledged-offsets-survive

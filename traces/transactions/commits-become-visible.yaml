@@ -1,5 +1,5 @@
 # Violated: Once faults stop, consumers read each record of a successful commit exactly once, in the order sent. Wrong here: a marker counts as written if it reaches a broker from which its partition has moved
-# by 2 steps, and 3 after faults stop.
+# The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/transactions/commits-become-visible.yaml
 
 property: commits-become-visible

@@ -1,5 +1,5 @@
 # Violated: If a commit has succeeded, each record of its transaction is in the log, and is never aborted. Wrong here: a producer commits a transaction although it rejected one of its records
-# by 2 steps.
+# The trace has 2 steps.
 # See it happen: quorate replay traces/transactions/commits-survive.yaml
 
 property: commits-survive

@@ -1,5 +1,5 @@
 # Violated: Once a leader has a transaction's marker, no coordinator decides the opposite outcome. Wrong here: a new coordinator sends the markers of a decision that is not committed
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/transactions/decisions-stand.yaml
 
 property: decisions-stand

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every input has its output, if an application instance still runs. Wrong here: the application does not rewind after an abort
-# by 2 steps, and 9 after faults stop.
+# The trace has 2 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/transactions/every-input-is-processed.yaml
 
 property: every-input-is-processed

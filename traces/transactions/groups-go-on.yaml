@@ -1,5 +1,5 @@
 # Violated: Once faults stop, no offset stays pending, and only the owner of the input partition reads it. Wrong here: the group coordinator does not verify the offsets of transactions
-# by 7 steps, and 9 after faults stop.
+# The trace has 7 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/transactions/groups-go-on.yaml
 
 property: groups-go-on

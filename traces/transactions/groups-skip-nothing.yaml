@@ -1,5 +1,5 @@
 # Violated: The application has processed every input below the committed offset of its group. Wrong here: a consumer commits its position while the application still processes the input
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/transactions/groups-skip-nothing.yaml
 
 property: groups-skip-nothing

@@ -1,5 +1,5 @@
 # Violated: A coordinator changes a transactional id only as Kafka's state machine allows, and no epoch overflows. Wrong here: the coordinator's own abort raises the epoch twice, so that it overflows
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/no-illegal-transition.yaml
 
 property: no-illegal-transition

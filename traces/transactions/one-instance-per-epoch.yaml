@@ -1,5 +1,5 @@
 # Violated: No two producers are given the same producer id and epoch. Wrong here: the abort of a fenced producer counts as a retry, and returns its successor's epoch
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/transactions/one-instance-per-epoch.yaml
 
 property: one-instance-per-epoch

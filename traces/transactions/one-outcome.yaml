@@ -1,5 +1,5 @@
 # Violated: No transaction has both a readable record and an aborted one. Wrong here: a transaction that times out keeps its epoch, so its producer keeps writing and commits the rest
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/transactions/one-outcome.yaml
 
 property: one-outcome

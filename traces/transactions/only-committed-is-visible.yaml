@@ -1,5 +1,5 @@
 # Violated: Consumers can read a record only if its application asked to commit that record's transaction. Wrong here: a leader reads its high watermark twice for one fetch, and it passes an open transaction in between
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/transactions/only-committed-is-visible.yaml
 
 property: only-committed-is-visible

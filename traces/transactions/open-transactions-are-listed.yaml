@@ -1,5 +1,5 @@
 # Violated: The coordinator's log lists each partition in which a transaction is open. Wrong here: a leader appends a late record without asking the coordinator
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/transactions/open-transactions-are-listed.yaml
 
 property: open-transactions-are-listed

@@ -1,5 +1,5 @@
 # Violated: Consumers can read at most one output for each input. Wrong here: a new owner does not wait for a pending offset
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/transactions/processed-once.yaml
 
 property: processed-once

@@ -1,5 +1,5 @@
 # Violated: The group coordinator appends no offset of a member from an earlier generation. Wrong here: the group coordinator accepts anybody's offset in a transaction
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/transactions/removed-members-commit-nothing.yaml
 
 property: removed-members-commit-nothing

@@ -1,5 +1,5 @@
 # Violated: Once a partition has a coordinator's marker for a producer id, it gets none from an earlier coordinator. Wrong here: a leader appends a late marker of a coordinator that was replaced
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/transactions/replaced-coordinators-are-fenced.yaml
 
 property: replaced-coordinators-are-fenced

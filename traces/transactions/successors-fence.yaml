@@ -1,5 +1,5 @@
 # Violated: Once a later producer of a transactional id is initialised, the coordinator accepts no commit of an earlier one. Wrong here: a fenced producer whose id has expired requests a new producer id, and continues
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/transactions/successors-fence.yaml
 
 property: successors-fence

@@ -1,5 +1,5 @@
 # Violated: Once a later producer of a transactional id is initialised, no request of an earlier one changes the state of that id. Wrong here: a fenced producer that asks for its next epoch aborts the open transaction of its successor
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/the-fenced-do-no-harm.yaml
 
 property: the-fenced-do-no-harm

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every transaction ends, every producer gets its response, and each last stable offset reaches the high watermark. Wrong here: a change that the coordinator has failed to write stays pending
-# by 3 steps, and 2 after faults stop.
+# The trace has 3 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/transactions/transactions-end.yaml
 
 property: transactions-end

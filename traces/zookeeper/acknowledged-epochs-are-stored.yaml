@@ -1,5 +1,5 @@
 # Violated: A server acknowledges a new leader only after it has stored that epoch as its current one. Wrong here: a follower stores its epoch only when it starts to serve (ZOOKEEPER-1282)
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-epochs-are-stored.yaml
 
 property: acknowledged-epochs-are-stored

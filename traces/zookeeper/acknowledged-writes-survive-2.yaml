@@ -1,5 +1,5 @@
 # Violated: Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: servers acknowledge a transaction before it is on their disk
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-2.yaml
 
 property: acknowledged-writes-survive

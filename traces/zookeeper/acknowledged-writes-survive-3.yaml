@@ -1,5 +1,5 @@
 # Violated: Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: a leader continues though a follower has a longer history
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-3.yaml
 
 property: acknowledged-writes-survive

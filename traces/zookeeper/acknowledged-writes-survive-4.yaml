@@ -1,5 +1,5 @@
 # Violated: Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: a follower acknowledges its leader's history before it is on disk
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-4.yaml
 
 property: acknowledged-writes-survive

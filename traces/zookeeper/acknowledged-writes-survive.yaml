@@ -1,5 +1,5 @@
 # Violated: Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: two of four servers commit a write
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive.yaml
 
 property: acknowledged-writes-survive

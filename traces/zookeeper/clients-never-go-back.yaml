@@ -1,5 +1,5 @@
 # Violated: Within a session, a client never sees an older state than before, whichever server it uses. Wrong here: a server accepts clients that have seen a later state than its own
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/zookeeper/clients-never-go-back.yaml
 
 property: clients-never-go-back

@@ -1,5 +1,5 @@
 # Violated: On every server, an ephemeral node exists only as long as its session. Wrong here: ephemeral nodes remain after the end of their session
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/zookeeper/ephemerals-have-a-session.yaml
 
 property: ephemerals-have-a-session

@@ -1,5 +1,5 @@
 # Violated: A running server never returns to an earlier epoch, and promises to follow each epoch only once. Wrong here: a learner follows a leader of an earlier epoch than it has accepted
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/epochs-are-promised-once.yaml
 
 property: epochs-are-promised-once

@@ -1,5 +1,5 @@
 # Violated: A leader proposes an epoch only to a majority. It begins that epoch only with the promises of a majority, none of which has a longer history. Wrong here: a leader begins its epoch without waiting for promises
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/zookeeper/epochs-begin-with-a-majority.yaml
 
 property: epochs-begin-with-a-majority

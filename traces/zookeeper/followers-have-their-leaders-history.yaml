@@ -1,5 +1,5 @@
 # Violated: After a server has synchronised with its leader, its log has no transaction of an earlier epoch that the leader's history lacks. Wrong here: a server starts an election with fewer transactions in memory than in its log
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/followers-have-their-leaders-history.yaml
 
 property: followers-have-their-leaders-history

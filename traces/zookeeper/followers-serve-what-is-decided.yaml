@@ -1,5 +1,5 @@
 # Violated: A serving follower has applied everything that was committed in earlier epochs. Wrong here: a follower writes the history to disk, and serves clients before it has applied it
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/followers-serve-what-is-decided.yaml
 
 property: followers-serve-what-is-decided

@@ -1,5 +1,5 @@
 # Violated: A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server goes back to the election round in which others have found it
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-voted-for-2.yaml
 
 property: leaders-are-voted-for

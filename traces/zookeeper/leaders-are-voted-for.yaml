@@ -1,5 +1,5 @@
 # Violated: A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server ends its election when every server has voted, even for different leaders
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-voted-for.yaml
 
 property: leaders-are-voted-for

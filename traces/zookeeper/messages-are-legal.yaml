@@ -1,5 +1,5 @@
 # Violated: No server receives a message that does not fit its state, such as a commit without a proposal or an early acknowledgement. Wrong here: a follower acknowledges NEWLEADER before its log thread has written the history
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/messages-are-legal.yaml
 
 property: messages-are-legal

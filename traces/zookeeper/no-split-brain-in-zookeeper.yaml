@@ -1,5 +1,5 @@
 # Violated: Each ZooKeeper epoch has at most one leader, and only a majority elects or commits. Wrong here: two of four servers elect a leader
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/zookeeper/no-split-brain-in-zookeeper.yaml
 
 property: no-split-brain-in-zookeeper

@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every proposal of a leader is committed. Wrong here: a leader that runs out of zxids continues into the next epoch
-# by 2 steps, and 19 after faults stop.
+# The trace has 2 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/zookeeper/proposals-are-settled.yaml
 
 property: proposals-are-settled

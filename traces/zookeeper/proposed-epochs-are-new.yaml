@@ -1,5 +1,5 @@
 # Violated: A leader proposes a later epoch than any that its connected learners have accepted. Wrong here: a leader whose own epoch is the largest proposes the epoch of a learner again
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/proposed-epochs-are-new.yaml
 
 property: proposed-epochs-are-new

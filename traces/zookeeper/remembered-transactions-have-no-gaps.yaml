@@ -1,5 +1,5 @@
 # Violated: The committed transactions that a server caches for synchronisation have no gaps. Wrong here: a server does not remember the transactions that it applied during synchronisation
-# by 20 steps.
+# The trace has 20 steps.
 # See it happen: quorate replay traces/zookeeper/remembered-transactions-have-no-gaps.yaml
 
 property: remembered-transactions-have-no-gaps

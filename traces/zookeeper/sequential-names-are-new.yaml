@@ -1,5 +1,5 @@
 # Violated: Creating a sequential node never fails because the generated name already exists. Wrong here: a leader that rolls back a multi forgets pending changes of the parent nodes
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/zookeeper/sequential-names-are-new.yaml
 
 property: sequential-names-are-new

@@ -1,5 +1,5 @@
 # Violated: All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: a server counts a multi as applied when it has applied only a part of it
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/zookeeper/servers-agree-2.yaml
 
 property: servers-agree

@@ -1,5 +1,5 @@
 # Violated: All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: two of four servers elect a leader, and two commit a write
-# by 7 steps.
+# The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/servers-agree.yaml
 
 property: servers-agree

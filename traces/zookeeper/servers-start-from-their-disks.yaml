@@ -1,5 +1,5 @@
 # Violated: A crashed server can always restart from its disk. Wrong here: a server uses an epoch that it could not write to disk
-# by 22 steps.
+# The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/servers-start-from-their-disks.yaml
 
 property: servers-start-from-their-disks

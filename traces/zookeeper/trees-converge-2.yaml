@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every server serves the same tree under one leader, and every live client has a session. Wrong here: a server that returns after an election is rejected by the leader
-# by 1 step, and 4 after faults stop.
+# The trace has 1 step, and 4 after faults stop.
 # See it happen: quorate replay traces/zookeeper/trees-converge-2.yaml
 
 property: trees-converge

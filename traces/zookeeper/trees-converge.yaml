@@ -1,5 +1,5 @@
 # Violated: Once faults stop, every server serves the same tree under one leader, and every live client has a session. Wrong here: a follower that is ahead of its leader keeps transactions that the leader lacks
-# by 4 steps, and 50 after faults stop.
+# The trace has 4 steps, and 50 after faults stop.
 # See it happen: quorate replay traces/zookeeper/trees-converge.yaml
 
 property: trees-converge

@@ -1,5 +1,5 @@
 # Violated: Within a round, a server changes its vote only to a later epoch, a later transaction or a larger server id. Wrong here: of two votes with the same zxid the one for the larger server number wins, whatever their epochs
-# by 23 steps.
+# The trace has 23 steps.
 # See it happen: quorate replay traces/zookeeper/votes-only-improve.yaml
 
 property: votes-only-improve

@@ -1,5 +1,5 @@
 # Violated: A watch fires once, and its client receives the event before it can see the change. Wrong here: a watch fires more than once
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/watches-fire-once-and-first-2.yaml
 
 property: watches-fire-once-and-first

@@ -1,5 +1,5 @@
 # Violated: A watch fires once, and its client receives the event before it can see the change. Wrong here: a response arrives before the watch event that should come first
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/zookeeper/watches-fire-once-and-first.yaml
 
 property: watches-fire-once-and-first

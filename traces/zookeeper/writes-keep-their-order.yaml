@@ -1,5 +1,5 @@
 # Violated: A client's writes are applied in the order sent. Wrong here: a leader accepts a request from a server that the client has left
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/zookeeper/writes-keep-their-order.yaml
 
 property: writes-keep-their-order

@@ -34,7 +34,7 @@ test("a trace in a file is the trace that was written, and complete without its 
 test("a trace tells its story to somebody who opens the file", () => {
   expect(traceText(fourGallons, "quorate replay t.yaml")).toMatchInlineSnapshot(`
     "# Violated: The big jug never holds the target
-    # by 6 steps.
+    # The trace has 6 steps.
     # See it happen: quorate replay t.yaml
 
     property: never-the-target

@@ -34,7 +34,7 @@ export function traceText(
   const round = trace.loop === undefined ? "" : `, and then an endless loop of ${trace.loop.length}`
   const head = [
     `Violated: ${description}`,
-    `by ${formatCount(length, "step")}${healed}${round}.`,
+    `The trace has ${formatCount(length, "step")}${healed}${round}.`,
     `See it happen: ${replayWith}`,
   ]
   const comment = head.flatMap((text) => text.split("\n")).map((line) => `# ${line}\n`)

@@ -1,5 +1,5 @@
 # Violated: Of two followers, at least one has delivered every transaction that the other has delivered. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap
-# by 25 steps.
+# The trace has 25 steps.
 # See it happen: quorate replay traces/zookeeper/published/Agreement.yaml
 
 property: Agreement

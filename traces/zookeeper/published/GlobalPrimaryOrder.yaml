@@ -1,5 +1,5 @@
 # Violated: A server delivers transactions in the order of their epochs. Wrong here: a follower keeps and delivers transactions that its new leader lacks
-# by 27 steps.
+# The trace has 27 steps.
 # See it happen: quorate replay traces/zookeeper/published/GlobalPrimaryOrder.yaml
 
 property: GlobalPrimaryOrder

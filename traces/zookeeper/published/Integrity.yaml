@@ -1,5 +1,5 @@
 # Violated: A follower delivers only transactions that some leader has broadcast. Wrong here: a follower keeps and delivers transactions that its new leader lacks
-# by 24 steps.
+# The trace has 24 steps.
 # See it happen: quorate replay traces/zookeeper/published/Integrity.yaml
 
 property: Integrity

@@ -1,5 +1,5 @@
 # Violated: Two established leaders are never in the same epoch. Wrong here: two of four servers are a quorum
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/published/Leadership1.yaml
 
 property: Leadership1

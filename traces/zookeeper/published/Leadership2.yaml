@@ -1,5 +1,5 @@
 # Violated: No epoch ever has more than one established leader. Wrong here: a new epoch is the highest accepted one, instead of a higher one
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/published/Leadership2.yaml
 
 property: Leadership2

@@ -1,5 +1,5 @@
 # Violated: If a leader broadcasts two transactions in one epoch, every server that delivers the second has delivered the first before it. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap
-# by 28 steps.
+# The trace has 28 steps.
 # See it happen: quorate replay traces/zookeeper/published/LocalPrimaryOrder.yaml
 
 property: LocalPrimaryOrder

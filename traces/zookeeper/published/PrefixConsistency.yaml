@@ -1,5 +1,5 @@
 # Violated: Two servers have the same transactions up to the last one that both have committed. Wrong here: a leader starts with its own history
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/zookeeper/published/PrefixConsistency.yaml
 
 property: PrefixConsistency

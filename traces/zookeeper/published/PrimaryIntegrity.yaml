@@ -1,5 +1,5 @@
 # Violated: A broadcasting leader has delivered every transaction of earlier epochs that its followers have delivered. Wrong here: a leader broadcasts before it has delivered its initial history
-# by 19 steps.
+# The trace has 19 steps.
 # See it happen: quorate replay traces/zookeeper/published/PrimaryIntegrity.yaml
 
 property: PrimaryIntegrity

@@ -1,5 +1,5 @@
 # Violated: No server receives a message that does not fit its phase or its history. Wrong here: a PROPOSE for a transaction that came with NEWLEADER is an error
-# by 17 steps.
+# The trace has 17 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-2.yaml
 
 property: ShouldNotBeTriggered

@@ -1,5 +1,5 @@
 # Violated: No server receives a message that does not fit its phase or its history. Wrong here: COMMIT-LD carries the zxid that the follower has acknowledged
-# by 25 steps.
+# The trace has 25 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-3.yaml
 
 property: ShouldNotBeTriggered

@@ -1,5 +1,5 @@
 # Violated: No server receives a message that does not fit its phase or its history. Wrong here: any single server is a quorum
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-4.yaml
 
 property: ShouldNotBeTriggered

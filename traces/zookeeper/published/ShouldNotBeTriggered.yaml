@@ -1,5 +1,5 @@
 # Violated: No server receives a message that does not fit its phase or its history. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER
-# by 21 steps.
+# The trace has 21 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered.yaml
 
 property: ShouldNotBeTriggered

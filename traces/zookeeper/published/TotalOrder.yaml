@@ -1,5 +1,5 @@
 # Violated: If a server delivers one transaction before another, every server that delivers the second has delivered the first before it. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap
-# by 31 steps.
+# The trace has 31 steps.
 # See it happen: quorate replay traces/zookeeper/published/TotalOrder.yaml
 
 property: TotalOrder

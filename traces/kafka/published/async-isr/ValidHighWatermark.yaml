@@ -1,5 +1,5 @@
 # Violated: All members of the controller's stored ISR have all records below the leader's high watermark. Wrong here: the high watermark does not wait for members that the leader has requested for the ISR
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kafka/published/async-isr/ValidHighWatermark.yaml
 
 property: ValidHighWatermark

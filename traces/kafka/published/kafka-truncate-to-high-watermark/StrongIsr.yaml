@@ -1,5 +1,5 @@
 # Violated: If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers truncate to their own high watermark
-# by 9 steps.
+# The trace has 9 steps.
 # See it happen: quorate replay traces/kafka/published/kafka-truncate-to-high-watermark/StrongIsr.yaml
 
 property: StrongIsr

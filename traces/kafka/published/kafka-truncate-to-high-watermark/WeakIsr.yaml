@@ -1,5 +1,5 @@
 # Violated: If a replica believes that it is the leader, all members of its local ISR have its records below the high watermark. Wrong here: followers truncate to their own high watermark
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/kafka/published/kafka-truncate-to-high-watermark/WeakIsr.yaml
 
 property: WeakIsr

@@ -1,5 +1,5 @@
 # Violated: If a replica believes that it is the leader, all members of its local ISR have its records below the high watermark. Wrong here: followers ask where their last epoch ends, and accept the response of a leader of any epoch
-# by 11 steps.
+# The trace has 11 steps.
 # See it happen: quorate replay traces/kafka/published/kip-101/WeakIsr.yaml
 
 property: WeakIsr

@@ -1,5 +1,5 @@
 # Violated: If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers truncate to the last record that they share with a leader of any epoch
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/kafka/published/kip-279/StrongIsr.yaml
 
 property: StrongIsr

@@ -1,5 +1,5 @@
 # Violated: If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers truncate when a fetch shows that the logs have diverged, and leaders count followers of any epoch
-# by 12 steps.
+# The trace has 12 steps.
 # See it happen: quorate replay traces/kafka/published/kip-320-first-try/StrongIsr.yaml
 
 property: StrongIsr

@@ -1,5 +1,5 @@
 # Violated: There is a leader, and it is in the ISR. This is false from the start, because a partition starts without a leader. Wrong here: a partition starts without a leader, as in all these specifications
-# by 0 steps.
+# The trace has 0 steps.
 # See it happen: quorate replay traces/kafka/published/kip-320/LeaderInIsr.yaml
 
 property: LeaderInIsr

@@ -1,5 +1,5 @@
 # Violated: Two clients never have the same producer id with the same epoch. Wrong here: a new producer gets the epoch of the one before it
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/kafka/published/transactions/ClientsHaveDifferentProducerEpochs.yaml
 
 property: ClientsHaveDifferentProducerEpochs

@@ -1,5 +1,5 @@
 # Violated: No InitProducerId request fails because the coordinator attempts an invalid transition. Wrong here: a new coordinator serves a new producer before it has completed a prepared abort
-# by 14 steps.
+# The trace has 14 steps.
 # See it happen: quorate replay traces/kafka/published/transactions/NoBadStateResponse.yaml
 
 property: NoBadStateResponse

@@ -1,5 +1,5 @@
 # Violated: Two brokers never act as the coordinator in the same epoch. Wrong here: an election does not raise the epoch of the coordinator
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/kafka/published/transactions/TCsHaveDifferentEpochs.yaml
 
 property: TCsHaveDifferentEpochs

@@ -1,5 +1,5 @@
 # Violated: The current leader has every record that a consumer has read, at the same offset. Wrong here: a leader waits only for the members of the ISR that it has requested
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/ConsistentReadProperty.yaml
 
 property: ConsistentReadProperty

@@ -1,5 +1,5 @@
 # Violated: All running ISR and ELR members have all committed records. Wrong here: a broker that has lost its log stays in the ELR
-# by 10 steps.
+# The trace has 10 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty-2.yaml
 
 property: LeaderCandidateCompletenessProperty

@@ -1,5 +1,5 @@
 # Violated: All running ISR and ELR members have all committed records. Wrong here: a broker joins the ISR based on a fetch from before it lost its log
-# by 13 steps.
+# The trace has 13 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty-3.yaml
 
 property: LeaderCandidateCompletenessProperty

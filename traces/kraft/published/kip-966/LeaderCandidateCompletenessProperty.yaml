@@ -1,5 +1,5 @@
 # Violated: All running ISR and ELR members have all committed records. Wrong here: a leader raises its high watermark while its ISR is too small
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty.yaml
 
 property: LeaderCandidateCompletenessProperty

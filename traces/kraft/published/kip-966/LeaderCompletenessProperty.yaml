@@ -1,5 +1,5 @@
 # Violated: The controller's chosen leader, if running, has all committed and acknowledged records. Wrong here: a leader waits only for the members of the ISR that it has requested
-# by 5 steps.
+# The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCompletenessProperty.yaml
 
 property: LeaderCompletenessProperty

@@ -1,5 +1,5 @@
 # Violated: Two brokers have the same values up to the last record that both know to be committed. Wrong here: a leader does not compare the epochs of its log with those of a follower
-# by 8 steps.
+# The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LogMatchingProperty.yaml
 
 property: LogMatchingProperty

@@ -1,5 +1,5 @@
 # Violated: Every broker's metadata log is a prefix of the controller's. Wrong here: a broker that reads several metadata records at once keeps only the last one
-# by 3 steps.
+# The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/MetadataLogMatchingProperty.yaml
 
 property: MetadataLogMatchingProperty

@@ -1,5 +1,5 @@
 # Violated: If no replica can be elected, the controller knows as many former ELR members as the minimum ISR requires. Wrong here: the controller remembers only the replica that has left the ELR last
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/MinIsrRecoveryQuorum.yaml
 
 property: MinIsrRecoveryQuorum

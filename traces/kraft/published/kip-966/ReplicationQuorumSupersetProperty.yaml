@@ -1,5 +1,5 @@
 # Violated: The current leader commits no record without all members of the controller's ISR and ELR. Wrong here: a leader waits only for the members of the ISR that it has requested
-# by 1 step.
+# The trace has 1 step.
 # See it happen: quorate replay traces/kraft/published/kip-966/ReplicationQuorumSupersetProperty.yaml
 
 property: ReplicationQuorumSupersetProperty

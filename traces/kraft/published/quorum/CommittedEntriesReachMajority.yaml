@@ -1,5 +1,5 @@
 # Violated: If any leader has committed records, a majority has all committed records of at least one leader. Wrong here: half of the servers are a quorum
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/CommittedEntriesReachMajority.yaml
 
 property: CommittedEntriesReachMajority

@@ -1,5 +1,5 @@
 # Violated: A leader in the latest epoch has every value that was acknowledged. Wrong here: servers also vote for candidates that lack records
-# by 16 steps.
+# The trace has 16 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/LeaderHasAllAckedValues.yaml
 
 property: LeaderHasAllAckedValues

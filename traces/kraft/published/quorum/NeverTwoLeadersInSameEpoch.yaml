@@ -1,5 +1,5 @@
 # Violated: Two servers in the same epoch never know different leaders. Wrong here: half of the servers are a quorum
-# by 4 steps.
+# The trace has 4 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NeverTwoLeadersInSameEpoch.yaml
 
 property: NeverTwoLeadersInSameEpoch

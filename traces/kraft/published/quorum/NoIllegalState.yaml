@@ -1,5 +1,5 @@
 # Violated: No server attempts an illegal role transition. Wrong here: a server that has voted restarts as a follower without a leader, as published
-# by 6 steps.
+# The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NoIllegalState.yaml
 
 property: NoIllegalState

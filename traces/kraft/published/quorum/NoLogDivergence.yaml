@@ -1,5 +1,5 @@
 # Violated: Two servers have the same records up to the last one that both know to be committed. Wrong here: a leader accepts fetches from positions that its log does not have
-# by 15 steps.
+# The trace has 15 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NoLogDivergence.yaml
 
 property: NoLogDivergence

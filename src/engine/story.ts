@@ -68,4 +68,6 @@ export interface Story<S> {
   reasons?(state: S, where: Where, property: string, isHealed: boolean): readonly string[]
   /** Explains what the summary abbreviates. */
   readonly legend?: string
+  /** The sentences of `legend` that a trace does not need if it ends in this state. */
+  needlessLegend?(end: S): readonly string[]
 }

@@ -12,6 +12,7 @@ export const combineTimelines = <S>(...parts: readonly TimelinePart<S>[]): Story
   place: (...given) => parts.map((part) => part.place?.(...given)).find((text) => text !== undefined),
   reasons: (...given) => parts.flatMap((part) => part.reasons?.(...given) ?? []),
   legend: parts.flatMap(({ legend }) => legend ?? []).join(" "),
+  needlessLegend: (end) => parts.flatMap((part) => part.needlessLegend?.(end) ?? []),
 })
 
 /** Replaces each `{name}` in a text with the field of that name. Undefined if a field is missing. */

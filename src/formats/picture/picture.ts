@@ -4,6 +4,7 @@ import { diffStates, inFull, type StateChanges } from "../trace/changes.ts"
 import { describeEndlessWait } from "../trace/endless-wait.ts"
 import { withLateMessages } from "../trace/late-messages.ts"
 import { findLateDeliveries } from "../trace/lateness.ts"
+import { selectLegend } from "../trace/legend.ts"
 import {
   findStart,
   formatPlainStep,
@@ -94,7 +95,7 @@ export function drawDiagram<S extends object>(model: Model<S>, parts: TraceParts
     }
   })
   const start = model.story?.summary(findStart(model, plain), where) ?? {}
-  const { legend } = model.story ?? {}
+  const legend = selectLegend(model.story, plain.at(-1)?.after ?? findStart(model, plain))
   const endlessWait = describeEndlessWait(where, loop.length > 0)
   return {
     ...findLanes([start, ...drawn.map(({ summary }) => summary)], drawn),

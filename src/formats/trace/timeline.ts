@@ -3,6 +3,7 @@ import { isRoot } from "../../engine/initial-states.ts"
 import { groupBy } from "../../support/collections.ts"
 import { describeEndlessWait } from "./endless-wait.ts"
 import { withLateMessages } from "./late-messages.ts"
+import { selectLegend } from "./legend.ts"
 import { findStart, formatPlainStep, isMajor, splitTrace, type TraceMoment, withoutRoutine } from "./moments.ts"
 import { describeRuleDifferences } from "./rule-differences.ts"
 import { formatSentence } from "./sentence.ts"
@@ -133,7 +134,7 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
       ...describeRuleDifferences(model, [...steps, ...healing, ...loop], isStall),
       ...(wait === undefined ? (story?.reasons?.(end, where, property, isStall) ?? []) : []),
     ],
-    legend: story?.legend,
+    legend: selectLegend(story, moments.at(-1)?.after ?? end),
   }
 }
 

@@ -13,7 +13,7 @@ import { describeCheckpoint, describeReplica } from "./replicas.ts"
 import { describePartitionChange, describeTopicChange, findStoredPartition } from "./stored.ts"
 import { explainStuckClient } from "./stuck-client.ts"
 import { explainStuckReplicas } from "./stuck-replicas.ts"
-import { legend, summarizeCluster } from "./summary.ts"
+import { legend, needlessLegend, summarizeCluster } from "./summary.ts"
 import { describeKafkaViolation } from "./violations.ts"
 
 /** Finds the cluster's metadata in a state. */
@@ -47,6 +47,7 @@ export const createKafkaTimeline = <S extends DataPlane>(metadataOf: MetadataOf<
         ]
       : [],
   legend,
+  needlessLegend,
 })
 
 function describeChanges(

@@ -8,7 +8,12 @@ import { brokerIds, findShownClient, findShownPartitions } from "./focus.ts"
 import { formatRecord, formatRecords } from "./records.ts"
 import { findStoredPartition } from "./stored.ts"
 
-export const legend = "r1, r2: records. leads: acts as the leader. e1, if shown: in leader epoch 1."
+const legendOfRecords = "r1, r2: records."
+
+export const legend = `${legendOfRecords} leads: acts as the leader. e1, if shown: in leader epoch 1.`
+
+export const needlessLegend = ({ counters }: DataPlane): readonly string[] =>
+  counters.records > 0 ? [] : [legendOfRecords]
 
 /** The columns of a cluster: the client that the property is about, each broker, and the stored state of each partition. */
 export function summarizeCluster(state: DataPlane, metadata: StoredMetadata, where: Where): Summary {

@@ -52,6 +52,7 @@ export const clusterTimeline: Story<ClusterState> = {
   place: (...given) => ofKafka.place?.(...given) ?? ofZooKeeper.place?.(...given),
   reasons: (state, where, ...rest) => selectTimeline(where).reasons?.(state, where, ...rest) ?? [],
   legend: brokers.legend ?? "",
+  needlessLegend: (end) => brokers.needlessLegend?.(end) ?? [],
 }
 
 /** The servers that do not serve; while all do, a reader of Kafka need not see them. */

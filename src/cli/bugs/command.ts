@@ -112,7 +112,8 @@ function reproduce(
     })
     progress.end()
     examined.push(one)
-    if (!isJson) for (const line of formatExaminedBug(one, io)) io.out(line)
+    const lines = io.isInterrupted() ? ["  Stopped before the searches had a result"] : formatExaminedBug(one, io)
+    if (!isJson) for (const line of lines) io.out(line)
   }
   const figures = examined.map((one) => ({ ...one.figures, ...knownBugToJson(toCatalogueBug(one.bug)) }))
   if (isJson) io.out(JSON.stringify({ bugs: figures, outOfScope: outside.map(outOfScopeToJson) }, null, 2))

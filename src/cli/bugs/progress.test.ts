@@ -42,3 +42,17 @@ test("a bug without a recorded result is searched all the same", () => {
   fileIn(root, "spec/bugs/recorded.json", "[]")
   expect(quorate(root, ["bugs", "LAMP-1"])).toMatchObject({ code: 0, out: expect.not.stringContaining("Recorded") })
 })
+
+test("a search that is stopped claims no result", () => {
+  let isStopped = false
+  const status = (): void => {
+    isStopped = true
+  }
+  const { code, out } = quorate(newRoot(), ["bugs", "LAMP-1"], {
+    isTerminal: true,
+    status,
+    isInterrupted: () => isStopped,
+  })
+  expect(code).toBe(130)
+  expect(out).toMatch(/Ctrl-C stops the search\.\s+Stopped before the searches had a result$/)
+})

@@ -209,3 +209,9 @@ test.each([
 ])("every check of an option reports the line of the config file: %s", (line, says) => {
   expect(() => request("--config", config(`command: app\ninput: orders\n${line}\n`))).toThrow(`:3:1: ${says}`)
 })
+
+test("a report explains why nothing-lost had nothing to check", () => {
+  const checks = { "nothing-lost": 0, order: 0 }
+  const lines = formatChaosReport({ verdict: "passed", doubts: [], checks, fired: {}, runs: 2, seed: 1, seconds: 1 })
+  expect(lines).toContain("  Nothing to check for: nothing-lost (it is about reported acknowledgements), order")
+})

@@ -294,3 +294,9 @@ describe("the ids of Kafka's pods", () => {
     ["a generated id", { env: env({ ...zooKeeper, KAFKA_BROKER_ID: "-1" }) }],
   ])("are fine: %s", (_, container) => expect(isDoubted(container)).toBe(false))
 })
+
+test("a rack variable that the image does not read is noted, and gives the brokers no racks", () => {
+  const variables = { KAFKA_CFG_PROCESS_ROLES: "broker,controller", KAFKA_BROKER_RACK: "a" }
+  const read = readResources(set({ image: "bitnami/kafka:3.9.0", env: env(variables) }))
+  expect(notesOf(read)).toContain("KAFKA_BROKER_RACK has no effect")
+})

@@ -1,6 +1,3 @@
-import type { KeyCondition } from "../support/shape.ts"
-import { capitalize } from "../support/text.ts"
-
 /** By key, its value. `true` stands for a key that is present, or for a budget above 0. */
 type KeyValues = Readonly<Record<string, string | true>>
 
@@ -8,6 +5,13 @@ type KeyValues = Readonly<Record<string, string | true>>
 export interface EffectConditions {
   readonly onlyWith?: KeyValues
   readonly notWith?: KeyValues
+}
+
+/** One condition, in the form in which a check reads it from the schema. */
+interface KeyCondition {
+  readonly key: string
+  readonly value?: string
+  readonly isRequired: boolean
 }
 
 /** What a key means. Its conditions are appended as a sentence, unless this is a function that places them. */
@@ -24,6 +28,8 @@ export function describeKey(description: KeyDescription, { onlyWith, notWith }: 
   if (conditions.length === 0) return { description }
   return { description: `${description} ${capitalize(clause)}.`, conditions }
 }
+
+export const capitalize = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 
 const listConditions = (values: KeyValues | undefined, isRequired: boolean): readonly KeyCondition[] =>
   Object.entries(values ?? {}).map(([key, value]) => ({ key, ...(value !== true && { value }), isRequired }))

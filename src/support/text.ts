@@ -79,6 +79,3 @@ export function wrapText(text: string, width: number, first = "", rest = first):
   }
   return [...lines, line]
 }
-
-/** A text as the start of a sentence. */
-export const capitalize = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { describeKey } from "../key-description.ts"
+import { describeKey, type EffectConditions, type KeyMetadata } from "../key-description.ts"
 import { newMembersConfig } from "../member-lists.ts"
 import { findSiteErrors, sitesConfig } from "../network/sites.ts"
 import { votersMax } from "../sizes.ts"
@@ -7,6 +7,9 @@ import { zooKeeperBehaviour } from "./behaviour/index.ts"
 import { checkGroups } from "./groups.ts"
 
 const count = z.int().min(0)
+
+const describeBudget = (about: string, conditions: EffectConditions): KeyMetadata =>
+  describeKey((condition) => `${about}; ${condition}.`, conditions)
 
 /** The configuration of the model `zookeeper`. */
 export const zooKeeperConfig = z
@@ -67,36 +70,22 @@ export const zooKeeperConfig = z
         serverDiskLosses: count.default(0).describe("How often a server may come back with an empty disk."),
         serverTailLosses: count.default(0).describe("How often a server may come back without its last transaction."),
         cuts: count.default(0).describe("How often a network partition may block a link, in one direction."),
-        timeouts: count
-          .default(0)
-          .meta(
-            describeKey((condition) => `How often a server may time out although nothing has failed; ${condition}.`, {
-              notWith: { grain: "atomic" },
-            }),
-          ),
+        timeouts: count.default(0).meta(
+          describeBudget("How often a server may time out although nothing has failed", {
+            notWith: { grain: "atomic" },
+          }),
+        ),
         diskErrors: count
           .optional()
-          .meta(
-            describeKey((condition) => `How often a server may fail to write to its log; ${condition}.`, {
-              onlyWith: { grain: "server" },
-            }),
-          ),
+          .meta(describeBudget("How often a server may fail to write to its log", { onlyWith: { grain: "server" } })),
         truncationErrors: count
           .optional()
-          .meta(
-            describeKey((condition) => `How often a learner may fail to truncate its log; ${condition}.`, {
-              onlyWith: { grain: "server" },
-            }),
-          ),
-        stalledCommits: count
-          .optional()
-          .meta(
-            describeKey(
-              (condition) =>
-                `How often a learner may leave its leader while its commit thread stalls before a write; ${condition}.`,
-              { onlyWith: { grain: "server" } },
-            ),
-          ),
+          .meta(describeBudget("How often a learner may fail to truncate its log", { onlyWith: { grain: "server" } })),
+        stalledCommits: count.optional().meta(
+          describeBudget("How often a learner may leave its leader while its commit thread stalls before a write", {
+            onlyWith: { grain: "server" },
+          }),
+        ),
         staleConnections: count
           .optional()
           .meta(
@@ -106,14 +95,12 @@ export const zooKeeperConfig = z
               { onlyWith: { grain: "server" } },
             ),
           ),
-        memberChanges: count
-          .optional()
-          .meta(
-            describeKey((condition) => `How often a server may restart with another list of members; ${condition}.`, {
-              onlyWith: { grain: "atomic" },
-              notWith: { groups: true },
-            }),
-          ),
+        memberChanges: count.optional().meta(
+          describeBudget("How often a server may restart with another list of members", {
+            onlyWith: { grain: "atomic" },
+            notWith: { groups: true },
+          }),
+        ),
         sessionExpiries: count.default(0).describe("How often the session of a live client may expire."),
         clientCrashes: count.default(0).describe("How often a client may crash."),
         abandonedSessions: count
@@ -121,46 +108,31 @@ export const zooKeeperConfig = z
           .describe(
             "How often a client may abandon its session and open a new one. ZooKeeper keeps the old session until it expires.",
           ),
-        transactions: count
-          .default(0)
-          .meta(
-            describeKey(
-              (condition) => `How many writes a leader receives from clients outside the model; ${condition}.`,
-              { notWith: { grain: "atomic" } },
-            ),
-          ),
-        nodeChanges: count
-          .default(0)
-          .meta(
-            describeKey(
-              (condition) =>
-                `How many creates, deletes and multis a leader receives from clients outside the model; ${condition}.`,
-              { notWith: { grain: "atomic" } },
-            ),
-          ),
-        snapshots: count
-          .default(0)
-          .meta(
-            describeKey(
-              (condition) => `How often a server may take a snapshot while it does other work; ${condition}.`,
-              { onlyWith: { grain: "server" } },
-            ),
-          ),
-        serverSnapshotLosses: count
-          .default(0)
-          .meta(
-            describeKey(
-              (condition) => `How often a server may come back with its log but without its snapshots; ${condition}.`,
-              { notWith: { grain: "atomic" } },
-            ),
-          ),
-        epochWriteFailures: count
-          .default(0)
-          .meta(
-            describeKey((condition) => `How often a server may fail to write an epoch to its disk; ${condition}.`, {
-              notWith: { grain: "atomic" },
-            }),
-          ),
+        transactions: count.default(0).meta(
+          describeBudget("How many writes a leader receives from clients outside the model", {
+            notWith: { grain: "atomic" },
+          }),
+        ),
+        nodeChanges: count.default(0).meta(
+          describeBudget("How many creates, deletes and multis a leader receives from clients outside the model", {
+            notWith: { grain: "atomic" },
+          }),
+        ),
+        snapshots: count.default(0).meta(
+          describeBudget("How often a server may take a snapshot while it does other work", {
+            onlyWith: { grain: "server" },
+          }),
+        ),
+        serverSnapshotLosses: count.default(0).meta(
+          describeBudget("How often a server may come back with its log but without its snapshots", {
+            notWith: { grain: "atomic" },
+          }),
+        ),
+        epochWriteFailures: count.default(0).meta(
+          describeBudget("How often a server may fail to write an epoch to its disk", {
+            notWith: { grain: "atomic" },
+          }),
+        ),
         writes: count.default(1).describe("How often clients change data."),
         creates: count.default(0).describe("How many nodes clients create: plain, ephemeral or sequential."),
         closes: count.default(0).describe("How often a client closes its session and sends one more request."),

@@ -199,3 +199,19 @@ test("an error that quotes the config file masks its secrets", () => {
   const file = temporaryFile("chaos.yaml", "command: app\ninput: a\nenv: postgres://shop:made-up@db\n")
   expect(() => parseChaosRequest([], { config: [file] }, expect.fail)).toThrow(/^(?!.*made-up).*env/s)
 })
+
+test.each([
+  ["topic: [a, a]", "topic: expected each topic once"],
+  ["set: [nonsense]", "set: expected KEY=VALUE"],
+  ["leading: yes", "leading: only for locks and elections"],
+  ["ready: (", "ready: "],
+  ["html: page.txt", "html: expected a file that ends with .html"],
+])("every check of an option reports the line of the config file: %s", (line, says) => {
+  expect(() => request("--config", config(`command: app\ninput: orders\n${line}\n`))).toThrow(`:3:1: ${says}`)
+})
+
+test("a report explains why nothing-lost had nothing to check", () => {
+  const checks = { "nothing-lost": 0, order: 0 }
+  const lines = formatChaosReport({ verdict: "passed", doubts: [], checks, fired: {}, runs: 2, seed: 1, seconds: 1 })
+  expect(lines).toContain("  Nothing to check for: nothing-lost (it is about reported acknowledgements), order")
+})

@@ -154,6 +154,8 @@ export interface InputNote extends InputLocation {
   readonly says: string
   /** Set if something is missing, assumed or not understood. The note can then make a verdict undecided. */
   readonly gap?: InputGap | undefined
+  /** The settings and variables that it is about, as the files write them. */
+  readonly names?: readonly string[]
   /** Set if the note is about a variable that the server does not read. */
   readonly isIgnored?: boolean
 }

@@ -83,11 +83,21 @@ export class ContainerReader {
   }
 
   noteIgnored(variable: string, why: string, { file, line }: InputLocation): void {
-    this.notes.push({ file, line, says: `${variable} has no effect: ${why}`, isIgnored: true })
+    this.notes.push({ file, line, says: `${variable} has no effect: ${why}`, names: [variable], isIgnored: true })
   }
 
   noteGap(gap: InputGap | undefined, says: string, { file, line }: InputLocation = this.place): void {
     this.notes.push({ file, line, says, gap })
+  }
+
+  /** A note about some settings or variables. A reader that learns their values in another way leaves it out. */
+  noteAbout(
+    names: readonly string[],
+    gap: InputGap | undefined,
+    says: string,
+    { file, line }: InputLocation = this.place,
+  ): void {
+    this.notes.push({ file, line, says, gap, names })
   }
 
   /** A variable, unless it is empty. */

@@ -55,13 +55,14 @@ export function readContainer(container: Container): ContainerServer | undefined
   if (kind === "broker") settleRoles(reader, last)
   noteSources(reader, start, last, kind)
   const edited = findEditedNames(start.before, followed)
-  const lost = [...edited].filter(isRelevant).join(", ")
-  if (lost !== "")
-    reader.noteGap(
+  const lost = [...edited].filter(isRelevant)
+  if (lost.length > 0)
+    reader.noteAbout(
+      lost,
       [...edited].some((name) => isTopicDefault(name) || /^server\.\d/.test(name))
         ? "settings"
         : [...edited].map(gapOfEdit).find(Boolean),
-      `the command edits ${lost} at startup. These edits are not applied. Pass the server's final configuration file`,
+      `the command edits ${lost.join(", ")} at startup. These edits are not applied. Pass the server's final configuration file`,
       container,
     )
   const opaque = start.by === "program" ? undefined : findOpaqueCode(reader, start.before, followed, path)
@@ -119,10 +120,11 @@ function keepKnown(reader: ContainerReader, { isUnknown, edit, ...setting }: Dra
   if (!isUnknown) return value === "" ? [] : [{ ...setting, value }]
   const isServer = /^server\.\d+$/.test(name) && value !== ""
   if (isServer || (/^(zookeeper\.connect|controller\.quorum\..*)$/.test(name) && isCountable(value))) {
-    reader.note(`the files do not show all addresses in ${written}. Each address is counted as one server`, setting)
+    const says = `the files do not show all addresses in ${written}. Each address is counted as one server`
+    reader.noteAbout([written], undefined, says, setting)
     return [{ ...setting, value }]
   }
-  if (isUsed(name)) reader.noteGap(gapOf(name), describeUnknownValue(written), setting)
+  if (isUsed(name)) reader.noteAbout([written], gapOf(name), describeUnknownValue(written), setting)
   return []
 }
 

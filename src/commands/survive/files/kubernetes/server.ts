@@ -82,6 +82,7 @@ export function noteUnappliedEdits({ pod }: WorkloadServer): readonly InputNote[
     return [...names].map((name) => ({
       ...locationOf(init),
       gap: gapOfEdit(name),
+      names: [name],
       says: `an init container edits ${name}, and that edit is not applied. Write the value in the file to include it`,
     }))
   })

@@ -1,12 +1,5 @@
 import { type ContainerImage, listImageVolumes, parseImage } from "../../../../formats/spec/images.ts"
-import {
-  type ConfiguredProcess,
-  type ConfiguredTopic,
-  type InputLocation,
-  type InputNote,
-  isRelevant,
-  locationOf,
-} from "../setting.ts"
+import { type ConfiguredProcess, type ConfiguredTopic, type InputLocation, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { inferIds } from "./ids.ts"
 import { type KubernetesResource, labelOf, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
@@ -70,10 +63,6 @@ function isCovered(resource: KubernetesResource, inventory: ResourceInventory): 
     return kind === "Job" || owners.some((one) => mayShareNamespace(one, resource))
   })
 }
-
-/** The settings and variables that a note is about. */
-const namesIn = ({ says }: InputNote): readonly string[] =>
-  (says.match(/\w+(?:\.\w+)*/g) ?? []).filter((word) => isRelevant(word) || /^[A-Z]+_\w*[A-Z]$/.test(word))
 
 const isRack = (name: string): boolean => /^broker\.rack$|_RACK$|^RACK_/.test(name)
 
@@ -145,9 +134,9 @@ function addServer(
     (ids !== undefined && (isId(name) || /(BROKER|NODE|SERVER|MY)_ID(_COMMAND)?$/.test(name))) ||
     (id === "broker.id" && name.endsWith("QUORUM_VOTERS"))
   const notes = [...pod.notes, ...contained.notes, ...edited]
-  const awareness = notes.find((note) => namesIn(note).some(isRack) && !note.isIgnored)
+  const awareness = notes.find((note) => note.names?.some(isRack) && !note.isIgnored)
   for (const note of notes) {
-    const names = namesIn(note)
+    const { names = [] } = note
     const isCovered = names.every((name) => isResolved(name) || (note === awareness && isRack(name)))
     if (names.length === 0 || !isCovered) inventory.notes.push(note)
   }

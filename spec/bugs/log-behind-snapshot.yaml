@@ -2,7 +2,7 @@ id: log-behind-snapshot
 system: zookeeper
 says: >-
   A leader sends a DIFF from a log that lacks what it once got in a snapshot, so a follower permanently lacks an acknowledged write.
-also: [ZOOKEEPER-2846]
+also: [ZOOKEEPER-2846, ZOOKEEPER-2832]
 choice: {}
 mended:
   zookeeper.logBeforeSync: dropped

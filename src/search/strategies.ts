@@ -1,6 +1,6 @@
 // What the jobs of a search do. The table gives each strategy its share, and the functions below it choose the cluster and the runs of a job.
 // The steps of a run are then drawn by a generator of the engine: `events` lets the protocol settle between a few faults and requests,
-// `races` interrupts it again and again, and `swarm` delays any message. BENCHMARKS.md has what each strategy finds for its time.
+// `races` interrupts it again and again, and `swarm` delays any message. `npm run bench -- blind --parts` shows what each strategy finds.
 //
 // A budget limits how often one fault or request happens in a run. An event is such a fault or request.
 

@@ -1,4 +1,4 @@
-// The few sequences of events that random choices make too seldom. BENCHMARKS.md shows what they add together.
+// The few sequences of events that random choices make too seldom.
 
 import { isMemberOperation, memberOperations } from "./protocol.ts"
 import type { NodeRole, Picker, Reach } from "./roles.ts"

@@ -9,8 +9,8 @@ import {
   type Violation,
 } from "../engine/index.ts"
 import { countRoots } from "../engine/initial-states.ts"
-import type { DistinctStates } from "../engine/random/count/distinct-states.ts"
 import { buildRandomReport } from "../engine/random/count/random-report.ts"
+import type { DistinctStates } from "../engine/random/walk/distinct-states.ts"
 import type { KnownBug } from "../formats/spec/known-bugs.ts"
 import { partAt } from "../support/validate.ts"
 import { type ChangedRuleReport, listRareRules, reportChangedRules } from "./changed-rules.ts"

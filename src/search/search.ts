@@ -14,7 +14,7 @@
 // This file and `dispatch.ts` assert 2 and 3, and the engine's `confirmRun` throws if a replay fails. 1 is tested with one thread against three.
 
 import { isNotice, type Shard, type Watch } from "../engine/index.ts"
-import { newDistinctStates } from "../engine/random/count/distinct-states.ts"
+import { newDistinctStates } from "../engine/random/walk/distinct-states.ts"
 import { invariant } from "../support/errors.ts"
 import { differsInNewRuns, isGuided, listChangedRules, listRareRules } from "./changed-rules.ts"
 import { newSearchContext, type SearchContext } from "./context.ts"

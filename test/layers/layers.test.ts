@@ -94,7 +94,8 @@ test("the diagram in layers.md shows each folder above those that it imports, an
   // The names end where the description begins, with a capital letter.
   const lineOf = (path: string) =>
     lines.findIndex((line) => namesIn(line.replace(/[A-Z].*/, "")).includes(folderOf(path)))
-  const folders = [...new Set(projectFiles("src").map(({ path }) => folderOf(short(path)))), "properties"]
+  const code = projectFiles("src").filter(({ path }) => !path.endsWith(".md"))
+  const folders = [...new Set(code.map(({ path }) => folderOf(short(path)))), "properties"]
   const edge = lines.findIndex((line) => line.includes("The core"))
   expect(folders.filter((folder) => lineOf(folder) < 0)).toEqual([])
   expect(folders.filter((folder) => lineOf(folder) > edge).toSorted()).toEqual(core.toSorted())
@@ -121,9 +122,13 @@ test.each(["engine", "driver", "commands/check", "cli/check", "commands/chaos", 
 )
 
 test("no folders of the engine import each other, and only its random runs use fast-check", () => {
-  const folderOf = (path: string) => (posix.dirname(path) === "engine" ? path : posix.dirname(path))
+  // The files beside the folders come before or after them, so each counts alone.
+  const isAlone = (path: string) => ["engine", "engine/random"].includes(posix.dirname(path))
+  const folderOf = (path: string) => (isAlone(path) ? path : posix.dirname(path))
   const ofEngine = imports.filter(([from]) => isIn(from, "engine"))
   const ofFolders = ofEngine.map(([from, to]): Import => [folderOf(from), folderOf(to)])
-  expect(inCycles(ofFolders.filter(([from, to]) => from !== to))).toEqual([])
+  const unite = (end: string) => (isIn(end, "engine/random") ? "engine/random" : end)
+  const withoutStages = ofFolders.map(([from, to]): Import => [unite(from), unite(to)])
+  for (const all of [ofFolders, withoutStages]) expect(inCycles(all.filter(([from, to]) => from !== to))).toEqual([])
   expect(ofEngine.filter(([from, to]) => to === "fast-check" && !isIn(from, "engine/random"))).toEqual([])
 })

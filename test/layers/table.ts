@@ -50,7 +50,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/trace", "formats/spec", "Traces, and their timelines"],
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
   ["search", "engine formats support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
-  ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
+  [
+    "properties",
+    "engine model oracle/history formats/spec/system support/collections support/errors",
+    "Properties and mutants",
+  ],
   ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],
   [
     "driver",

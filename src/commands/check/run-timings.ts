@@ -1,7 +1,7 @@
 import { type Chance, isNotice, type Model, retrace, type Step } from "../../engine/index.ts"
-import { newDistinctStates } from "../../engine/random/count/distinct-states.ts"
 import type { EventScript } from "../../engine/random/generate/retime.ts"
 import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
+import { newDistinctStates } from "../../engine/random/walk/distinct-states.ts"
 import { observeCalls } from "../../formats/spec/rule-decisions.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { type BuiltCluster, type ClusterSpec, requireCluster, scenarioSpec } from "../../search/clusters/build.ts"

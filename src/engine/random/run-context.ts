@@ -1,9 +1,9 @@
-import type { EnabledStep, Step } from "../model.ts"
+import type { EnabledStep, Model, Step } from "../model.ts"
+import type { Property } from "../property.ts"
+import type { PropertyChecker } from "../property-checker.ts"
 import type { Violation } from "../report.ts"
-import type { Strategy } from "../strategies.ts"
-import type { CheckedModel } from "./check/confirm-run.ts"
-import type { RunFocus } from "./generate/event-kinds.ts"
 import type { OnTried } from "./generate/picker.ts"
+import type { RunPlan } from "./generate/run-plan.ts"
 import type { WalkChooser } from "./walk/choose-walk.ts"
 import type { ModelWalk } from "./walk/walk.ts"
 
@@ -20,16 +20,18 @@ export interface GeneratedRun<S> {
   readonly violation?: Violation
 }
 
+/** A model, and its properties. */
+export interface CheckedModel<S extends object> {
+  readonly model: Model<S>
+  readonly properties: readonly Property<S>[]
+  readonly checker: PropertyChecker<S>
+}
+
 /** What all runs of one exploration share. */
-export interface RandomRunContext<S extends object> extends CheckedModel<S> {
+export interface RandomRunContext<S extends object> extends CheckedModel<S>, RunPlan<S> {
   readonly walks: WalkChooser<S>
   /** Steps of the last run, by which the next walk is chosen. */
   readonly lastRun: { steps: number }
-  readonly strategy: Strategy
-  readonly focus?: RunFocus
-  /** States in a run, the initial one included. */
-  readonly depth: number
-  readonly healEvery: number
   readonly healingStepsMax: number
 }
 

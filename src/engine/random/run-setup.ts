@@ -10,8 +10,8 @@ import { hasEvents, type Strategy } from "../strategies.ts"
 import { initialState } from "../walk.ts"
 import { sortByName } from "./generate/by-name.ts"
 import type { RandomRunContext } from "./run-context.ts"
-import { newSuccessors, type SuccessorCache } from "./shrink/successors.ts"
 import { type WalkChooser, walkChooserOf } from "./walk/choose-walk.ts"
+import { newSuccessors, type SuccessorCache } from "./walk/successors.ts"
 
 /** Options that concern a single run, and not how many there are. */
 export interface RunOptions {

@@ -1,17 +1,10 @@
 import { QuorateError } from "../../../support/errors.ts"
-import type { Model, Step } from "../../model.ts"
-import type { Property } from "../../property.ts"
+import type { Step } from "../../model.ts"
 import { newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../../property-checker.ts"
 import { replay } from "../../replay.ts"
 import type { Violation } from "../../report.ts"
 import { createViolation, type ViolationDetails } from "../../violation.ts"
-
-/** A model, and its properties. */
-export interface CheckedModel<S extends object> {
-  readonly model: Model<S>
-  readonly properties: readonly Property<S>[]
-  readonly checker: PropertyChecker<S>
-}
+import type { CheckedModel } from "../run-context.ts"
 
 /**
  * Replays a run that violated a property, with its healing, and checks its end again. So only real violations are reported.

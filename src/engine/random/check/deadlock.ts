@@ -3,8 +3,8 @@ import { replay } from "../../replay.ts"
 import type { Violation } from "../../report.ts"
 import { createViolation } from "../../violation.ts"
 import { enabledSteps } from "../../walk.ts"
+import type { CheckedModel } from "../run-context.ts"
 import type { ModelWalk } from "../walk/walk.ts"
-import type { CheckedModel } from "./confirm-run.ts"
 
 /** The violation of `noDeadlock`, if that is checked and a walk is stuck after these steps in a state that is not an end. */
 export function findDeadlock<S extends object>(

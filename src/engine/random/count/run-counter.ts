@@ -4,8 +4,8 @@ import { listSituations, type Property } from "../../property.ts"
 import { isExemptIn } from "../../property-checker.ts"
 import type { Coverage, Progress, RunRange, RunTally, Watch } from "../../report.ts"
 import type { RunObserver } from "../run-context.ts"
+import { newDistinctStates } from "../walk/distinct-states.ts"
 import type { ModelWalk } from "../walk/walk.ts"
-import { newDistinctStates } from "./distinct-states.ts"
 
 /** Totals over all runs so far. */
 export interface RunCounts {

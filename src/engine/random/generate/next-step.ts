@@ -1,16 +1,16 @@
 import { withoutUnbudgetedActions } from "../../budgets.ts"
 import { hasEvents } from "../../strategies.ts"
-import type { RandomRunContext } from "../run-context.ts"
 import type { ModelWalk } from "../walk/walk.ts"
 import { generateChainRun } from "./chains.ts"
 import { generateEventRun } from "./events.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
 import { generateRaceRun } from "./races.ts"
+import type { RunPlan } from "./run-plan.ts"
 import { newPicker } from "./strategy.ts"
 
 /** Begins one run by its strategy. The result chooses each next step in the present state of the walk, or undefined to end the run. */
 export function newStepSource<S extends object>(
-  { model, checker: { endings }, strategy, focus = {} }: RandomRunContext<S>,
+  { model, checker: { endings }, strategy, focus = {} }: RunPlan<S>,
   walk: ModelWalk<S>,
   random: RandomSource,
   onTried: OnTried<S>,

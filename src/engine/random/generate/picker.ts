@@ -1,14 +1,9 @@
 import type { Action } from "../../model.ts"
+import type { PossibleSteps } from "../walk/walk.ts"
 
 /** A source of random whole numbers, both ends of the range included; fast-check's Random is one. */
 export interface RandomSource {
   nextInt(min: number, max: number): number
-}
-
-/** The steps that are possible in a state, by action: how many there are, and each of them. */
-export interface PossibleSteps<T> {
-  many(action: number): number
-  one(action: number, index: number): T
 }
 
 /** Picks the next step of a run, or returns undefined where none is possible. */

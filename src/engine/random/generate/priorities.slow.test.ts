@@ -4,7 +4,7 @@ import { consistent, twoPhase } from "../../../../test/toys/two-phase.ts"
 import { action, type Model } from "../../model.ts"
 import { always } from "../../property.ts"
 import { explore } from "../explore.ts"
-import type { PossibleSteps } from "./picker.ts"
+import type { PossibleSteps } from "../walk/walk.ts"
 import { newPicker } from "./strategy.ts"
 
 interface Post {

@@ -1,14 +1,8 @@
 import type { Action } from "../../model.ts"
+import type { PossibleSteps } from "../walk/walk.ts"
 import type { NamedAction } from "./by-name.ts"
 import { drawActiveActions, drawPhases, drawWeights, isFromOutside } from "./phases.ts"
-import {
-  type NoteTried,
-  newNoteTried,
-  type OnTried,
-  type PossibleSteps,
-  type RandomSource,
-  type StepPicker,
-} from "./picker.ts"
+import { type NoteTried, newNoteTried, type OnTried, type RandomSource, type StepPicker } from "./picker.ts"
 
 const priorityMax = 2 ** 30
 /** Each run draws how often a step that runs loses its priority: once in 1, 2, 4, … or 2 to this power times. */

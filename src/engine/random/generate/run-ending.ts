@@ -1,7 +1,7 @@
 import { hasEvents } from "../../strategies.ts"
-import type { RandomRunContext } from "../run-context.ts"
 import { type Chance, newChance, newSeededRandom } from "./chance.ts"
 import type { RandomSource } from "./picker.ts"
+import type { RunPlan } from "./run-plan.ts"
 
 /** How a run ends if it violates nothing before. */
 export interface RunEnding {
@@ -15,9 +15,8 @@ export interface RunEnding {
 /** The number that decides whether a run is healed also picks one of so many orders for that. */
 const healingSeeds = 2 ** 16
 
-/** One run in `healEvery` is healed. */
 export function drawRunEnding<S extends object>(
-  { checker, depth, healEvery, strategy }: RandomRunContext<S>,
+  { checker, depth, healEvery, strategy }: RunPlan<S>,
   random: RandomSource,
 ): RunEnding {
   const stepsMax = depth - 1

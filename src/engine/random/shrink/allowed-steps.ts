@@ -1,7 +1,7 @@
 import { cached } from "../../../support/collections.ts"
 import { toCanonicalJson } from "../../data.ts"
 import type { EnabledStep, Model, Step } from "../../model.ts"
-import type { SuccessorCache } from "./successors.ts"
+import type { SuccessorCache } from "../walk/successors.ts"
 import { sameStepIn } from "./trace-tester.ts"
 
 /** The steps that a search may take in a state, given the steps that led there. */

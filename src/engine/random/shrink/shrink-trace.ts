@@ -1,6 +1,7 @@
 import type { EnabledStep } from "../../model.ts"
 import type { Violation } from "../../report.ts"
-import { type CheckedModel, confirmRun } from "../check/confirm-run.ts"
+import { confirmRun } from "../check/confirm-run.ts"
+import type { CheckedModel } from "../run-context.ts"
 import { type AllowedSteps, onlyStepsOf, withoutOtherFaults } from "./allowed-steps.ts"
 import { cutWhereUnhealed, dropPairs, dropSteps, shorterOf } from "./delta-debugging.ts"
 import { searchFrom } from "./local-search.ts"

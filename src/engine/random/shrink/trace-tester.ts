@@ -10,7 +10,7 @@ import {
   type ViolatedProperty,
 } from "../../property-checker.ts"
 import { findStep, initialState, isEnabled, take, takeEnabledSteps } from "../../walk.ts"
-import type { SuccessorCache } from "./successors.ts"
+import type { SuccessorCache } from "../walk/successors.ts"
 
 /** A trace whose last step violates the target property. `states` begins with the initial state. */
 export interface FailingTrace<S> {

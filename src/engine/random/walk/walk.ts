@@ -1,5 +1,10 @@
 import type { Action, EnabledStep } from "../../model.ts"
-import type { PossibleSteps } from "../generate/picker.ts"
+
+/** The steps that are possible in a state, by action: how many there are, and each of them. */
+export interface PossibleSteps<T> {
+  many(action: number): number
+  one(action: number, index: number): T
+}
 
 /**
  * A model on its way from state to state, as random runs need it. Steps are known by numbers. There are two kinds, which

@@ -213,3 +213,34 @@ describe("modelRun with a model", () => {
     expect(() => traceOf(scenario, details as never)).toThrow("traceOf: expected a scenario, and then a run")
   })
 })
+
+describe("a scenario with vary", () => {
+  function check(alternative: object, ...words: readonly string[]) {
+    const config = { kraft: { grain: "log", votes: "twice" }, kafka: { brokers: 1, topics: {} }, budgets: { cuts: 1 } }
+    const scenario = { model: "kraft", about: "Varied", otherBudgets: 0, config, vary: { size: [alternative] } }
+    const file = fileIn(toyRoot(), "varied.yaml", JSON.stringify(scenario))
+    const { code, out } = quorate(
+      packageRoot,
+      ["check", file, "--property", "metadata-spreads", ...words],
+      {},
+      undefined,
+      systems,
+    )
+    return { code, out: out.replaceAll(/\s+/g, " ") }
+  }
+  const idle = { code: 2, out: expect.stringContaining("kraft.votes=twice has no effect with kraft.grain=log") }
+
+  test("is undecided if a wrong rule has no effect in any cluster that was searched", () => {
+    expect(check({ "kafka.brokers": 2 }, "--runs", "30")).toEqual(idle)
+    expect(check({ "kraft.grain": "raft" }, "--engine", "exhaustive")).toEqual(idle)
+    expect(check({ "kraft.grain": "raft" }, "--runs", "30").out).not.toContain("so the correct rule was checked")
+  })
+
+  test("is proved only for its own cluster", () => {
+    const words = ["--set", "kraft.votes=forGoodLogs", "--engine", "exhaustive"]
+    expect(check({ "kafka.brokers": 2 }, ...words)).toEqual({
+      code: 0,
+      out: expect.stringMatching(/Proved for the cluster under config.*alternatives under vary were not searched/),
+    })
+  })
+})

@@ -69,7 +69,7 @@ export function describeDoubt(doubt: Doubt): string {
 }
 
 /** The wrong rules of a configuration that no step can use. */
-export const findIdleSettings = (system: System, config: unknown): readonly Doubt[] =>
+export const findIdleSettings = (system: System, config: unknown): readonly (Doubt & { readonly name: string })[] =>
   ruleChoicesLabelled(system, config, ["wrong"]).flatMap(({ id, path }) => {
     const why = findUnmetCondition(system, config, path)
     return why === undefined ? [] : { kind: "idleSetting", name: `${id}=${partAt(config, path)}`, why }

@@ -1,5 +1,6 @@
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict } from "../../commands/check/results.ts"
+import { skipsAlternatives } from "../../commands/check/unused.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { allowedLossesOf } from "./known-bug-lines.ts"
@@ -112,10 +113,12 @@ function describeSample(report: Report): string {
 }
 
 /** How much a pass proves, for the short report. */
-export function explainPass({ verdict, report, scenario, met = [], changed = [] }: CheckResult): string {
+export function explainPass(checked: CheckResult): string {
+  const { verdict, report, scenario, met = [], changed = [] } = checked
   const isConstrained = report.bounds.some(({ bound }) => bound === "constraint")
   const bound = isConstrained ? "within the model's constraint" : "up to the bound that you set"
-  const scope = verdict === "holds" ? "for this scenario" : bound
+  const whole = skipsAlternatives(checked) ? "for the cluster under config" : "for this scenario"
+  const scope = verdict === "holds" ? whole : bound
   const fixed = "with the known bugs fixed in the model"
   const claim =
     report.engine === "random"

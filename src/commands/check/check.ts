@@ -17,7 +17,7 @@ import { runIncidentTimings } from "./run-incident.ts"
 import { runMixed } from "./run-mixed.ts"
 import { runTimings } from "./run-timings.ts"
 import { decodeJobResult, decodeRunTally, type ShardJson } from "./shard-json.ts"
-import { findUnusedInput } from "./unused.ts"
+import { findUnusedInput, noteUnsearchedAlternatives } from "./unused.ts"
 import { findDoubts, listUnreadProperties, readEngineVerdict } from "./verdict.ts"
 import { newCheckWatch, type ProgressLine } from "./watch.ts"
 
@@ -58,7 +58,7 @@ export function check(
   const own = listOwnProperties(scenario, request)
   const isWhole = request.shard === undefined && report.violation === undefined
   const unreadProperties = isWhole ? listUnreadProperties(outcome, report, own) : []
-  const found = { report, properties: outcome.properties, idleRules, newLosses, unreadProperties }
+  const found = { ...outcome, report, idleRules, newLosses, unreadProperties }
   const doubts = isGoalSearch ? [] : findDoubts(scenario, request, found)
   const verdict = isGoalSearch
     ? decideGoalVerdict(report, stopped !== undefined)
@@ -67,6 +67,7 @@ export function check(
   const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasRareRules))
   const result: Omit<CheckResult, "seconds"> = {
     ...outcome,
+    scenario: noteUnsearchedAlternatives(outcome),
     unused: namesUnused && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
     ownViolations: findOwnKnownViolations(outcome, own),
     // After a violation, other threads may have made runs that do not count.

@@ -2,6 +2,8 @@
 
 import type { Report, Verdict } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
+import { tryOverrides } from "../../formats/spec/variations.ts"
+import { listClusterSettings } from "../../search/clusters/build.ts"
 import { type Doubt, findIdleSettings, findUnexercised } from "../../search/doubts.ts"
 import { type CheckOptions, isNone } from "./options.ts"
 import type { CheckResult, EngineResult } from "./outcome.ts"
@@ -31,11 +33,11 @@ export function listUnreadProperties(
   return own.filter((name) => properties.every((one) => one.name !== name) || isUnjudged(name))
 }
 
-type Findings = Pick<CheckResult, "report" | "properties" | "idleRules" | "newLosses" | "unreadProperties">
+type Findings = Pick<CheckResult, "report" | "searched" | "properties" | "idleRules" | "newLosses" | "unreadProperties">
 
 /** A shard is only a part, and the timings of a file have no other events to exercise a property with. */
 export function findDoubts(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
-  const { report, properties, idleRules, newLosses, unreadProperties } = found
+  const { report, searched, properties, idleRules, newLosses, unreadProperties } = found
   const isWhole = request.shard === undefined && request.incident === undefined && request.trace === undefined
   const own = scenario.system.extension?.properties.map(({ name }) => name) ?? []
   const named =
@@ -44,7 +46,21 @@ export function findDoubts(scenario: Scenario, request: CheckOptions, found: Fin
     ...idleRules.map((name): Doubt => ({ kind: "idleRule", name })),
     ...newLosses.map((name): Doubt => ({ kind: "newLoss", name })),
     ...unreadProperties.map((name): Doubt => ({ kind: "unreadProperty", name })),
-    ...(scenario.variations.length === 0 ? findIdleSettings(scenario.system, scenario.config) : []),
+    ...findSettingsIdleEverywhere(scenario, searched),
     ...findUnexercised(properties, report.properties, named),
   ]
+}
+
+/** The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run. */
+function findSettingsIdleEverywhere(scenario: Scenario, searched: EngineResult["searched"]): readonly Doubt[] {
+  const { system, config } = scenario
+  let idle = findIdleSettings(system, config)
+  for (const cluster of Object.keys(searched?.tally.clusters ?? {})) {
+    if (idle.length === 0) break
+    const picks = cluster === "" ? [] : cluster.split(",").map(Number)
+    const varied = tryOverrides(system, config, listClusterSettings(scenario, { picks, fixedBugs: [] }))
+    const idleThere = findIdleSettings(system, varied ?? config)
+    idle = idle.filter((doubt) => idleThere.some(({ name }) => name === doubt.name))
+  }
+  return idle
 }

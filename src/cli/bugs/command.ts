@@ -112,7 +112,9 @@ function reproduce(
     })
     progress.end()
     examined.push(one)
-    const lines = io.isInterrupted() ? ["  Stopped before the searches had a result"] : formatExaminedBug(one, io)
+    const lines = io.isInterrupted()
+      ? ["  Stopped before all searches had ended, so the result is not confirmed"]
+      : formatExaminedBug(one, io)
     if (!isJson) for (const line of lines) io.out(line)
   }
   const figures = examined.map((one) => ({ ...one.figures, ...knownBugToJson(toCatalogueBug(one.bug)) }))

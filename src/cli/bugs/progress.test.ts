@@ -54,5 +54,7 @@ test("a search that is stopped claims no result", () => {
     isInterrupted: () => isStopped,
   })
   expect(code).toBe(130)
-  expect(out).toMatch(/Ctrl-C stops the search\.\s+Stopped before the searches had a result$/)
+  expect(out).toMatch(
+    /Ctrl-C stops the search\.\s+Stopped before all searches had ended, so the result is not confirmed$/,
+  )
 })

@@ -33,7 +33,8 @@ export const scenarioSchema = z.strictObject({
   about: z.string().min(1).meta({ description: "What the scenario is for, in a sentence." }),
   config: z.looseObject({}).optional().meta({ description: "What differs from the system's defaults." }),
   otherBudgets: z.int().min(0).max(100).optional().meta({
-    description: "The budget of every fault and request that `config.budgets` does not name; 0 switches them off.",
+    description:
+      "The budget of every fault and request that `config.budgets` does not name; 0 switches them off. A budget that a later release adds stays at 0.",
   }),
   vary: varySchema.optional(),
   tracesMaySet: tracesMaySetSchema.optional(),

@@ -12,6 +12,7 @@ config:
   kafka:
     brokers: 1
     clients: 0
+    vanishedRegistration: retried
     topics:
       orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 }
   start: settled
@@ -63,4 +64,4 @@ classes:
   is: reproduced
   release: kafka-3.9.1
   by: npm run compare -- traces/bugs/KAFKA-14845.yaml
-  onlyIf: The brokers act as in the model, since only the controller is Kafka's own.
+  onlyIf: the brokers act as in the model, since only the controller is Kafka's own

@@ -71,31 +71,31 @@ steps:
   - action: DeleteTopic # 4
     choice: { broker: 2, topic: orders }
     changes:
-      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000023
-      servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000023
+      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000024
+      servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000024
       servers.1.snapshot.nodes./admin/delete_topics.creates: 0 → 1
-      servers.1.snapshot.nodes./config/topics.pzxid: 1000011 → 1000023
+      servers.1.snapshot.nodes./config/topics.pzxid: 1000011 → 1000024
       servers.1.snapshot.nodes./config/topics/orders: "{data: {minInsyncReplicas: 1}, version: 0, czxid: 1000011, mzxid: 100… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders: "{data: {topicId: 1, assignment: [[1, 2]]}, version: 0, czxid: 1000012… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions: "{data: none, version: 0, czxid: 1000013, mzxid: 1000013, pzxid: 10000… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0: "{data: none, version: 0, czxid: 1000017, mzxid: 1000017, pzxid: 10000… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state: "{data: {leader: 1, isr: [2, 1], leaderEpoch: 1, controllerEpoch: 1}, … → absent"
-      servers.1.snapshotZxid: 1000021 → 1000023
-      servers.1.tree.nodes./brokers/topics.pzxid: 1000012 → 1000023
-      servers.1.tree.nodes./admin/delete_topics.pzxid: 1000005 → 1000023
+      servers.1.snapshotZxid: 1000021 → 1000024
+      servers.1.tree.nodes./brokers/topics.pzxid: 1000012 → 1000024
+      servers.1.tree.nodes./admin/delete_topics.pzxid: 1000005 → 1000024
       servers.1.tree.nodes./admin/delete_topics.creates: 0 → 1
-      servers.1.tree.nodes./config/topics.pzxid: 1000011 → 1000023
+      servers.1.tree.nodes./config/topics.pzxid: 1000011 → 1000024
       servers.1.tree.nodes./config/topics/orders: "{data: {minInsyncReplicas: 1}, version: 0, czxid: 1000011, mzxid: 100… → absent"
       servers.1.tree.nodes./brokers/topics/orders: "{data: {topicId: 1, assignment: [[1, 2]]}, version: 0, czxid: 1000012… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions: "{data: none, version: 0, czxid: 1000013, mzxid: 1000013, pzxid: 10000… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions/0: "{data: none, version: 0, czxid: 1000017, mzxid: 1000017, pzxid: 10000… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state: "{data: {leader: 1, isr: [2, 1], leaderEpoch: 1, controllerEpoch: 1}, … → absent"
-      servers.1.lastProcessed: 1000021 → 1000023
+      servers.1.lastProcessed: 1000021 → 1000024
       servers.1.connections.broker2.dataWatches: − /brokers/topics/orders
-      zkClients.broker2.lastZxidSeen: 1000021 → 1000023
-      zkClients.broker2.watches.child:/brokers/topics: 1000012 → 1000023
+      zkClients.broker2.lastZxidSeen: 1000021 → 1000024
+      zkClients.broker2.watches.child:/brokers/topics: 1000012 → 1000024
       zkClients.broker2.watches.data:/brokers/topics/orders: 1000012 → absent
-      zkClients.broker2.watches.child:/admin/delete_topics: 1000005 → 1000023
+      zkClients.broker2.watches.child:/admin/delete_topics: 1000005 → 1000024
       budgets.topicsDeleted: 1 → 0
       brokers.{1,2}.minInsyncReplicas: "{orders: 1} → {}"
       metadata.{1,2}.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 1} → absent"
@@ -104,7 +104,7 @@ steps:
       fetchChannels.broker2>broker1: "− {kind: Fetch, partition: orders-0, offset: 0, leaderEpoch: 1, lastFet…"
       controllers.2.topics.orders: "{topicId: 1, assignment: [[1, 2]], version: 0} → absent"
       controllers.2.states.orders-0: "{leader: 1, isr: [2, 1], leaderEpoch: 1, controllerEpoch: 1, version:… → absent"
-      history.zkCompacted: 1000021 → 1000023
+      history.zkCompacted: 1000021 → 1000024
       history.deletedTopicIds: "[] → [1]"
   - action: Produce # 5
     choice: { client: 1, partition: orders-0, acks: all }
@@ -121,30 +121,30 @@ steps:
   - action: CreateTopic # 7
     choice: { broker: 2, topic: orders, startIndex: 0 }
     changes:
-      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000023 → 1000024
+      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000024 → 1000025
       servers.1.snapshot.nodes./brokers/topics.creates: 1 → 2
-      servers.1.snapshot.nodes./config/topics.pzxid: 1000023 → 1000024
+      servers.1.snapshot.nodes./config/topics.pzxid: 1000024 → 1000025
       servers.1.snapshot.nodes./config/topics.creates: 1 → 2
-      servers.1.snapshot.nodes./config/topics/orders: "absent → {data: {minInsyncReplicas: 1}, version: 0, czxid: 1000024, mzxid: 100…"
-      servers.1.snapshot.nodes./brokers/topics/orders: "absent → {data: {topicId: 2, assignment: [[1, 2]]}, version: 0, czxid: 1000024…"
-      servers.1.snapshot.nodes./brokers/topics/orders/partitions: "absent → {data: none, version: 0, czxid: 1000024, mzxid: 1000024, pzxid: 10000…"
-      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0: "absent → {data: none, version: 0, czxid: 1000025, mzxid: 1000025, pzxid: 10000…"
+      servers.1.snapshot.nodes./config/topics/orders: "absent → {data: {minInsyncReplicas: 1}, version: 0, czxid: 1000025, mzxid: 100…"
+      servers.1.snapshot.nodes./brokers/topics/orders: "absent → {data: {topicId: 2, assignment: [[1, 2]]}, version: 0, czxid: 1000025…"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions: "absent → {data: none, version: 0, czxid: 1000025, mzxid: 1000025, pzxid: 10000…"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0: "absent → {data: none, version: 0, czxid: 1000026, mzxid: 1000026, pzxid: 10000…"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state: "absent → {data: {leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1}, …"
-      servers.1.snapshotZxid: 1000023 → 1000025
-      servers.1.tree.nodes./brokers/topics.pzxid: 1000023 → 1000024
+      servers.1.snapshotZxid: 1000024 → 1000026
+      servers.1.tree.nodes./brokers/topics.pzxid: 1000024 → 1000025
       servers.1.tree.nodes./brokers/topics.creates: 1 → 2
-      servers.1.tree.nodes./config/topics.pzxid: 1000023 → 1000024
+      servers.1.tree.nodes./config/topics.pzxid: 1000024 → 1000025
       servers.1.tree.nodes./config/topics.creates: 1 → 2
-      servers.1.tree.nodes./config/topics/orders: "absent → {data: {minInsyncReplicas: 1}, version: 0, czxid: 1000024, mzxid: 100…"
-      servers.1.tree.nodes./brokers/topics/orders: "absent → {data: {topicId: 2, assignment: [[1, 2]]}, version: 0, czxid: 1000024…"
-      servers.1.tree.nodes./brokers/topics/orders/partitions: "absent → {data: none, version: 0, czxid: 1000024, mzxid: 1000024, pzxid: 10000…"
-      servers.1.tree.nodes./brokers/topics/orders/partitions/0: "absent → {data: none, version: 0, czxid: 1000025, mzxid: 1000025, pzxid: 10000…"
+      servers.1.tree.nodes./config/topics/orders: "absent → {data: {minInsyncReplicas: 1}, version: 0, czxid: 1000025, mzxid: 100…"
+      servers.1.tree.nodes./brokers/topics/orders: "absent → {data: {topicId: 2, assignment: [[1, 2]]}, version: 0, czxid: 1000025…"
+      servers.1.tree.nodes./brokers/topics/orders/partitions: "absent → {data: none, version: 0, czxid: 1000025, mzxid: 1000025, pzxid: 10000…"
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0: "absent → {data: none, version: 0, czxid: 1000026, mzxid: 1000026, pzxid: 10000…"
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state: "absent → {data: {leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1}, …"
-      servers.1.lastProcessed: 1000023 → 1000025
+      servers.1.lastProcessed: 1000024 → 1000026
       servers.1.connections.broker2.dataWatches: "[/controller] → [/brokers/topics/orders, /controller]"
-      zkClients.broker2.lastZxidSeen: 1000023 → 1000025
-      zkClients.broker2.watches.child:/brokers/topics: 1000023 → 1000024
-      zkClients.broker2.watches.data:/brokers/topics/orders: absent → 1000024
+      zkClients.broker2.lastZxidSeen: 1000024 → 1000026
+      zkClients.broker2.watches.child:/brokers/topics: 1000024 → 1000025
+      zkClients.broker2.watches.data:/brokers/topics/orders: absent → 1000025
       budgets.topicsCreated: 1 → 0
       metadata.{1,2}.partitions.orders-0: "absent → {topicId: 2, leader: 1, leaderEpoch: 0}"
       replicas.1/orders-0: "none → {topicId: 2, log: [], logStart: 0, epochs: [{epoch: 0, startOffset: 0…"
@@ -153,4 +153,4 @@ steps:
       counters.topicIds: 1 → 2
       controllers.2.topics.orders: "absent → {topicId: 2, assignment: [[1, 2]], version: 0}"
       controllers.2.states.orders-0: "absent → {leader: 1, isr: [1, 2], leaderEpoch: 0, controllerEpoch: 1, version:…"
-      history.zkCompacted: 1000023 → 1000025
+      history.zkCompacted: 1000024 → 1000026

@@ -28,31 +28,31 @@ steps:
   - action: DeleteTopic # 1
     choice: { broker: 1, topic: orders }
     changes:
-      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000022
-      servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000022
+      servers.1.snapshot.nodes./brokers/topics.pzxid: 1000012 → 1000023
+      servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000023
       servers.1.snapshot.nodes./admin/delete_topics.creates: 0 → 1
-      servers.1.snapshot.nodes./config/topics.pzxid: 1000011 → 1000022
+      servers.1.snapshot.nodes./config/topics.pzxid: 1000011 → 1000023
       servers.1.snapshot.nodes./config/topics/orders: "{data: {minInsyncReplicas: 1}, version: 0, czxid: 1000011, mzxid: 100… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders: "{data: {topicId: 1, assignment: [[1, 2]]}, version: 0, czxid: 1000012… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions: "{data: none, version: 0, czxid: 1000013, mzxid: 1000013, pzxid: 10000… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0: "{data: none, version: 0, czxid: 1000019, mzxid: 1000019, pzxid: 10000… → absent"
       servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state: "{data: {leader: 1, leaderEpoch: 0, isr: [1], controllerEpoch: 1}, ver… → absent"
-      servers.1.snapshotZxid: 1000020 → 1000022
-      servers.1.tree.nodes./brokers/topics.pzxid: 1000012 → 1000022
-      servers.1.tree.nodes./admin/delete_topics.pzxid: 1000005 → 1000022
+      servers.1.snapshotZxid: 1000020 → 1000023
+      servers.1.tree.nodes./brokers/topics.pzxid: 1000012 → 1000023
+      servers.1.tree.nodes./admin/delete_topics.pzxid: 1000005 → 1000023
       servers.1.tree.nodes./admin/delete_topics.creates: 0 → 1
-      servers.1.tree.nodes./config/topics.pzxid: 1000011 → 1000022
+      servers.1.tree.nodes./config/topics.pzxid: 1000011 → 1000023
       servers.1.tree.nodes./config/topics/orders: "{data: {minInsyncReplicas: 1}, version: 0, czxid: 1000011, mzxid: 100… → absent"
       servers.1.tree.nodes./brokers/topics/orders: "{data: {topicId: 1, assignment: [[1, 2]]}, version: 0, czxid: 1000012… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions: "{data: none, version: 0, czxid: 1000013, mzxid: 1000013, pzxid: 10000… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions/0: "{data: none, version: 0, czxid: 1000019, mzxid: 1000019, pzxid: 10000… → absent"
       servers.1.tree.nodes./brokers/topics/orders/partitions/0/state: "{data: {leader: 1, leaderEpoch: 0, isr: [1], controllerEpoch: 1}, ver… → absent"
-      servers.1.lastProcessed: 1000020 → 1000022
+      servers.1.lastProcessed: 1000020 → 1000023
       servers.1.connections.broker1.dataWatches: − /brokers/topics/orders
-      zkClients.broker1.lastZxidSeen: 1000020 → 1000022
-      zkClients.broker1.watches.child:/brokers/topics: 1000012 → 1000022
+      zkClients.broker1.lastZxidSeen: 1000020 → 1000023
+      zkClients.broker1.watches.child:/brokers/topics: 1000012 → 1000023
       zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → absent
-      zkClients.broker1.watches.child:/admin/delete_topics: 1000005 → 1000022
+      zkClients.broker1.watches.child:/admin/delete_topics: 1000005 → 1000023
       budgets.topicsDeleted: 1 → 0
       brokers.{1,2}.minInsyncReplicas: "{orders: 1} → {}"
       metadata.{1,2}.partitions.orders-0: "{topicId: 1, leader: 1, leaderEpoch: 0} → absent"
@@ -60,7 +60,7 @@ steps:
       replicas.2/orders-0: "{topicId: 1, log: [], logStart: 0, epochs: [], inUse: true, highWater… → none"
       controllers.1.topics.orders: "{topicId: 1, assignment: [[1, 2]], version: 0} → absent"
       controllers.1.states.orders-0: "{leader: 1, leaderEpoch: 0, isr: [1], controllerEpoch: 1, version: 1} → absent"
-      history.zkCompacted: 1000020 → 1000022
+      history.zkCompacted: 1000020 → 1000023
       history.deletedTopicIds: "[] → [1]"
   - action: AddBroker # 2
     choice: { broker: 3 }
@@ -72,26 +72,26 @@ healing:
   - action: ConnectToZooKeeper # 1
     choice: { broker: 3, server: 1 }
     changes:
-      servers.1.snapshot.nodes./brokers/ids.pzxid: 1000017 → 1000024
+      servers.1.snapshot.nodes./brokers/ids.pzxid: 1000017 → 1000025
       servers.1.snapshot.nodes./brokers/ids.creates: 2 → 3
-      servers.1.snapshot.nodes./brokers/ids/3: "absent → {data: {broker: 3}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
-      servers.1.snapshot.sessions.1000023: "absent → {client: broker3}"
-      servers.1.snapshotZxid: 1000022 → 1000024
-      servers.1.tree.nodes./brokers/ids.pzxid: 1000017 → 1000024
+      servers.1.snapshot.nodes./brokers/ids/3: "absent → {data: {broker: 3}, version: 0, czxid: 1000025, mzxid: 1000025, pzxid…"
+      servers.1.snapshot.sessions.1000024: "absent → {client: broker3}"
+      servers.1.snapshotZxid: 1000023 → 1000025
+      servers.1.tree.nodes./brokers/ids.pzxid: 1000017 → 1000025
       servers.1.tree.nodes./brokers/ids.creates: 2 → 3
-      servers.1.tree.nodes./brokers/ids/3: "absent → {data: {broker: 3}, version: 0, czxid: 1000024, mzxid: 1000024, pzxid…"
-      servers.1.tree.sessions.1000023: "absent → {client: broker3}"
-      servers.1.lastProcessed: 1000022 → 1000024
-      servers.1.connections.broker3: "absent → {session: 1000023, dataWatches: [/controller], childWatches: [/config…"
-      zkClients.broker1.lastZxidSeen: 1000022 → 1000024
-      zkClients.broker1.watches.child:/brokers/ids: 1000017 → 1000024
+      servers.1.tree.nodes./brokers/ids/3: "absent → {data: {broker: 3}, version: 0, czxid: 1000025, mzxid: 1000025, pzxid…"
+      servers.1.tree.sessions.1000024: "absent → {client: broker3}"
+      servers.1.lastProcessed: 1000023 → 1000025
+      servers.1.connections.broker3: "absent → {session: 1000024, dataWatches: [/controller], childWatches: [/config…"
+      zkClients.broker1.lastZxidSeen: 1000023 → 1000025
+      zkClients.broker1.watches.child:/brokers/ids: 1000017 → 1000025
       zkClients.broker3.phase: disconnected → connected
       zkClients.broker3.server: none → 1
-      zkClients.broker3.session: none → 1000023
-      zkClients.broker3.lastZxidSeen: 0 → 1000024
+      zkClients.broker3.session: none → 1000024
+      zkClients.broker3.lastZxidSeen: 0 → 1000025
       zkClients.broker3.watches.child:/config/changes: absent → 1000008
       zkClients.broker3.watches.data:/controller: absent → 1000018
-      brokers.3.brokerEpoch: none → 1000024
-      brokers.3.registeredSession: none → 1000023
-      controllers.1.live: "{1: 1000016, 2: 1000017} → {1: 1000016, 2: 1000017, 3: 1000024}"
-      history.zkCompacted: 1000022 → 1000024
+      brokers.3.brokerEpoch: none → 1000025
+      brokers.3.registeredSession: none → 1000024
+      controllers.1.live: "{1: 1000016, 2: 1000017} → {1: 1000016, 2: 1000017, 3: 1000025}"
+      history.zkCompacted: 1000023 → 1000025

@@ -30,66 +30,92 @@ steps:
     changes:
       servers.1.snapshot.nodes./admin/delete_topics.pzxid: 1000005 → 1000020
       servers.1.snapshot.nodes./admin/delete_topics.creates: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → none
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [2]"
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 0 → 1
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000019 → 1000021
       servers.1.snapshot.nodes./admin/delete_topics/orders: "absent → {data: none, version: 0, czxid: 1000020, mzxid: 1000020, pzxid: 10000…"
-      servers.1.snapshotZxid: 1000019 → 1000020
+      servers.1.snapshotZxid: 1000019 → 1000021
       servers.1.tree.nodes./admin/delete_topics.pzxid: 1000005 → 1000020
       servers.1.tree.nodes./admin/delete_topics.creates: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leader: 1 → none
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.isr: "[1, 2] → [2]"
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 0 → 1
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000019 → 1000021
       servers.1.tree.nodes./admin/delete_topics/orders: "absent → {data: none, version: 0, czxid: 1000020, mzxid: 1000020, pzxid: 10000…"
-      servers.1.lastProcessed: 1000019 → 1000020
-      zkClients.broker1.lastZxidSeen: 1000019 → 1000020
+      servers.1.lastProcessed: 1000019 → 1000021
+      zkClients.broker1.lastZxidSeen: 1000019 → 1000021
       zkClients.broker1.watches.child:/admin/delete_topics: 1000005 → 1000020
       budgets.topicsDeleted: 1 → 0
+      controllers.1.states.orders-0.leader: 1 → none
+      controllers.1.states.orders-0.isr: "[1, 2] → [2]"
+      controllers.1.states.orders-0.leaderEpoch: 0 → 1
+      controllers.1.states.orders-0.version: 0 → 1
       controllers.1.deletions: "{} → {orders: [1, 2]}"
+      controllers.1.replicaDeletions: "absent → {orders: {1: started, 2: started}}"
       controlChannels.broker1>broker2: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000017, t…"
       controlChannels.broker1>broker1: "+ {kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, cont…  + {kind: StopReplica, controllerEpoch: 1, brokerEpoch: 1000016, t…"
-      history.zkCompacted: 1000019 → 1000020
+      history.zkCompacted: 1000019 → 1000021
   - action: ExpandTopic # 2
     choice: { topic: orders }
     changes:
       servers.1.snapshot.nodes./brokers/topics/orders.data.assignment: "[[1, 2]] → [[1, 2], [2, 1]]"
       servers.1.snapshot.nodes./brokers/topics/orders.version: 0 → 1
-      servers.1.snapshot.nodes./brokers/topics/orders.mzxid: 1000012 → 1000021
-      servers.1.snapshotZxid: 1000020 → 1000021
+      servers.1.snapshot.nodes./brokers/topics/orders.mzxid: 1000012 → 1000022
+      servers.1.snapshotZxid: 1000021 → 1000022
       servers.1.tree.nodes./brokers/topics/orders.data.assignment: "[[1, 2]] → [[1, 2], [2, 1]]"
       servers.1.tree.nodes./brokers/topics/orders.version: 0 → 1
-      servers.1.tree.nodes./brokers/topics/orders.mzxid: 1000012 → 1000021
-      servers.1.lastProcessed: 1000020 → 1000021
-      zkClients.broker1.lastZxidSeen: 1000020 → 1000021
-      zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → 1000021
+      servers.1.tree.nodes./brokers/topics/orders.mzxid: 1000012 → 1000022
+      servers.1.lastProcessed: 1000021 → 1000022
+      zkClients.broker1.lastZxidSeen: 1000021 → 1000022
+      zkClients.broker1.watches.data:/brokers/topics/orders: 1000012 → 1000022
       budgets.topicsExpanded: 1 → 0
       controllers.1.topics.orders.version: 0 → 1
-      history.zkCompacted: 1000020 → 1000021
+      history.zkCompacted: 1000021 → 1000022
   - action: DeleteControllerNode # 3
     choice: {}
     changes:
-      servers.1.snapshot.nodes./.pzxid: 1000018 → 1000023
+      servers.1.snapshot.nodes./.pzxid: 1000018 → 1000024
       servers.1.snapshot.nodes./.creates: 6 → 7
       servers.1.snapshot.nodes./controller_epoch.data: 1 → 2
       servers.1.snapshot.nodes./controller_epoch.version: 1 → 2
-      servers.1.snapshot.nodes./controller_epoch.mzxid: 1000018 → 1000023
-      servers.1.snapshot.nodes./controller.czxid: 1000018 → 1000023
-      servers.1.snapshot.nodes./controller.mzxid: 1000018 → 1000023
-      servers.1.snapshot.nodes./controller.pzxid: 1000018 → 1000023
-      servers.1.snapshotZxid: 1000021 → 1000023
-      servers.1.tree.nodes./.pzxid: 1000018 → 1000023
+      servers.1.snapshot.nodes./controller_epoch.mzxid: 1000018 → 1000024
+      servers.1.snapshot.nodes./controller.czxid: 1000018 → 1000024
+      servers.1.snapshot.nodes./controller.mzxid: 1000018 → 1000024
+      servers.1.snapshot.nodes./controller.pzxid: 1000018 → 1000024
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.data.controllerEpoch: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.version: 1 → 2
+      servers.1.snapshot.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000021 → 1000025
+      servers.1.snapshotZxid: 1000022 → 1000025
+      servers.1.tree.nodes./.pzxid: 1000018 → 1000024
       servers.1.tree.nodes./.creates: 6 → 7
       servers.1.tree.nodes./controller_epoch.data: 1 → 2
       servers.1.tree.nodes./controller_epoch.version: 1 → 2
-      servers.1.tree.nodes./controller_epoch.mzxid: 1000018 → 1000023
-      servers.1.tree.nodes./controller.czxid: 1000018 → 1000023
-      servers.1.tree.nodes./controller.mzxid: 1000018 → 1000023
-      servers.1.tree.nodes./controller.pzxid: 1000018 → 1000023
-      servers.1.lastProcessed: 1000021 → 1000023
-      zkClients.broker1.lastZxidSeen: 1000021 → 1000023
-      zkClients.{broker1,broker2}.watches.data:/controller: 1000018 → 1000023
-      zkClients.broker2.lastZxidSeen: 1000018 → 1000023
+      servers.1.tree.nodes./controller_epoch.mzxid: 1000018 → 1000024
+      servers.1.tree.nodes./controller.czxid: 1000018 → 1000024
+      servers.1.tree.nodes./controller.mzxid: 1000018 → 1000024
+      servers.1.tree.nodes./controller.pzxid: 1000018 → 1000024
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.leaderEpoch: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.data.controllerEpoch: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.version: 1 → 2
+      servers.1.tree.nodes./brokers/topics/orders/partitions/0/state.mzxid: 1000021 → 1000025
+      servers.1.lastProcessed: 1000022 → 1000025
+      zkClients.broker1.lastZxidSeen: 1000022 → 1000025
+      zkClients.{broker1,broker2}.watches.data:/controller: 1000018 → 1000024
+      zkClients.broker2.lastZxidSeen: 1000018 → 1000025
       budgets.controllerMoves: 1 → 0
       controllers.1.epoch: 1 → 2
       controllers.1.epochVersion: 1 → 2
       controllers.1.topics.orders.assignment: "[[1, 2]] → [[1, 2], [2, 1]]"
+      controllers.1.states.orders-0.leaderEpoch: 1 → 2
+      controllers.1.states.orders-0.controllerEpoch: 1 → 2
+      controllers.1.states.orders-0.version: 1 → 2
       controlChannels.broker1>broker2: "[{kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, con… → [{kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000017, con…"
       controlChannels.broker1>broker1: "[{kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, con… → [{kind: UpdateMetadata, controllerEpoch: 1, brokerEpoch: 1000016, con…"
-      history.zkCompacted: 1000021 → 1000023
+      history.zkCompacted: 1000022 → 1000025
 healing:
   - action: HandleUpdateMetadata # 1
     choice: { broker: 1, controller: 1 }

@@ -78,4 +78,4 @@ classes:
   is: reproduced
   release: kafka-3.9.1
   by: npm run compare -- traces/bugs/lost-isr-answer.yaml
-  onlyIf: The brokers act as in the model, since only the controller is Kafka's own.
+  onlyIf: the brokers act as in the model, since only the controller is Kafka's own

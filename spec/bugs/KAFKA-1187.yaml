@@ -37,6 +37,9 @@ matrix:
   - profiles: [kafka-2.7]
     because: >-
       In 2.7.0, a leader that receives LeaderAndIsr forgets its pending request to the controller. It then mistakes the response for that to its next request (KAFKA-12686). No request from the controller needs to be lost for this.
+  - profiles: [kafka-3.0]
+    because: >-
+      A controller that was replaced rejects an ISR change with UNKNOWN_SERVER_ERROR, and these leaders do not retry it (KAFKA-14010). That violates the same property.
 fix: >-
   The controller reconnects and resends the request, until the broker responds or is gone.
 harm: outage

@@ -43,6 +43,9 @@ matrix:
   - profiles: [kafka-2.1]
     because: >-
       In 2.1.0, a follower accepts a late response to its request for the end of an epoch. The response says that it is fenced, so it stops fetching (KAFKA-7786). The leader behaves correctly.
+  - profiles: [kafka-2.7, kafka-3.0]
+    because: >-
+      A controller that was replaced rejects an ISR change with UNKNOWN_SERVER_ERROR, and these leaders do not retry it (KAFKA-14010). That violates the same property.
 fix: >-
   When a write is rejected because of the version, the leader reads the stored state. If this is the state that it wanted to write, the leader adopts the stored version.
 harm: redundancy

@@ -37,6 +37,9 @@ matrix:
   - profiles: [kafka-2.7]
     because: >-
       In 2.7, a leader that receives a new epoch forgets its pending request (KAFKA-12686), which violates the same property in the same number of steps.
+  - profiles: [kafka-3.0]
+    because: >-
+      A controller that was replaced rejects an ISR change with UNKNOWN_SERVER_ERROR, and these leaders do not retry it (KAFKA-14010). That violates the same property.
 fix: >-
   If the requested ISR is already stored, the request succeeds, whatever version the leader knows. The controller checks this before it compares versions.
 story:

@@ -32,6 +32,10 @@ property: cluster-heals
 length: 3
 affected: no release
 fixed: 3.3.0
+matrix:
+  - profiles: [kafka-2.7, kafka-3.0]
+    because: >-
+      A controller that was replaced rejects an ISR change with UNKNOWN_SERVER_ERROR, and these leaders do not retry it (KAFKA-14010). That violates the same property.
 fix: >-
   If the leader has a later epoch than the controller's own state, the controller responds that it is not the controller. So the leader contacts another one.
 story:

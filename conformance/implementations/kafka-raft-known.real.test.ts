@@ -12,6 +12,8 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "defeated-candidate": ["no-node-fails", "must be in the set of voters"],
   "forgotten-voters": ["voters-agree", "still has no voters"],
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
+  "removed-controller-snapshot": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
+  "removed-controller": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
   "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
   "skipped-voters-power-loss": ["voters-agree", "still has the voters [1,2,3,4,5]"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],

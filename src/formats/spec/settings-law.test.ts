@@ -102,6 +102,18 @@ test("an alternative under vary has the file's defaults, and one value for each 
   )
 })
 
+test("a --set for all members leaves out the alternatives that it does not fit, and keeps the others", () => {
+  const protocols = [{ "consumers.a.protocol": "consumer" }, { "consumers.a.instanceId": "s" }]
+  const document = createDocument({ model: "consumer-groups", about: "x", vary: { protocols } }, "s.yaml")
+  const alternatives = (...sets: readonly string[]) =>
+    buildScenario(document, systems, sets.map(parseOverride))
+      .variations.flat(2)
+      .map(({ text }) => text)
+  const forAll = "partition.assignment.strategy=cooperative-sticky"
+  expect(alternatives(forAll)).toEqual(["consumers.a.instanceId=s"])
+  expect(alternatives(forAll, "consumers.b.assignors=[sticky, cooperative-sticky]")).toEqual(alternatives(forAll))
+})
+
 test("retries and enable.idempotence together mean an idempotent producer", () => {
   const both = Object.entries({ retries: 5, "enable.idempotence": true })
   for (const entries of [both, both.toReversed()]) {

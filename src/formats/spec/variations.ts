@@ -3,10 +3,10 @@ import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
-import type { SpecDocument } from "../../support/yaml/document.ts"
 import { findUnmetCondition } from "./conditions.ts"
 import type { ResolvedConfiguration } from "./configuration.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
+import type { NormalisedDocument } from "./normalise.ts"
 import { describeContradiction, normaliseOverrides } from "./normalise-overrides.ts"
 import { OverrideError } from "./override-error.ts"
 import { applyOverrides, type Override, toOverride } from "./overrides.ts"
@@ -40,23 +40,26 @@ export function tryOverrides(system: System, config: unknown, settings: VaryAlte
  * Fails with BAD_SPEC where one does not fit the configuration as it is written.
  */
 export function readVariations(
-  document: SpecDocument,
+  document: NormalisedDocument,
   vary: z.infer<typeof varySchema>,
   system: System,
   { written, config, set, profile, defaults }: ResolvedConfiguration,
 ): Variations {
   const problems: InputProblem[] = []
-  const read = (values: Readonly<Record<string, unknown>>, at: DataPath): readonly VaryAlternative[] => {
+  const checkAsWritten = (settings: VaryAlternative, at: DataPath): void => {
     const result = attempt(() => {
-      const { overrides, replaced } = normaliseOverrides(system, written, toOverrides(values), defaults)
+      const { overrides, replaced } = normaliseOverrides(system, written, settings, document.defaults)
       if (replaced[0] !== undefined) throw new OverrideError(describeContradiction(replaced[0]))
       applyOverrides(system, written, structuredClone(overrides))
-      return overrides
     })
-    if (!(result instanceof QuorateError)) return [result]
+    if (!(result instanceof QuorateError)) return
     const says = result instanceof OverrideError ? result.messageWith(`${at.join(".")}: `) : result.message
     problems.push({ ...document.place(at), says })
-    return []
+  }
+  const read = (values: Readonly<Record<string, unknown>>, at: DataPath): readonly VaryAlternative[] => {
+    checkAsWritten(toOverrides(values), at)
+    const result = attempt(() => normaliseOverrides(system, config, toOverrides(values), defaults).overrides)
+    return result instanceof QuorateError ? [] : [result]
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)

@@ -23,7 +23,13 @@ export const healingMutants: readonly PropertyMutant[] = [
     property: "brokers-register",
     system: "cluster",
     wrong: "a broker never connects again after a failed authentication (KAFKA-7987)",
-    config: smallConfig(2, 1, { authenticationFailures: 1 }, withoutClients),
+    // Without this fix, a broker can stay unregistered because of another bug: vanished-registration.
+    config: smallConfig(
+      2,
+      1,
+      { authenticationFailures: 1 },
+      { kafka: { ...withoutClients.kafka, vanishedRegistration: "retried" } },
+    ),
     set: { "kafka.authenticationFailure": "noSession" },
   },
   {

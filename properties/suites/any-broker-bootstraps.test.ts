@@ -11,9 +11,12 @@ const topics = {
   payments: { replicationFactor: 2, minInsyncReplicas: 1, exists: false },
 }
 
+// Every release with ZooKeeper violates the property with the bug deleted-topic-listed, so it is fixed here.
+const kafka = { topics, spareBrokers: 1, missedDeletion: "dropped" } as const
+
 const withSpareBroker = (bug = {}) =>
   clusterRuns(
-    { model: "cluster", config: { kafka: { topics, spareBrokers: 1, ...bug } }, properties: [property] },
+    { model: "cluster", config: { kafka: { ...kafka, ...bug } }, properties: [property] },
     { weights: { "delete-topic": 3, "add-broker": 10 }, maxEvents: 8 },
   )
 

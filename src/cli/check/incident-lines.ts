@@ -97,9 +97,7 @@ export function formatIncidentReport(
     ]),
     ...(request.verbose ? formatDetails(checked, io) : []),
     ...wrapText(`Run again: ${formatRerunCommand(checked, request, io.program)}`, Number.POSITIVE_INFINITY, "  "),
-    ...indent(
-      showsSettled ? [] : describeEnding(settled.incident.ending, isKafka(settled), "At the end of the settled run"),
-    ),
+    ...indent(showsSettled ? [] : describeEnding(settled.incident, isKafka(settled), "At the end of the settled run")),
   ]
 }
 
@@ -139,7 +137,7 @@ function formatTiming(shown: ShownTiming, checked: IncidentCheck, request: Check
         : [],
     ),
     ...formatExplanationLines(finding?.causes ?? [], io),
-    ...indent([...remarks, ...describeEnding(trace.incident.ending, isKafka(trace))]),
+    ...indent([...remarks, ...describeEnding(trace.incident, isKafka(trace))]),
   ]
 }
 
@@ -223,7 +221,7 @@ export function drawIncidentCheck(checked: IncidentCheck): readonly DrawnTrace[]
   const timings =
     shown.length > 0 ? shown : [{ trace: checked.incident.settled, timing: new Map(), violation: undefined }]
   return timings.map((one) => {
-    const notes = [`${describeTiming(one)}.`, ...describeEnding(one.trace.incident.ending, isKafka(one.trace))]
+    const notes = [`${describeTiming(one)}.`, ...describeEnding(one.trace.incident, isKafka(one.trace))]
     return drawIncidentTrace(one.trace, checked.isGoalSearch ? undefined : one.violation, { ...headline, notes })
   })
 }

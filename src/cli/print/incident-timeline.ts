@@ -80,6 +80,6 @@ export function drawIncidentTrace(
     source: file,
     property: property.name,
     loss: `${incident.firstLoss?.record} is lost`,
-    ending: describeEnding(incident.ending, isKafka(trace)),
+    ending: describeEnding(incident, isKafka(trace)),
   }
 }

@@ -138,6 +138,13 @@ test("the largest cluster runs", () => {
   expect([outcome, ending.troubles.length]).toEqual(["passed", 12])
 })
 
+test("the state after the last event is not called the end, if the timeline goes on", () => {
+  const events = ["create-topic payments", "partition-network 3 zookeeper", "delete-topic payments"]
+  const topics = { orders: {}, payments: { replicationFactor: 2, exists: false } }
+  const { out } = replay({ model: "cluster", config: { kafka: { topics } }, events })
+  expect(out).toMatch(/Faults stop here.*After the last event, .*Broker 3 is not connected to ZooKeeper/s)
+})
+
 test("a long incident has a line for each event", () => {
   const { code, out } = replay({ model: "kraft", events: Array(120).fill("write") })
   expect([code, out]).toEqual([0, expect.stringContaining("Event 120: write → r120 is acknowledged")])

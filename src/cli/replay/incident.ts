@@ -45,7 +45,7 @@ export function describeIncident(trace: IncidentTrace, judgement: Judgement, rec
     ...(more > 0 ? [`--json has ${formatCount(more, "more remark")}.`] : []),
     ...(isExplained ? ["Other timings of these events may end worse: quorate check tries them."] : []),
   ]
-  return { ...outcome, sentences, ending: describeEnding(incident.ending, isKafka(trace)) }
+  return { ...outcome, sentences, ending: describeEnding(incident, isKafka(trace)) }
 }
 
 function listRemarks(event: RunEvent, { events, isCutShort }: Incident, { verdict }: ReplayOutcome): readonly string[] {

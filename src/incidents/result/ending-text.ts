@@ -4,7 +4,7 @@ import { joinSubjects } from "../../formats/trace/sentence.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
-import type { Ending } from "../run/run-incident.ts"
+import type { IncidentRun } from "../run/run-incident.ts"
 import type { RunLosses } from "./loss-watch.ts"
 import type { Loss } from "./losses.ts"
 import type { Trouble } from "./trouble.ts"
@@ -17,9 +17,17 @@ const listSome = (names: readonly string[]): string =>
 
 const isOrAre = ({ length }: readonly unknown[]): string => (length === 1 ? "is" : "are")
 
-/** `lead` begins the first sentence: "At the end". */
-export function describeEnding(ending: Ending, isKafka: boolean, lead = "At the end"): readonly string[] {
-  const { troubles, down, unacknowledged, lost, lostTopics } = ending
+/** The timeline of a liveness violation goes on after the last event, so its end is another state. */
+const chooseLead = ({ violations }: IncidentRun): string =>
+  violations.some(({ healing = [] }) => healing.length > 0) ? "After the last event" : "At the end"
+
+/** `lead` begins the first sentence. */
+export function describeEnding(
+  incident: IncidentRun,
+  isKafka: boolean,
+  lead = chooseLead(incident),
+): readonly string[] {
+  const { troubles, down, unacknowledged, lost, lostTopics } = incident.ending
   const serious = [
     ...lostTopics.map((topic) => `the topic ${topic} is gone from the metadata, although nobody has deleted it.`),
     ...describeTroubles(troubles.filter(isSerious)),

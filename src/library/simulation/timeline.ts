@@ -45,7 +45,7 @@ export function incidentText(trace: IncidentTrace): string {
     incident.states === undefined
       ? incident.events.map(formatDigest)
       : [timelineText(model, selectParts(trace, incident.violations[0]))]
-  return [...lines, ...describeEnding(incident.ending, system.name !== "zookeeper")].join("\n")
+  return [...lines, ...describeEnding(incident, system.name !== "zookeeper")].join("\n")
 }
 
 /**

@@ -21,7 +21,7 @@ import { clusterFitting } from "../trace-fitting.ts"
 import { transactionsOnReplicas } from "../transactions/on-replicas.ts"
 import { createZooKeeperProperties } from "../zookeeper/index.ts"
 import { javaClients, withAcks1 } from "./kafka-parts.ts"
-import { listProducerNotes } from "./producer-notes.ts"
+import { listIgnoredKeys, listProducerNotes } from "./producer-notes.ts"
 
 export const clusterSystem: System = system({
   name: "cluster",
@@ -49,6 +49,7 @@ export const clusterSystem: System = system({
     ...listEpochNotes(config, model),
     ...listProducerNotes(config),
   ],
+  ignoredKeys: (config) => listIgnoredKeys(config),
   watched: withAcks1,
   watchedNotices: acks1Notices,
   promptGroups: ["checkpoints", "zookeeper", "clients", "control", "fetches"],

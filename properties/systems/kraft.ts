@@ -20,7 +20,7 @@ import { replaceableKraftRules } from "../replaceable-rules.ts"
 import { kraftFitting } from "../trace-fitting.ts"
 import { transactionsOnReplicas } from "../transactions/on-replicas.ts"
 import { javaClients, withAcks1 } from "./kafka-parts.ts"
-import { listProducerNotes } from "./producer-notes.ts"
+import { listIgnoredKeys, listProducerNotes } from "./producer-notes.ts"
 
 export const kraftSystem: System = system({
   name: "kraft",
@@ -47,6 +47,7 @@ export const kraftSystem: System = system({
     ...listEpochNotes(config, model),
     ...listProducerNotes(config),
   ],
+  ignoredKeys: (config) => listIgnoredKeys(config),
   watched: withAcks1,
   watchedNotices: acks1Notices,
   promptGroups: ["checkpoints", "clients", "elections", "control", "fetches"],

@@ -114,6 +114,18 @@ test("a --set for all members leaves out the alternatives that it does not fit, 
   expect(alternatives(forAll, "consumers.b.assignors=[sticky, cooperative-sticky]")).toEqual(alternatives(forAll))
 })
 
+test.each(["kraft", "cluster"])("--set acks leaves out the producers of %s that would ignore it", (model) => {
+  const producers = [{ "kafka.producer": "idempotent" }, { "kafka.consumer": "idle" }]
+  const document = createDocument({ model, about: "x", vary: { producers } }, "s.yaml")
+  const alternatives = (set: string) =>
+    buildScenario(document, systems, [parseOverride(set)])
+      .variations.flat(2)
+      .map(({ text }) => text)
+  for (const set of ["acks=0", "acks=1", "kafka.acks=[0, 1]"])
+    expect(alternatives(set)).toEqual(["kafka.consumer=idle"])
+  for (const set of ["acks=all", "kafka.acks=[all, 1]", "kafka.brokers=4"]) expect(alternatives(set)).toHaveLength(2)
+})
+
 test("retries and enable.idempotence together mean an idempotent producer", () => {
   const both = Object.entries({ retries: 5, "enable.idempotence": true })
   for (const entries of [both, both.toReversed()]) {

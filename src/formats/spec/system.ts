@@ -178,6 +178,8 @@ export interface SystemDefinition<Config, S extends object> {
   readonly assumes?: string
   /** Sentences that say which runs a verdict covers in this configuration. */
   notes?(config: Config, model: Model<S>): readonly string[]
+  /** Keys, such as `kafka.acks`, whose value another setting overrules. A key that has no effect with any value states a condition instead. */
+  ignoredKeys?(config: Config): readonly string[]
   /**
    * Returns a configuration whose model also tracks the data needed to detect allowed outcomes. This adds states, so
    * exhaustive searches use it only when they look for such an outcome.

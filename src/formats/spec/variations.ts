@@ -9,7 +9,7 @@ import { findUnsupportedFeatures } from "./newer-features.ts"
 import type { NormalisedDocument } from "./normalise.ts"
 import { describeContradiction, normaliseOverrides } from "./normalise-overrides.ts"
 import { OverrideError } from "./override-error.ts"
-import { applyOverrides, type Override, toOverride } from "./overrides.ts"
+import { applyOverrides, covers, type Override, toOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 
 /** The key `vary` of a scenario. */
@@ -71,16 +71,17 @@ export function readVariations(
     const allowed = list.flatMap((settings) => {
       const changed = tryOverrides(system, config, settings)
       if (!isAllowed(changed)) return []
-      return {
-        settings,
-        idle: set.filter(({ path }) => findUnmetCondition(system, changed, path) !== undefined).length,
-      }
+      return { settings, idle: set.filter((one) => hasNoEffect(system, changed, one)).length }
     })
     const fewest = Math.min(...allowed.map(({ idle }) => idle))
     return allowed.filter(({ idle }) => idle === fewest).map(({ settings }) => settings)
   }
   return lists.map(usable).filter((list) => list.length > 0)
 }
+
+const hasNoEffect = (system: System, config: unknown, setting: Override): boolean =>
+  findUnmetCondition(system, config, setting.path) !== undefined ||
+  (system.ignoredKeys?.(config) ?? []).some((key) => covers(setting, key.split(".")))
 
 /** A configuration, and the same with each alternative. */
 export const applyEachAlternative = (system: System, config: unknown, variations: Variations): readonly unknown[] => [

@@ -124,6 +124,8 @@ test.each(["kraft", "cluster"])("--set acks leaves out the producers of %s that 
   for (const set of ["acks=0", "acks=1", "kafka.acks=[0, 1]"])
     expect(alternatives(set)).toEqual(["kafka.consumer=idle"])
   for (const set of ["acks=all", "kafka.acks=[all, 1]", "kafka.brokers=4"]) expect(alternatives(set)).toHaveLength(2)
+  const onlyIdempotent = createDocument({ model, about: "x", vary: { producers: producers.slice(0, 1) } }, "s.yaml")
+  expect(buildScenario(onlyIdempotent, systems, [parseOverride("acks=1")]).variations).toEqual([])
 })
 
 test("retries and enable.idempotence together mean an idempotent producer", () => {

@@ -63,25 +63,27 @@ export function readVariations(
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
+  const ignoresSet = (some: unknown): boolean =>
+    (system.ignoredKeys?.(some) ?? []).some((key) => set.some((one) => covers(one, key.split("."))))
   const isAllowed = (changed: unknown): boolean =>
     changed !== undefined &&
+    (!ignoresSet(changed) || ignoresSet(config)) &&
     set.every(({ path }) => isDeepStrictEqual(partAt(changed, path), partAt(config, path))) &&
     (profile === undefined || findUnsupportedFeatures(profile, system, changed, () => false).refused.length === 0)
   const usable = (list: readonly VaryAlternative[]): readonly VaryAlternative[] => {
     const allowed = list.flatMap((settings) => {
       const changed = tryOverrides(system, config, settings)
       if (!isAllowed(changed)) return []
-      return { settings, idle: set.filter((one) => hasNoEffect(system, changed, one)).length }
+      return {
+        settings,
+        idle: set.filter(({ path }) => findUnmetCondition(system, changed, path) !== undefined).length,
+      }
     })
     const fewest = Math.min(...allowed.map(({ idle }) => idle))
     return allowed.filter(({ idle }) => idle === fewest).map(({ settings }) => settings)
   }
   return lists.map(usable).filter((list) => list.length > 0)
 }
-
-const hasNoEffect = (system: System, config: unknown, setting: Override): boolean =>
-  findUnmetCondition(system, config, setting.path) !== undefined ||
-  (system.ignoredKeys?.(config) ?? []).some((key) => covers(setting, key.split(".")))
 
 /** A configuration, and the same with each alternative. */
 export const applyEachAlternative = (system: System, config: unknown, variations: Variations): readonly unknown[] => [

@@ -5,14 +5,18 @@ import { foundTable } from "../../scripts/bench/blind/found-table.ts"
 import { isForTuning } from "../../scripts/bench/halves.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
-test("the frozen sample has 50 bugs of the catalogue, and none of the tuning half", () => {
-  const ids = readFileSync(join(packageRoot, "scripts/bench/blind/sample.txt"), "utf8").trim().split(/\s+/)
+test("the two frozen samples have 100 different bugs of the catalogue, and none of the tuning half", () => {
+  const ids = ["sample.txt", "second-sample.txt"].flatMap((name) =>
+    readFileSync(join(packageRoot, "scripts/bench/blind", name), "utf8")
+      .trim()
+      .split(/\s+/),
+  )
   const usable = ids.filter((id) => existsSync(join(packageRoot, "spec/bugs", `${id}.yaml`)) && !isForTuning({ id }))
-  expect([ids.length, new Set(usable).size]).toEqual([50, 50])
+  expect([ids.length, new Set(usable).size]).toEqual([100, 100])
 })
 
 test("several seeds are reported together, and each alone", () => {
-  const seconds = { a: [1, 8], b: [null, 2], c: [null, 31] }
+  const seconds = { a: [1, 8], b: [null, 6], c: [null, 31] }
   const results = Object.entries(seconds).flatMap(([id, times]) =>
     times.map(
       (time, index) =>

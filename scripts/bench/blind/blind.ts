@@ -28,6 +28,7 @@ const { values, positionals: named } = parseArgs({
   allowPositionals: true,
   options: {
     seed: { type: "string", multiple: true, default: ["1"] },
+    sample: { type: "string", default: "second" },
     count: { type: "string", default: "50" },
     seconds: { type: "string", default: "30" },
     tuning: { type: "boolean" },
@@ -45,6 +46,12 @@ const seeds = [...new Set(values.seed.flatMap((list) => list.split(",")))]
 const isGeneral = !transactions && !groups && !compaction
 const scenarios = { ...generalScenarios, ...transactionScenarios }
 
+/** The frozen samples. Shapes were added to `vary` for the first, so only the second is still blind. */
+const sampleFiles = new Map([
+  ["first", "sample.txt"],
+  ["second", "second-sample.txt"],
+])
+
 /** The search was also tuned on the missed epoch. */
 const isTuned = (bug: Bug): boolean => isForTuning(bug) || bug.id === "missed-epoch"
 
@@ -53,6 +60,8 @@ const mode = values.directed ? "directed" : values.parts ? "parts" : "blind"
 
 if (!seeds.every((seed) => /^\d+$/.test(seed)))
   throw new QuorateError("USAGE", `--seed: expected whole numbers such as 1,2, found ${values.seed.join(",")}`)
+if (!sampleFiles.has(values.sample))
+  throw new QuorateError("USAGE", `--sample: expected first or second, found ${values.sample}`)
 const sample = selectSample()
 const footer = `${seeds.length === 1 ? "Seed" : "Seeds"} ${formatList(seeds)}. ${machine}`
 report(mode, [...(await measure()), "", footer].join("\n"), values.write === true && isGeneral)
@@ -68,7 +77,8 @@ function findBug(id: string): Bug {
 function selectSample(): readonly Bug[] {
   if (named.length > 0) return named.map(findBug)
   if (isGeneral && !values.tuning && !values.directed) {
-    const ids = readFileSync(join(packageRoot, "scripts/bench/blind/sample.txt"), "utf8").trim().split(/\s+/)
+    const file = join(packageRoot, `scripts/bench/blind/${sampleFiles.get(values.sample)}`)
+    const ids = readFileSync(file, "utf8").trim().split(/\s+/)
     return ids.slice(0, Number(count)).map(findBug)
   }
   return shuffled(bugs, "1")

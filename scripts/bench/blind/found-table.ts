@@ -8,7 +8,7 @@ export function foundTable(
   secondsMax: number,
 ): readonly string[] {
   const searches = [...results.keys()]
-  const limits = [...[5, 30].filter((limit) => limit < secondsMax), secondsMax]
+  const limits = [...[6, 30].filter((limit) => limit < secondsMax), secondsMax]
   const listIds = (some: readonly BugSearch[]): readonly string[] => [...new Set(some.map(({ id }) => id))].toSorted()
   const isFound = (search: BugSearch, limit: number): boolean =>
     (results.get(search)?.seconds ?? Number.POSITIVE_INFINITY) <= limit

@@ -5,7 +5,9 @@ import { bag, set } from "./collections.ts"
 import { deepFreeze, toCanonicalJson } from "./data.ts"
 import { applyEffect } from "./draft/index.ts"
 import { exhaustive } from "./exhaustive/exhaustive.ts"
-import { action } from "./model.ts"
+import { action, type Model } from "./model.ts"
+import { always } from "./property.ts"
+import { explore } from "./random/explore.ts"
 
 const item = fc.constantFrom<unknown>(2, 10, "2", null, { a: 1, b: [1] }, { b: [1], a: 1 }, { a: { c: 1 } }, [1], {})
 const changes = fc.array(fc.record({ name: fc.constantFrom("add" as const, "delete" as const), item }))
@@ -44,6 +46,34 @@ test("an item is a copy, which later changes of the draft do not reach", () => {
     draft.vote.term = 3
   })
   expect(after.sent).toEqual([{ vote: { term: 2 } }])
+})
+
+test.each([
+  ["set", set],
+  ["bag", bag],
+])("both engines find the tuples of a %s by position", (_name, kind) => {
+  type State = { sent: [string, string][] }
+  const send = action<State, [string, string]>("Send", {
+    kind: "protocol",
+    choices: ["a", "b", "c"].flatMap((node): [string, string][] => [
+      [node, "ECHO"],
+      [node, "READY"],
+    ]),
+    guard: ({ sent }, message) => !kind.has(sent, message),
+    effect: ({ sent }, message) => kind.add(sent, message),
+  })
+  const model: Model<State> = { name: "tuples", initial: { sent: [] }, actions: [send] }
+  const echoesAtMost = (most: number) =>
+    always<State>({
+      name: "few-echoes",
+      says: "Few nodes echo",
+      broken: ({ sent }) => (kind.where(sent, { 1: "ECHO" }).length > most ? {} : null),
+    })
+  const verdicts = [2, 3].flatMap((most) => [
+    exhaustive(model, [echoesAtMost(most)]).verdict,
+    explore(model, [echoesAtMost(most)], { runs: 20 }).verdict,
+  ])
+  expect(verdicts).toEqual(["violated", "violated", "holds", "passed"])
 })
 
 test("an array that is not sorted is rejected", () => {

@@ -24,6 +24,7 @@ interface SortedArrays {
    * A new array of the items that have these fields. The items are frozen, also in an effect. An exhaustive search is much faster
    * with this than with `filter`, because the result does not depend on the other items.
    * @example set.where(state.messages, { type: "vote", term })
+   * @example set.where(state.sent, { 1: "ECHO" }) // tuples, by position
    */
   where<T, const P extends Pattern<T>>(
     items: readonly T[],
@@ -73,11 +74,10 @@ export const isCollection = (items: readonly unknown[]): boolean =>
   items.every((item) => isPlainRecord(item) && canonicalFormOf(item).isPlain) &&
   JSON.stringify(items) === JSON.stringify(sortItems(items))
 
-/** Whether `where` selects an item. */
+/** Whether `where` selects an item. It reads `item[name]` of any item, so the fields of a tuple are its positions. */
 export function hasFields(item: unknown, fields: Readonly<Record<string, unknown>>): boolean {
-  if (!isObject(item) || Array.isArray(item)) return false
   for (const name in fields) {
-    const [wanted, value] = [fields[name], (item as typeof fields)[name]]
+    const [wanted, value] = [fields[name], (item as typeof fields | null)?.[name]]
     if (wanted !== value && !(isObject(wanted) && sameData(wanted, value))) return false
   }
   return true

@@ -44,13 +44,15 @@ test("each engine rejects such a choice", () => {
 test("where selects what filter does, and compares by value", () => {
   const value = fc.constantFrom<unknown>(0, 1, "0", null, [0], { a: 1, b: 2 }, { b: 2, a: 1 })
   const record = fc.record({ x: value, y: value }, { requiredKeys: [], noNullPrototype: true })
+  const positions = fc.record({ 0: value, 1: value, length: value }, { requiredKeys: [], noNullPrototype: true })
+  const anyItem = fc.oneof(record, fc.array(value, { maxLength: 2 }), value)
   const textOf = (part: unknown) => JSON.stringify(part, ["a", "b"])
-  const selects = fc.property(fc.array(record), record, (items, fields) => {
+  const selects = fc.property(fc.array(anyItem), fc.oneof(record, positions), (items, fields) => {
     const sorted = bag.of(items)
-    const hasFields = (item: object) =>
-      Object.entries(fields).every(([name, part]) => textOf(Reflect.get(item, name)) === textOf(part))
-    expect(bag.where(sorted, fields)).toEqual(sorted.filter(hasFields))
+    const hasFields = (item: unknown) =>
+      Object.entries(fields).every(([name, part]) => textOf(Object(item)[name]) === textOf(part))
+    expect(bag.where(sorted, fields as never)).toEqual(sorted.filter(hasFields))
   })
-  fc.assert(selects, { seed: 1, numRuns: 300 })
+  fc.assert(selects, { seed: 1, numRuns: 600 })
   expect(() => set.where([], (() => true) as never)).toThrow("For a function, use filter")
 })

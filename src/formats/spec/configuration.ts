@@ -69,7 +69,11 @@ export function readConfiguration(
     hint: newKeyHints(shapeOf(system.config), system),
   })
   const config = applyOverrides(system, read, implied)
-  const { overrides, defaults, notes: ofOverrides } = normaliseOverrides(system, config, given, document.defaults)
+  const {
+    overrides,
+    defaults,
+    notes: ofOverrides,
+  } = normaliseOverrides(system, config, given, document.defaults, written)
   const notes = [...(document.notes ?? []), ...ofOverrides]
   const at = profilePath(system)
   const setsProfile = at !== undefined && overrides.some((one) => covers(one, at))

@@ -3,7 +3,7 @@ import { isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
-import { type SchemaShape, shapeOf } from "../../support/shape.ts"
+import { type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { isIncluded, resolveSettingPath, translateValue } from "./known-settings.ts"
 import { ensureFieldsAt, normaliseDocument } from "./normalise.ts"
@@ -31,17 +31,19 @@ export interface NormalisedOverrides {
 
 /**
  * Overrides as they were meant: their paths may have the names of topics and of Kafka's own settings in them. A setting for all
- * topics applies, in any order, to each topic for which no other override has a value. `defaults` are those of the file.
+ * topics applies, in any order, to each topic for which no other override has a value. `defaults` are those of the file, and
+ * `written` is its configuration as the user wrote it.
  */
 export function normaliseOverrides(
   system: System,
   config: unknown,
   overrides: readonly Override[],
   defaults: readonly SharedDefault[] = [],
+  written: unknown = {},
 ): NormalisedOverrides {
   if (typeof overrides.every !== "function" || !overrides.every((one) => Array.isArray(one?.path)))
     throw new QuorateError("USAGE", 'overrides: expected a list such as [parseOverride("kafka.brokers=5")]')
-  const reader = new OverrideReader(system, config, defaults)
+  const reader = new OverrideReader(system, config, defaults, written)
   for (const one of overrides) reader.read(one)
   return reader.finish()
 }
@@ -53,6 +55,8 @@ export const describeContradiction = ({ earlier, later }: NormalisedOverrides["r
 /** An override with the setting of the real system that it names, if it names one. */
 interface Translated extends Override {
   readonly setting?: KnownSetting
+  /** What it asked for, if the configuration has kept a value that includes this one. */
+  readonly asked?: unknown
 }
 
 class OverrideReader {
@@ -60,6 +64,7 @@ class OverrideReader {
   readonly #settings: readonly KnownSetting[]
   /** Each override is read in the configuration that those before it have made, which may have other topics. */
   readonly #config: Record<string, unknown>
+  readonly #written: unknown
   readonly #overrides: Translated[] = []
   readonly #notes: string[] = []
   readonly #replaced: { readonly earlier: string; readonly later: string }[] = []
@@ -67,7 +72,13 @@ class OverrideReader {
   #shared: readonly Override[] = []
   #defaults: readonly SharedDefault[]
 
-  constructor({ config: schema, knownSettings = [] }: System, config: unknown, defaults: readonly SharedDefault[]) {
+  constructor(
+    { config: schema, knownSettings = [] }: System,
+    config: unknown,
+    defaults: readonly SharedDefault[],
+    written: unknown,
+  ) {
+    this.#written = written
     this.#shape = shapeOf(schema)
     this.#settings = knownSettings
     this.#config = structuredClone(config) as Record<string, unknown>
@@ -84,10 +95,10 @@ class OverrideReader {
     if (one.setting !== undefined && one.path.includes("*")) {
       this.#noteReplaced(this.#shared, one)
       this.#shared = [...this.#shared.filter(({ path }) => !covers(one, path)), one]
-    } else if (isIncluded(one.setting, one.value, partAt(this.#config, one.path))) {
+    } else if (isIncluded(one.setting, one.value, this.#chosenAt(one.path))) {
       const [path, value] = [formatPath(one.path), partAt(this.#config, one.path)]
       this.#notes.push(`--set ${one.text} keeps ${path}=${value}. To change that, write --set ${path}=${one.value}`)
-      this.#apply({ ...one, value })
+      this.#apply({ ...one, value, asked: one.value })
     } else {
       this.#noteReplaced(this.#overrides, one)
       this.#apply(one)
@@ -96,6 +107,7 @@ class OverrideReader {
 
   finish(): NormalisedOverrides {
     const given = [...this.#overrides]
+    for (const one of given) if (findSetter(given, one.path) === one) this.#applyImplied(one)
     for (const shared of this.#shared) this.#applyShared(shared, given)
     for (const shared of this.#defaults)
       for (const path of listMemberPaths(shared, this.#config))
@@ -109,6 +121,13 @@ class OverrideReader {
       defaults: [...this.#shared, ...this.#defaults],
       replaced: this.#replaced,
     }
+  }
+
+  /** The value at a path, unless it is only the default. */
+  #chosenAt(path: DataPath): unknown {
+    const value = partAt(this.#config, path)
+    const isGiven = partAt(this.#written, path) !== undefined || findSetter(this.#overrides, path) !== undefined
+    return isGiven || shapesAt(this.#shape, path).every((shape) => shape.default !== value) ? value : undefined
   }
 
   #translate(one: Override): Translated {
@@ -153,7 +172,8 @@ class OverrideReader {
   #noteReplaced(before: readonly Translated[], later: Override): void {
     for (const earlier of before.filter(({ path }) => covers(later, path) && findSetter(before, path)?.path === path)) {
       const value = partAt(later.value, earlier.path.slice(later.path.length))
-      if (!isDeepStrictEqual(earlier.value, value) && !isIncluded(earlier.setting, earlier.value, value))
+      const asked = earlier.asked ?? earlier.value
+      if (!isDeepStrictEqual(asked, value) && !isIncluded(earlier.setting, asked, value))
         this.#replaced.push({ earlier: earlier.text, later: later.text })
     }
   }
@@ -163,6 +183,13 @@ class OverrideReader {
     // Later overrides write into this map, and must not change the override's own value.
     const value = isRecord(one.value) ? structuredClone(one.value) : one.value
     ensureFieldsAt(this.#config, one.path.slice(0, -1))[String(one.path.at(-1))] = value
+  }
+
+  #applyImplied({ text, path, value, setting }: Translated): void {
+    for (const [key, implied] of Object.entries(setting?.implies?.(value) ?? {})) {
+      const beside = [...path.slice(0, -1), key]
+      if (partAt(this.#config, beside) === undefined) this.#apply({ text, path: beside, value: implied })
+    }
   }
 
   #applyShared(shared: Override, given: readonly Override[]): void {

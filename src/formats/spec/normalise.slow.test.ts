@@ -125,10 +125,11 @@ describe("what cannot is refused with what to write instead", () => {
       kafka("log.retention.ms: 1"),
       "s.yaml:5:5: config.kafka.log.retention.ms: expected a known key, found log.retention.ms; `budgets.retentions` says",
     ],
-    [kafka("enable.idempotence: false"), "write `producer`, which is idempotent, retries"],
+    [kafka("enable.idempotence: perhaps"), "write `producer`, which is idempotent, retries"],
+    [kafka("producer: idempotent", "enable.idempotence: false"), "expected one value for kafka.producer"],
     [
       kafka("retries: 0", "enable.idempotence: true"),
-      "s.yaml:5:5: config.kafka.retries: expected one value for kafka.producer",
+      "s.yaml:6:5: config.kafka.enable.idempotence: expected one value for kafka.producer, found another in kafka.retries",
     ],
     [kafka("unclean.leader.election.enable: perhaps"), "write `uncleanElection`, which is on or off"],
     [
@@ -195,7 +196,7 @@ describe("--set", () => {
     ["kafka.brokers=three", 'kafka.brokers: expected a whole number from 1 to 12, found "three"'],
     ["kafka.brokers=4,kafka.clients=1", "write --set before each setting"],
     ["log.retention.ms=1", "found log.retention.ms; `budgets.retentions` says"],
-    ["kafka.enable.idempotence=false", "write `producer`, which is idempotent, retries"],
+    ["kafka.enable.idempotence=perhaps", "write `producer`, which is idempotent, retries"],
     [`kafka.topics.${"a.".repeat(100_000)}b=1`, "expected a path of at most 400 characters"],
   ])("%.60s is refused", (set, says) => {
     expect(refusal("", set)).toContain(says)

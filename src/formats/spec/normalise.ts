@@ -86,8 +86,9 @@ class Normaliser {
 
   document(): NormalisedDocument {
     const data = this.#value(this.#written.data, [], []) as Fields
-    // `retries` comes last, because it must see whether the producer is idempotent.
-    const rank = ({ setting }: AliasedSetting): number => Number(setting.includedIn !== undefined)
+    // A value that another one can include comes last: `retries: 3` must see whether the producer is idempotent.
+    const rank = ({ setting, entries }: AliasedSetting): number =>
+      Number(setting.includedIn?.[String(translateValue(setting, entries[0]?.value))] !== undefined)
     for (const borrowed of this.#borrowed.toSorted((a, b) => rank(a) - rank(b))) this.#settle(data, borrowed)
     const unused = this.#applyDefaults(data)
     return {
@@ -192,7 +193,12 @@ class Normaliser {
     const placed = { value, from: first.from }
     if (value === undefined || isBlocked(data, above)) this.#leave(data, part, entries)
     else if (isShared) this.#addDefault(path, placed)
-    else this.#assign(ensureFieldsAt(data, above), path, placed, setting)
+    else {
+      const fields = ensureFieldsAt(data, above)
+      this.#assign(fields, path, placed, setting)
+      for (const [key, implied] of Object.entries(setting.implies?.(value) ?? {}))
+        if (fields[key] === undefined) this.#assign(fields, [...above, key], { ...placed, value: implied })
+    }
   }
 
   #leave(data: Fields, part: DataPath, entries: readonly Entry[]): void {

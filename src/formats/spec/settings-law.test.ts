@@ -10,7 +10,7 @@ import {
   type WrittenKey,
   writtenSettings,
 } from "../../../test/helpers/written-settings.ts"
-import { clusterConfig, defineScenario } from "../../index.ts"
+import { clusterConfig, defineScenario, exhaustive } from "../../index.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument, parseText } from "../../support/yaml/document.ts"
@@ -128,13 +128,71 @@ test.each(["kraft", "cluster"])("--set acks leaves out the producers of %s that 
   expect(buildScenario(onlyIdempotent, systems, [parseOverride("acks=1")]).variations).toEqual([])
 })
 
-test("retries and enable.idempotence together mean an idempotent producer", () => {
-  const both = Object.entries({ retries: 5, "enable.idempotence": true })
-  for (const entries of [both, both.toReversed()]) {
-    const sets = entries.map(([key, value]) => `${key}=${value}`)
-    const configs = [readTrace("kraft", { kafka: Object.fromEntries(entries) }), readTrace("kraft", {}, sets)]
-    expect(configs.map((config) => partAt(config, ["kafka", "producer"]))).toEqual(["idempotent", "idempotent"])
+/** The section `kafka` that some keys give in either order: in a scenario, in a trace, and with `--set`. */
+const readEverywhere = (keys: object): readonly unknown[] =>
+  [Object.entries(keys), Object.entries(keys).toReversed()].flatMap((entries) => {
+    const config = { kafka: Object.fromEntries(entries) }
+    const sets = entries.map(([key, value]) => `kafka.${key}=${value}`)
+    return [
+      readScenario("kraft", config).config,
+      readScenario("kraft", {}, sets).config,
+      readTrace("kraft", config),
+      readTrace("kraft", {}, sets),
+    ].map((one) => partAt(one, ["kafka"]))
+  })
+
+test.each([
+  [{ "enable.idempotence": true, retries: 5 }, "idempotent"],
+  [{ "enable.idempotence": false }, "retries"],
+  [{ "enable.idempotence": false, retries: 5 }, "retries"],
+  [{ "enable.idempotence": false, retries: 0 }, "givesUp"],
+  [{ "enable.idempotence": false, producer: "givesUp" }, "givesUp"],
+])("%j means the producer %s", (keys, producer) => {
+  for (const kafka of readEverywhere(keys)) expect(kafka).toMatchObject({ producer })
+})
+
+test("--set turns idempotence off, before or after retries", () => {
+  const sets = ["retries=3", "enable.idempotence=false"]
+  for (const order of [sets, sets.toReversed()]) {
+    const { config, notes } = readScenario("kraft", { kafka: { producer: "idempotent" } }, order)
+    expect(config).toMatchObject({ kafka: { producer: "retries" } })
+    expect(notes.join()).not.toContain("replaces")
   }
+})
+
+const inFlight = "max.in.flight.requests.per.connection"
+
+test.each([
+  [{ [inFlight]: 5 }, true],
+  [{ [inFlight]: 1 }, undefined],
+  [{ [inFlight]: 5, pipelining: true }, true],
+  [{ [inFlight]: 5, pipelining: false }, false],
+  [{ produceRequests: 5 }, undefined],
+])("with %j, pipelining is %s", (keys, pipelining) => {
+  for (const kafka of readEverywhere(keys)) expect(partAt(kafka, ["pipelining"])).toBe(pipelining)
+})
+
+test("retries reorder records only with several requests in flight", () => {
+  const verdicts = [5, 1].map((requests) => {
+    const topics = { orders: { replicationFactor: 1, minInsyncReplicas: 1 } }
+    const kafka = {
+      brokers: 1,
+      topics,
+      acks: "all",
+      "enable.idempotence": false,
+      consumer: "idle",
+      [inFlight]: requests,
+    }
+    const config = { start: "settled", kafka, budgets: { records: 2, brokerCrashes: 1 } }
+    const { model, properties } = define({
+      model: "kraft",
+      otherBudgets: 0,
+      config,
+      properties: ["records-keep-their-order"],
+    })
+    return exhaustive(model, properties).verdict
+  })
+  expect(verdicts).toEqual(["violated", "holds"])
 })
 
 test("the numbered keys of zoo.cfg count together, nested or dotted", () => {

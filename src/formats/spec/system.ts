@@ -17,6 +17,8 @@ export interface KnownSetting {
   readonly values?: Readonly<Record<string, unknown>>
   /** By value of our setting: another value that includes it. An idempotent producer also retries, so the two do not conflict. */
   readonly includedIn?: Readonly<Record<string, string>>
+  /** The keys beside `is` that a value also sets, unless the user has set them. */
+  readonly implies?: (value: unknown) => Readonly<Record<string, unknown>>
   /** Combines `server.1`, `server.2` and so on into one value. Returns `undefined` if there is no counterpart. */
   readonly gather?: (byNumber: Readonly<Record<string, unknown>>) => unknown
   /** What it means here, or what to write instead. */

@@ -9,7 +9,7 @@ export interface RealSettings {
     "unclean.leader.election.enable"?: false | "false" | true | "true"
     "auto.create.topics.enable"?: false | "false" | true | "true"
     "acks"?: "all" | -1 | "-1" | 0 | "0" | 1 | "1"
-    "enable.idempotence"?: true | "true"
+    "enable.idempotence"?: false | "false" | true | "true"
     "retries"?: 0 | "0" | number | string
     "replica.selector.class"?: string
     "max.in.flight.requests.per.connection"?: number
@@ -57,7 +57,7 @@ export interface RealSettings {
     "unclean.leader.election.enable"?: false | "false" | true | "true"
     "auto.create.topics.enable"?: false | "false" | true | "true"
     "acks"?: "all" | -1 | "-1" | 0 | "0" | 1 | "1"
-    "enable.idempotence"?: true | "true"
+    "enable.idempotence"?: false | "false" | true | "true"
     "retries"?: 0 | "0" | number | string
     "replica.selector.class"?: string
     "max.in.flight.requests.per.connection"?: number

@@ -44,7 +44,7 @@ export const brokersAndClients = z.strictObject({
     1,
     5,
     1,
-    "How many produce requests a client can have in flight (max.in.flight.requests.per.connection). Without `pipelining`, each is for a different partition.",
+    "How many produce requests a client can have in flight. Without `pipelining`, each is for a different partition. max.in.flight.requests.per.connection sets both.",
   ),
   pipelining: z
     .boolean()

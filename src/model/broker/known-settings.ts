@@ -44,7 +44,9 @@ const inKafka = [
   {
     name: "enable.idempotence",
     is: "kafka.producer",
-    values: { true: "idempotent" },
+    // Kafka's producer retries unless `retries` is 0.
+    values: { true: "idempotent", false: "retries" },
+    includedIn: { retries: "givesUp" },
     says: "write `producer`, which is idempotent, retries (resends without sequence numbers) or givesUp (retries=0)",
   },
   {
@@ -66,6 +68,7 @@ const inKafka = [
   {
     name: "max.in.flight.requests.per.connection",
     is: "kafka.produceRequests",
+    implies: (requests: unknown) => (Number(requests) > 1 ? { pipelining: true } : {}),
     says: "write `produceRequests`, the number of partitions to which a client sends at the same time, and `pipelining: true` for several requests to one partition",
   },
   {

@@ -23,6 +23,7 @@ export const featureSettings: readonly (readonly string[])[] = [
   ["kafka.cleanupPolicy=[delete]"],
   ["kafka.producers=[transactional]"],
   ["transactions={}"],
+  ["transactions.interactive=true"],
   ["kraft.snapshotFlush=later"],
   ["zookeeper.flush=afterAck"],
   ["zookeeper.sessionEnd=removesEphemeralsLater"],

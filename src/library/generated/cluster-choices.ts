@@ -1,6 +1,7 @@
 /** The choice of each action. Written by `npm run generate -- schema`. */
 export interface ClusterChoices {
   AbortAbandonedTransaction: { broker: number; id: string }
+  AbortTransaction: { producer: number }
   AcknowledgeAppend: { call: string }
   AddBroker: { broker: number }
   AllowUncleanElection: { broker: number; topic: string }
@@ -16,6 +17,7 @@ export interface ClusterChoices {
   BeginTransaction: { producer: number; partitions: ReadonlyArray<string>; result: string }
   CancelReassignment: { broker: number; partition: string }
   CheckpointHighWatermarks: { broker: number }
+  CommitTransaction: { producer: number }
   CompleteTransaction: { broker: number; id: string }
   ConcludeElection: { server: number }
   ConcludeElectionEarly: { server: number }
@@ -157,6 +159,7 @@ export interface ClusterChoices {
   RetryFetch: { follower: number; partition: string }
   RetryProduce: { client: number }
   ReverseReplicas: { broker: number; partition: string }
+  SendRecord: { producer: number; partition: string }
   SendSnapshot: { leader: number; learner: number }
   ServeRequest: { server: number; client: string }
   ShrinkIsr: { leader: number; follower: number; partition: string }

@@ -2,6 +2,7 @@
 export interface KraftChoices {
   AbandonPreVote: { voter: number }
   AbortAbandonedTransaction: { broker: number; id: string }
+  AbortTransaction: { producer: number }
   AcknowledgeAppend: { call: string }
   AcknowledgeLeaderLate: { voter: number }
   AddBroker: { broker: number }
@@ -22,6 +23,7 @@ export interface KraftChoices {
   CheckpointHighWatermarks: { broker: number }
   CommitAlone: Record<string, never>
   CommitMetadata: Record<string, never>
+  CommitTransaction: { producer: number }
   CompleteTransaction: { broker: number; id: string }
   ConnectionTimesOut: { broker: number; client: number }
   Consume: { client: number; partition: string }
@@ -124,6 +126,7 @@ export interface KraftChoices {
   RetryProduce: { client: number }
   ReverseReplicas: { partition: string }
   SendHeartbeat: { broker: number }
+  SendRecord: { producer: number; partition: string }
   ShrinkIsr: { leader: number; follower: number; partition: string }
   ShrinkIsrJointly: { leader: number; partition: string }
   ShrinkIsrOfSlowFollower: { leader: number; follower: number; partition: string }

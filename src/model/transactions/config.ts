@@ -59,6 +59,10 @@ export const transactionsSection = z.strictObject({
 
 export type TransactionRules = z.output<typeof transactionsSection>
 
+/** Only a cluster with replicas has this setting. */
+export const isInteractive = (rules: TransactionRules & { readonly interactive?: boolean | undefined }): boolean =>
+  rules.interactive === true
+
 /** What each budget of transactions limits, and its default in the model `transactions`. */
 export const transactionBudgets = {
   transactionsBegun: [2, "An application begins a transaction"],
@@ -71,6 +75,6 @@ export const transactionBudgets = {
   stateWriteTimeouts: [0, "The coordinator times out waiting for a write to its log, which stays there"],
   idExpiries: [0, "The coordinator deletes a transactional id that has no open transaction"],
   rebalances: [0, "The group assigns the input partition to another consumer, while its owner may only be slow"],
-  applicationAborts: [0, "The `application` aborts the transaction for an input"],
+  applicationAborts: [0, "An application aborts the transaction for an input, or one that it has left open"],
   reads: [0, "A consumer reads a partition from its start"],
 } as const satisfies Readonly<Record<string, readonly [standard: number, about: string]>>

@@ -11,6 +11,7 @@ import { readActions } from "./partition/read.ts"
 import { producerActions } from "./producer/actions.ts"
 import { inactiveProducer } from "./producer/errors.ts"
 import { initialise } from "./producer/next-request.ts"
+import { openTransactionActions } from "./producer/open-transaction.ts"
 import type { TransactionalState } from "./state.ts"
 import { predecessorOf, type TransactionSetup } from "./transactions.ts"
 
@@ -31,6 +32,7 @@ export const transactionActions = (transactions: TransactionSetup): readonly Act
   ...coordinatorActions(transactions),
   ...partitionActions(transactions),
   ...producerActions(transactions),
+  ...openTransactionActions(transactions),
   ...groupActions(transactions),
   ...readActions(transactions),
   ...repeatActions(transactions),

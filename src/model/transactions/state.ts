@@ -70,6 +70,8 @@ export interface ProducerTransaction {
   readonly writes: readonly TxnWrite[]
   /** What the application calls after them. */
   readonly result: TxnResult
+  /** Present until an interactive application calls commit or abort, and `result` counts only then. */
+  readonly undecided?: { readonly writesSoFar: number }
   /** The partitions that the producer has added, or with KIP-890 has sent a record to. */
   readonly partitions: readonly PartitionName[]
 }

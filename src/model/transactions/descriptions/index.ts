@@ -23,6 +23,9 @@ const producer = "producer {producer}"
 const actionDescriptions: ActionDescriptions = {
   StartProducer: [producer, "starts"],
   BeginTransaction: [producer, "begins a transaction", "minor"],
+  SendRecord: [producer, "adds a record for {partition} to its transaction"],
+  CommitTransaction: [producer, "calls commitTransaction", "minor"],
+  AbortTransaction: [producer, "calls abortTransaction", "minor"],
   CrashProducer: [producer, "crashes"],
   RefuseRecord: [producer, "fails to send its next record"],
   GiveUpRecord: [producer, "gives up on a record that may still arrive"],

@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { send } from "../calls.ts"
-import { type MemberOffset, offsetsLog, type TxnResult } from "../entries.ts"
-import { begin } from "../producer/next-request.ts"
+import { isInteractive } from "../config.ts"
+import { type MemberOffset, offsetsLog } from "../entries.ts"
+import { begin, type PlannedEnd } from "../producer/next-request.ts"
 import type { ProducerNumber } from "../requests.ts"
 import type { TransactionalState, TransactionalView, TxnWrite } from "../state.ts"
 import { idOf, producerCall, type TransactionSetup } from "../transactions.ts"
@@ -21,13 +22,16 @@ export function applicationActions(transactions: TransactionSetup): readonly Act
   const isFree = rules.application === "auto-commit" ? polls : isIdle
   const hasInput = (state: TransactionalView, { member }: Choice): boolean =>
     (state.members[member]?.position ?? rules.inputs) < rules.inputs && isFree(state, member)
+  // An interactive application may pause for any time, but it does its work once faults stop.
+  const kind = isInteractive(rules) ? "healing" : "protocol"
+  const end = isInteractive(rules) ? "open" : "commit"
   return [
     action<TransactionalState, Choice>("PollInput", {
-      kind: "protocol",
+      kind,
       cites: ["offsets.application", "offsets.in-transaction"],
       choices,
       guard: hasInput,
-      effect: (draft, { member }) => poll(transactions, draft, member, "commit"),
+      effect: (draft, { member }) => poll(transactions, draft, member, end),
     }),
     action<TransactionalState, Choice>("PollInputAndAbort", {
       kind: "fault",
@@ -38,7 +42,7 @@ export function applicationActions(transactions: TransactionSetup): readonly Act
       effect: (draft, { member }) => poll(transactions, draft, member, "abort"),
     }),
     action<TransactionalState, Choice>("ProcessInput", {
-      kind: "protocol",
+      kind,
       cites: ["offsets.application"],
       choices: isTransactional ? [] : choices,
       guard: (state, { member }) =>
@@ -75,7 +79,7 @@ function poll(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,
   member: ProducerNumber,
-  result: TxnResult,
+  result: PlannedEnd,
 ): void {
   const { rules, dataPartitions } = transactions
   const own = draft.members[member]

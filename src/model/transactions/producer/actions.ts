@@ -3,13 +3,13 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { callOf, isInFlight } from "../calls.ts"
-import type { TxnResult } from "../entries.ts"
+import { isInteractive } from "../config.ts"
 import { hasRoomForLate, keepAsLateRequest } from "../late-requests.ts"
 import type { ProducerNumber } from "../requests.ts"
 import type { TransactionalState, TransactionalView, TxnProducer } from "../state.ts"
 import { predecessorOf, producerCall, type TransactionSetup } from "../transactions.ts"
 import { giveUpRecord, inactiveProducer, refuseRecord } from "./errors.ts"
-import { begin, initialise } from "./next-request.ts"
+import { begin, initialise, type PlannedEnd } from "./next-request.ts"
 import { includePartition } from "./responses.ts"
 
 interface Choice {
@@ -19,7 +19,7 @@ interface Choice {
 /** A transaction writes one record to each of `partitions`, in their order. */
 interface Plan extends Choice {
   readonly partitions: readonly PartitionName[]
-  readonly result: TxnResult
+  readonly result: PlannedEnd
 }
 
 /** All lists of one to `most` of the partitions, the shorter ones first. */
@@ -41,6 +41,9 @@ export function crashProducer(draft: Draft<TransactionalState>, producer: Produc
 export function producerActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const each = transactions.producers.map((producer) => ({ producer }))
   const lists = listSequences(transactions.dataPartitions, transactions.rules.recordsPerTransaction)
+  const ends: readonly PlannedEnd[] = isInteractive(transactions.rules)
+    ? ["commit", "abort", "open"]
+    : ["commit", "abort"]
   return [
     action<TransactionalState, Choice>("StartProducer", {
       kind: "workload",
@@ -57,7 +60,7 @@ export function producerActions(transactions: TransactionSetup): readonly Action
       spends: "transactionsBegun",
       cites: ["transactions.producer", "transactions.old-epoch-error", "transactions.unknown-id-error"],
       choices: each.flatMap((one) =>
-        lists.flatMap((partitions) => (["commit", "abort"] as const).map((result) => ({ ...one, partitions, result }))),
+        lists.flatMap((partitions) => ends.map((result) => ({ ...one, partitions, result }))),
       ),
       guard: (state, { producer }) =>
         state.producers[producer]?.status === "ready" && !state.calls[producerCall(producer)],

@@ -67,7 +67,9 @@ function failSend(transactions: TransactionSetup, draft: Draft<TransactionalStat
 }
 
 function abort(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
-  Object.assign(draft.producers[producer]?.transaction ?? {}, { writes: [], result: "abort" })
+  const transaction = draft.producers[producer]?.transaction
+  Object.assign(transaction ?? {}, { writes: [], result: "abort" })
+  if (transaction?.undecided) delete transaction.undecided
   sendNext(transactions, draft, producer)
 }
 

@@ -25,19 +25,23 @@ export function initialise(
   })
 }
 
+/** How an application ends a transaction. With `open`, it decides later. */
+export type PlannedEnd = TxnResult | "open"
+
 /** An application begins a transaction, in which it makes these writes one after another, and then commits or aborts. */
 export function begin(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,
   producer: ProducerNumber,
   writes: readonly TxnWrite[],
-  result: TxnResult,
+  result: PlannedEnd,
 ): void {
   draft.issued.transactions += 1
   const number = draft.issued.transactions
+  const end = result === "open" ? { result: "abort" as const, undecided: { writesSoFar: writes.length } } : { result }
   const change: Partial<TxnProducer> = {
     status: "inTransaction",
-    transaction: { number, writes, result, partitions: [] },
+    transaction: { number, writes, ...end, partitions: [] },
   }
   Object.assign(draft.producers[producer] ?? {}, change)
   Object.assign(draft.history.begun, { [number]: { producer, writes, called: null, hasSucceeded: false } })
@@ -57,6 +61,7 @@ export function sendNext(
   const { number, writes, result, partitions } = transaction
   const [write] = writes
   if (write === undefined) {
+    if (transaction.undecided) return
     noteOutcome(draft, number, { called: result })
     // The coordinator cannot know of a transaction without partitions.
     if (partitions.length === 0) finish(transactions, draft, producer)

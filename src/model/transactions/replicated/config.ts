@@ -30,6 +30,12 @@ const internalTopic = (about: string) =>
     .describe(about)
 
 const section = transactionsSection.extend({
+  interactive: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether applications pause between their calls. A transaction can then stay open, and take more records, until its application commits or aborts it. An incident with an event of transactions sets this.",
+    ),
   stateTopic: internalTopic("The topic __transaction_state. The leader of its one partition is the coordinator."),
   offsetsTopic: internalTopic(
     "The topic __consumer_offsets. The leader of its one partition is the group coordinator. It exists only with an `application`.",

@@ -1,46 +1,29 @@
-// The events of a ZooKeeper ensemble.
+// The usual events of a ZooKeeper ensemble: requests, crashes and network partitions.
 
 import type { Step } from "../../engine/index.ts"
 import type { ProcessName } from "../../model/network/state.ts"
-import { votersMax } from "../../model/sizes.ts"
 import { parentPath } from "../../model/zookeeper/data/paths.ts"
 import { leaderServer, serverProcess, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import type { EventDraft } from "../run/event-draft.ts"
+import { clientArgument, resolveClient, resolveServer } from "./ensemble-arguments.ts"
+import { listPossibleChoices } from "./step-word.ts"
 import {
   type EventWord,
   FailedRequest,
   ImpossibleEvent,
   InvalidEvent,
   NeedlessEvent,
-  parseId,
-  type Vocabulary,
   type WantedChoice,
 } from "./vocabulary.ts"
 
 type Draft = EventDraft<ZooKeeperState>
-
-/** A server's number, or by default the leader. */
-export function resolveServer(state: ZooKeeperState, word = "leader"): number {
-  if (word !== "leader") return parseId(state.servers, "ZooKeeper server", word)
-  const leader = leaderServer(state)
-  if (leader === null) throw new ImpossibleEvent("the ensemble has no leader, so the event must name a server")
-  return leader
-}
-
-function resolveClient({ state }: Draft, word = "1"): ProcessName {
-  const client = word.startsWith("client") ? word : `client${word}`
-  if (Object.hasOwn(state.zkClients, client)) return client
-  throw new InvalidEvent(
-    `expected one of the ${Object.keys(state.zkClients).length} clients that config.clients gives, found ${word}`,
-  )
-}
 
 const resolveClients = (draft: Draft, word: string | undefined): readonly ProcessName[] =>
   word === undefined ? Object.keys(draft.state.zkClients) : [resolveClient(draft, word)]
 
 /** Starts a server again in one of the model's ways. A running one crashes first. */
 export function restartServer<S extends ZooKeeperState>(draft: EventDraft<S>, action: string, word: string): void {
-  const server = resolveServer(draft.state, word)
+  const server = resolveServer(draft, word)
   if (draft.tryStep("CrashServer", { server })) draft.pause("within")
   draft.step(action, { server })
 }
@@ -49,7 +32,7 @@ const isOfOtherClient = ({ action, choice }: Step, client: unknown): boolean =>
   action.startsWith("Client") && (choice as WantedChoice).client !== client
 
 /** A request that a client cannot send is a result of the incident, and does not end it. */
-function sendRequest(draft: Draft, action: string, choice: WantedChoice): void {
+export function sendRequest(draft: Draft, action: string, choice: WantedChoice): void {
   if (!draft.tryStep(action, choice))
     throw new FailedRequest(`the request fails, because ${draft.whyNot(action, choice)}`)
   draft.runRequest({
@@ -63,17 +46,29 @@ function sendRequest(draft: Draft, action: string, choice: WantedChoice): void {
 const requestWord = (usage: string, about: string, action: string, budget: string): EventWord<ZooKeeperState> => ({
   usage,
   about,
+  actions: [action],
   spends: [budget],
   apply: (draft, client) => sendRequest(draft, action, { client: resolveClient(draft, client) }),
+  offer: (model, state) =>
+    listPossibleChoices(model, state, [action]).map(({ client }) => clientArgument.format(client)),
 })
 
-const words: readonly EventWord<ZooKeeperState>[] = [
+export const ensembleWords: readonly EventWord<ZooKeeperState>[] = [
   requestWord("write [CLIENT]", "set the data of one shared znode (default: client 1)", "ClientWrites", "writes"),
   requestWord("read [CLIENT]", "sync, and read that znode", "ClientReads", "reads"),
   requestWord("lock [CLIENT]", "try to take a lock", "ClientLocks", "locks"),
+  requestWord("read-local [CLIENT]", "read that znode without a sync", "ClientReadsWithoutSync", "plainReads"),
+  requestWord(
+    "watch [CLIENT]",
+    "read that znode and the list of znodes, and set watches on both",
+    "ClientWatches",
+    "watches",
+  ),
+  requestWord("close-session [CLIENT]", "close the session, and send one more request in it", "ClientCloses", "closes"),
   {
     usage: "create MODE [CLIENT]",
     about: "create a `sequential` znode, or the client's own one as `plain` or `ephemeral`",
+    actions: ["ClientCreates"],
     spends: ["creates"],
     apply(draft, mode, client) {
       if (!["plain", "ephemeral", "sequential"].includes(mode))
@@ -87,31 +82,32 @@ const words: readonly EventWord<ZooKeeperState>[] = [
   {
     usage: "crash [SERVER]",
     about: "kill a server (default: the leader)",
+    actions: ["CrashServer"],
     spends: ["serverCrashes"],
-    apply: (draft, server) => draft.step("CrashServer", { server: resolveServer(draft.state, server) }),
+    apply: (draft, server) => draft.step("CrashServer", { server: resolveServer(draft, server) }),
   },
   {
     usage: "restart SERVER",
     about: "start the server, after killing it if it runs",
+    actions: ["RestartServer"],
     spends: ["serverCrashes"],
     apply: (draft, server) => restartServer(draft, "RestartServer", server),
   },
   {
     usage: "lose-disk SERVER",
     about: "restart the server with an empty data directory",
+    actions: ["RestartServerWithoutDisk"],
     spends: ["serverCrashes", "serverDiskLosses"],
     apply: (draft, server) => restartServer(draft, "RestartServerWithoutDisk", server),
   },
   {
     usage: "set-members SERVER MEMBER…",
     about: "restart the server with this list of voters; a number above `servers` is a new server with an empty disk",
+    actions: ["RestartServerWithMembers"],
     spends: ["serverCrashes", "memberChanges"],
-    needs: (...ids) => ({
-      largestMember: Math.max(1, ...ids.map(Number).filter((id) => Number.isInteger(id) && id <= votersMax)),
-    }),
     apply(draft, word, ...words) {
-      const server = resolveServer(draft.state, word)
-      const members = [...new Set(words.map((member) => resolveServer(draft.state, member)))].toSorted((a, b) => a - b)
+      const server = resolveServer(draft, word)
+      const members = [...new Set(words.map((member) => resolveServer(draft, member)))].toSorted((a, b) => a - b)
       if (!members.includes(server))
         throw new InvalidEvent(`expected a list that includes server ${server}, found ${words.join(" ")}`)
       if (!draft.has("RestartServerWithMembers"))
@@ -125,24 +121,27 @@ const words: readonly EventWord<ZooKeeperState>[] = [
   {
     usage: "isolate [SERVER]",
     about: "disconnect a server from all other servers (default: the leader)",
+    actions: ["CutLink"],
     spends: ["cuts"],
     apply(draft, word) {
-      const server = serverProcess(resolveServer(draft.state, word))
+      const server = serverProcess(resolveServer(draft, word))
       draft.cut((one, other) => one === server && !(other in draft.state.zkClients))
     },
   },
   {
     usage: "partition-network SERVER SERVER",
     about: "disconnect two servers from each other",
+    actions: ["CutLink"],
     spends: ["cuts"],
     apply(draft, ...ends) {
-      const [a, b] = ends.map((end) => serverProcess(resolveServer(draft.state, end)))
+      const [a, b] = ends.map((end) => serverProcess(resolveServer(draft, end)))
       draft.cut((one, other) => one === a && other === b)
     },
   },
   {
     usage: "silence [CLIENT]",
     about: "let nothing pass between a client and the servers, so that its session expires (default: all clients)",
+    actions: ["CutLink"],
     spends: ["cuts"],
     apply(draft, word) {
       const clients = resolveClients(draft, word)
@@ -152,6 +151,7 @@ const words: readonly EventWord<ZooKeeperState>[] = [
   {
     usage: "disconnect [CLIENT]",
     about: "close a client's connection, and keep its session",
+    actions: ["CutLink", "HealLink"],
     spends: ["cuts"],
     apply(draft, word) {
       for (const client of resolveClients(draft, word)) {
@@ -167,6 +167,7 @@ const words: readonly EventWord<ZooKeeperState>[] = [
   {
     usage: "expire-session [CLIENT]",
     about: "expire a client's session, which deletes its ephemeral nodes",
+    actions: ["ExpireSession"],
     spends: ["sessionExpiries"],
     apply(draft, word) {
       for (const client of resolveClients(draft, word)) draft.step("ExpireSession", { client })
@@ -175,21 +176,8 @@ const words: readonly EventWord<ZooKeeperState>[] = [
   {
     usage: "heal",
     about: "end all network partitions and all silence",
+    actions: ["HealLink", "HealSite", "RenewVoteConnection"],
     spends: [],
     apply: (draft) => draft.healLinks(),
   },
 ]
-
-export const ensembleGrain = { key: "zookeeper.grain", levels: ["atomic", "zab", "server"] } as const
-
-export const ensembleVocabulary: Vocabulary<ZooKeeperState> = {
-  words,
-  timeouts: { groups: [["ExpireLostSession"]], onRequest: [] },
-  needs: {},
-  grain: ensembleGrain,
-  applyStep(draft, { action, choice }) {
-    if (action.startsWith("Client")) sendRequest(draft, action, choice as WantedChoice)
-    else draft.step(action, choice as WantedChoice)
-  },
-  focus: () => ({}),
-}

@@ -6,22 +6,18 @@ import {
   storedMetadata,
   storedPartitions,
 } from "../../../properties/kafka/stored-partitions.ts"
-import { listSteps } from "../../engine/walk.ts"
 import { type CommittedPartition, partitionName, topicOf } from "../../model/broker/index.ts"
+import type { KraftCluster } from "../../model/kraft/index.ts"
+import { newestVersion } from "../../model/kraft/metadata-log.ts"
+import { readVotersAt } from "../../model/kraft/quorum/voter-records.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { EventDraft } from "../run/event-draft.ts"
-import { type EventWord, ImpossibleEvent, InvalidEvent, parseId, type WantedChoice } from "./vocabulary.ts"
+import { defineArgument, listValues, type WordArgument } from "./step-word.ts"
+import { type EventWord, ImpossibleEvent, InvalidEvent, parseId } from "./vocabulary.ts"
 
 export type KafkaDraft = EventDraft<KafkaClusterState>
 
 export type KafkaWord = EventWord<KafkaClusterState>
-
-/** The values that a field of an action can have in this configuration. */
-export function listValues({ model, state }: KafkaDraft, action: string, field: string): readonly string[] {
-  const definition = model.actions.find(({ name }) => name === action)
-  const steps = definition === undefined ? [] : listSteps(definition, state)
-  return [...new Set(steps.map(({ choice }) => String((choice as WantedChoice)[field])))]
-}
 
 /** A topic stands for its partition 0. The default is the first topic in alphabetical order. */
 export function resolvePartition(draft: KafkaDraft, word?: string): string {
@@ -60,13 +56,28 @@ export function resolveBroker(draft: KafkaDraft, word: string): number {
   return leader
 }
 
-/** A KRaft controller or, with ZooKeeper, a broker. The default is the active controller. */
+/** A KRaft controller or, with ZooKeeper, a broker. The default is the active controller, and `observer` is one that does not vote. */
 export function resolveController({ state }: KafkaDraft, word?: string): number {
   if (isKraft(state) && state.controller.voter === undefined)
     throw new InvalidEvent("expected kraft.grain raft or voters, because with log the controllers are one process")
+  if (word === "observer" && isKraft(state)) return findObserver(state)
   if (word !== undefined && word !== "leader")
     return parseId(isKraft(state) ? state.quorum : state.brokers, "controller", word)
   const active = isKraft(state) ? state.controller.voter : storedMetadata(state).controller?.broker
   if (active == null) throw new ImpossibleEvent("the cluster has no active controller")
   return active
 }
+
+function findObserver(state: KraftCluster): number {
+  const { voters } = readVotersAt(newestVersion(state))
+  const observer = Object.keys(state.quorum).find((id) => !voters.includes(Number(id)))
+  if (observer === undefined) throw new ImpossibleEvent("every controller is a voter, so there is no observer")
+  return Number(observer)
+}
+
+export type KafkaArgument = WordArgument<KafkaClusterState>
+
+export const brokerArgument: KafkaArgument = defineArgument("BROKER", "broker", resolveBroker)
+export const topicArgument: KafkaArgument = defineArgument("TOPIC", "topic", resolveTopic)
+export const partitionArgument: KafkaArgument = defineArgument("PARTITION", "partition", resolvePartition)
+export const controllerArgument: KafkaArgument = defineArgument("CONTROLLER", "voter", resolveController)

@@ -17,11 +17,12 @@ import { ImpossibleEvent, InvalidEvent } from "./vocabulary.ts"
 const brokerWord = (
   name: string,
   about: string,
-  spends: readonly string[],
+  [actions, spends]: readonly [actions: readonly string[], spends: readonly string[]],
   apply: (draft: KafkaDraft, broker: number) => void,
 ): KafkaWord => ({
   usage: `${name} BROKER`,
   about,
+  actions,
   spends,
   apply: (draft, word) => apply(draft, resolveBroker(draft, word)),
 })
@@ -78,55 +79,68 @@ function matchPeer(draft: KafkaDraft, word: string): (process: ProcessName) => b
 }
 
 export const brokerWords: readonly KafkaWord[] = [
-  brokerWord("crash", "kill the broker's process", ["brokerCrashes"], (draft, broker) =>
+  brokerWord("crash", "kill the broker's process", [["CrashBroker"], ["brokerCrashes"]], (draft, broker) =>
     draft.step("CrashBroker", { broker }),
   ),
-  brokerWord("stop", "stop the broker with a controlled shutdown", ["controlledShutdowns"], (draft, broker) =>
-    draft.step("ShutDownBroker", { broker }),
+  brokerWord(
+    "stop",
+    "stop the broker with a controlled shutdown",
+    [["ShutDownBroker"], ["controlledShutdowns"]],
+    (draft, broker) => draft.step("ShutDownBroker", { broker }),
   ),
   brokerWord(
     "restart",
     "start the broker, after a controlled shutdown if it runs",
-    ["controlledShutdowns", "brokerCrashes"],
+    [["RestartBroker"], ["controlledShutdowns", "brokerCrashes"]],
     (draft, broker) => {
       endBroker(draft, broker, "ShutDownBroker")
       draft.step("RestartBroker", { broker })
     },
   ),
-  brokerWord("lose-disk", "restart the broker with an empty disk", ["brokerCrashes", "lostDisks"], (draft, broker) =>
-    restartWithLoss(draft, broker, "RestartBrokerWithoutDisk", "lostDisks"),
+  brokerWord(
+    "lose-disk",
+    "restart the broker with an empty disk",
+    [["RestartBrokerWithoutDisk"], ["brokerCrashes", "lostDisks"]],
+    (draft, broker) => restartWithLoss(draft, broker, "RestartBrokerWithoutDisk", "lostDisks"),
   ),
   brokerWord(
     "lose-tail",
     "restart the broker without the last record of each log, as after a power failure",
-    ["brokerCrashes", "lostTails"],
+    [["RestartBrokerWithoutTail"], ["brokerCrashes", "lostTails"]],
     (draft, broker) => restartWithLoss(draft, broker, "RestartBrokerWithoutTail", "lostTails"),
   ),
   {
     usage: "fail-disk BROKER [PARTITION]",
     about:
       "take the log directory of one replica offline, until the broker restarts; before Kafka 1.0, the broker stops",
+    actions: ["FailDisk"],
     spends: ["diskFailures"],
     apply: (draft, broker, partition) =>
       draft.step("FailDisk", { broker: resolveBroker(draft, broker), partition: resolvePartition(draft, partition) }),
   },
-  brokerWord("add-broker", "start a new broker", ["brokersAdded"], (draft, broker) =>
+  brokerWord("add-broker", "start a new broker", [["AddBroker"], ["brokersAdded"]], (draft, broker) =>
     draft.step("AddBroker", { broker }),
   ),
   brokerWord(
     "expire-broker",
     "expire the broker's session, as after a long pause",
-    ["sessionExpiries"],
+    [["ExpireSession"], ["sessionExpiries"]],
     (draft, broker) =>
       draft.step("ExpireSession", isKraft(draft.state) ? { broker } : { client: brokerProcess(broker) }),
   ),
-  brokerWord("hold", "pause replication to the broker, so that it leaves the ISR", ["slowFollowers"], (draft, broker) =>
-    holdFetches(draft, "follower", broker),
+  brokerWord(
+    "hold",
+    "pause replication to the broker, so that it leaves the ISR",
+    [["ShrinkIsrOfSlowFollower"], ["slowFollowers"]],
+    (draft, broker) => holdFetches(draft, "follower", broker),
   ),
-  brokerWord("hold-leader", "pause replication from the broker", ["slowFollowers"], (draft, broker) =>
-    holdFetches(draft, "leader", broker),
+  brokerWord(
+    "hold-leader",
+    "pause replication from the broker",
+    [["ShrinkIsrOfSlowFollower"], ["slowFollowers"]],
+    (draft, broker) => holdFetches(draft, "leader", broker),
   ),
-  brokerWord("release", "resume replication to and from the broker", [], (draft, broker) => {
+  brokerWord("release", "resume replication to and from the broker", [[], []], (draft, broker) => {
     const others = draft.holds.filter(({ value }) => value !== broker)
     if (others.length === draft.holds.length) throw new ImpossibleEvent(`replication of broker ${broker} is not paused`)
     draft.holds = others
@@ -134,6 +148,7 @@ export const brokerWords: readonly KafkaWord[] = [
   {
     usage: "partition-network BROKER PEER",
     about: "disconnect the broker from a broker, `brokers`, `controller`, `zookeeper` or `clients`",
+    actions: ["CutLink"],
     spends: ["cuts"],
     apply(draft, word, peer) {
       const isPeer = matchPeer(draft, peer)
@@ -141,12 +156,16 @@ export const brokerWords: readonly KafkaWord[] = [
       draft.cut((one, other) => one === broker && isPeer(other))
     },
   },
-  brokerWord("isolate", "disconnect the broker from all servers; clients still reach it", ["cuts"], (draft, broker) =>
-    draft.cut((one, other) => one === brokerProcess(broker) && !other.startsWith("client")),
+  brokerWord(
+    "isolate",
+    "disconnect the broker from all servers; clients still reach it",
+    [["CutLink"], ["cuts"]],
+    (draft, broker) => draft.cut((one, other) => one === brokerProcess(broker) && !other.startsWith("client")),
   ),
   {
     usage: "heal",
     about: "end all network partitions, and resume all replication",
+    actions: ["HealLink", "HealSite", "LeaveReplacedBroker"],
     spends: [],
     apply(draft) {
       draft.holds = []

@@ -3,9 +3,10 @@
 import { type KafkaClusterState, replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
 import { clientProcess, topicOf } from "../../model/broker/index.ts"
-import { findPartition, type KafkaDraft, type KafkaWord, listValues, resolvePartition } from "./kafka-arguments.ts"
+import { findPartition, type KafkaDraft, type KafkaWord, resolvePartition } from "./kafka-arguments.ts"
 import { isReplication } from "./kafka-brokers.ts"
 import { explainImpossible } from "./reasons.ts"
+import { listValues } from "./step-word.ts"
 import { FailedRequest, InvalidEvent, type WantedChoice } from "./vocabulary.ts"
 
 /** A consumer fetches, and checks its position, only when it polls. */
@@ -91,6 +92,7 @@ export const clientWords: readonly KafkaWord[] = [
   {
     usage: "write [PARTITION] [acks=ACKS]",
     about: "produce the next record, r1, r2, … (default: acks=all)",
+    actions: ["Produce", "CreateMissingTopic"],
     spends: ["records"],
     apply(draft, ...words) {
       const [acks, repeated] = words.filter((word) => word.startsWith("acks="))
@@ -103,6 +105,7 @@ export const clientWords: readonly KafkaWord[] = [
   {
     usage: "read [PARTITION]",
     about: "consume all new records; the consumer reads at no other time",
+    actions: [],
     spends: [],
     apply(draft, partition) {
       if (listValues(draft, "Consume", "client").length === 0)

@@ -3,11 +3,10 @@
 import { controllerName } from "../../model/kraft/quorum/voters.ts"
 import type { ClusterState } from "../../model/zk-mode/index.ts"
 import type { EventDraft } from "../run/event-draft.ts"
-import { resolveServer, restartServer } from "./ensemble.ts"
+import { restartServer } from "./ensemble.ts"
+import { resolveServer } from "./ensemble-arguments.ts"
 import { type KafkaDraft, type KafkaWord, resolveController } from "./kafka-arguments.ts"
-import { InvalidEvent, type Settings } from "./vocabulary.ts"
-
-const needs = (): Settings => ({ "kraft.grain": "raft" })
+import { InvalidEvent } from "./vocabulary.ts"
 
 /** Starts a controller again in one of the model's ways. A running one crashes first. */
 function restartController(draft: KafkaDraft, action: string, word: string | undefined): void {
@@ -22,29 +21,29 @@ export const controllerWords: readonly KafkaWord[] = [
   {
     usage: "crash-controller [CONTROLLER]",
     about: "kill a controller (default: the active one)",
+    actions: ["CrashController"],
     spends: ["controllerCrashes"],
-    needs,
     apply: (draft, word) => draft.step("CrashController", { voter: resolveController(draft, word) }),
   },
   {
     usage: "restart-controller CONTROLLER",
     about: "start the controller, after killing it if it runs",
+    actions: ["RestartController"],
     spends: ["controllerCrashes"],
-    needs,
     apply: (draft, word) => restartController(draft, "RestartController", word),
   },
   {
     usage: "lose-controller-disk CONTROLLER",
     about: "restart the controller with an empty metadata directory",
+    actions: ["RestartControllerWithoutDisk"],
     spends: ["controllerCrashes", "controllerDiskLosses"],
-    needs: () => ({ "kraft.grain": "voters" }),
     apply: (draft, word) => restartController(draft, "RestartControllerWithoutDisk", word),
   },
   {
     usage: "isolate-controller [CONTROLLER]",
     about: "disconnect a controller from the other controllers",
+    actions: ["CutLink"],
     spends: ["cuts"],
-    needs,
     apply(draft, word) {
       const controller = controllerName(resolveController(draft, word))
       draft.cut((one) => one === controller)
@@ -58,24 +57,28 @@ export const zooKeeperWords: readonly KafkaWord[] = [
   {
     usage: "crash-controller",
     about: "kill the broker that is the controller",
+    actions: ["CrashBroker"],
     spends: ["brokerCrashes"],
     apply: (draft) => draft.step("CrashBroker", { broker: resolveController(draft) }),
   },
   {
     usage: "crash-zookeeper [SERVER]",
     about: "kill a ZooKeeper server (default: the leader)",
+    actions: ["CrashServer"],
     spends: ["serverCrashes"],
-    apply: (draft, word) => draft.step("CrashServer", { server: resolveServer(asZooKeeperMode(draft).state, word) }),
+    apply: (draft, word) => draft.step("CrashServer", { server: resolveServer(asZooKeeperMode(draft), word) }),
   },
   {
     usage: "restart-zookeeper SERVER",
     about: "start the ZooKeeper server, after killing it if it runs",
+    actions: ["RestartServer"],
     spends: ["serverCrashes"],
     apply: (draft, word) => restartServer(asZooKeeperMode(draft), "RestartServer", word),
   },
   {
     usage: "lose-zookeeper-disk SERVER",
     about: "restart the ZooKeeper server with an empty data directory",
+    actions: ["RestartServerWithoutDisk"],
     spends: ["serverCrashes", "serverDiskLosses"],
     apply: (draft, word) => restartServer(asZooKeeperMode(draft), "RestartServerWithoutDisk", word),
   },

@@ -9,13 +9,13 @@ import {
   findStoredPartition,
   type KafkaDraft,
   type KafkaWord,
-  listValues,
   resolveBroker,
   resolvePartition,
   resolveTopic,
 } from "./kafka-arguments.ts"
 import { isReplication } from "./kafka-brokers.ts"
 import { explainImpossible, findErrorName, hasController } from "./reasons.ts"
+import { listValues } from "./step-word.ts"
 import { ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "./vocabulary.ts"
 
 type Condition = (state: KafkaClusterState) => boolean
@@ -142,6 +142,7 @@ const topicWord = (
 ): KafkaWord => ({
   usage: `${name} TOPIC`,
   about,
+  actions: [action],
   spends: [budget],
   apply(draft, word) {
     const topic = resolveTopic(draft, word)
@@ -172,6 +173,7 @@ export const topicWords: readonly KafkaWord[] = [
   {
     usage: "set-min-isr TOPIC COUNT",
     about: "change the topic's min.insync.replicas",
+    actions: ["AlterMinInsyncReplicas"],
     spends: ["configsAltered"],
     apply(draft, word, text) {
       const topic = resolveTopic(draft, word)
@@ -188,6 +190,7 @@ export const topicWords: readonly KafkaWord[] = [
   {
     usage: "delete-records [PARTITION]",
     about: "delete all committed records, as retention does in the end",
+    actions: ["DeleteRecords"],
     spends: ["recordDeletions"],
     apply(draft, word) {
       const { partition, leader } = findStoredPartition(draft, word)
@@ -202,6 +205,7 @@ export const topicWords: readonly KafkaWord[] = [
   {
     usage: "reassign PARTITION BROKER…",
     about: "give the partition these replicas; with ZooKeeper, reverse them or replace one in its place",
+    actions: ["ReassignReplica", "ReverseReplicas", "ReassignPartition", "WriteReassignment"],
     spends: ["reassignments", "freeReassignments"],
     apply(draft, partition, ...brokers) {
       const replicas = brokers.map((broker) => resolveBroker(draft, broker))
@@ -213,24 +217,28 @@ export const topicWords: readonly KafkaWord[] = [
   {
     usage: "cancel-reassignment [PARTITION]",
     about: "cancel the running reassignment",
+    actions: ["CancelReassignment"],
     spends: ["reassignments"],
     apply: cancelReassignment,
   },
   {
     usage: "move PARTITION [BROKER]",
     about: "make another ISR member the leader and first replica",
+    actions: ["ElectPreferredLeader"],
     spends: ["reassignments", "freeReassignments", "preferredElections"],
     apply: moveLeader,
   },
   {
     usage: "elect-preferred [PARTITION]",
     about: "elect the first replica, as auto.leader.rebalance.enable does",
+    actions: ["ElectPreferredLeader"],
     spends: ["preferredElections"],
     apply: (draft, word) => elect(draft, "ElectPreferredLeader", resolvePartition(draft, word)),
   },
   {
     usage: "elect-unclean [PARTITION]",
     about: "elect a replica outside the ISR for a leaderless partition",
+    actions: ["ElectUncleanLeader"],
     spends: ["uncleanElections"],
     apply: (draft, word) => elect(draft, "ElectUncleanLeader", resolvePartition(draft, word)),
   },

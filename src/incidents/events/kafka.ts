@@ -2,13 +2,18 @@
 
 import { isKraft, type KafkaClusterState, storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import { ensembleGrain } from "./ensemble.ts"
+import { ensembleGrain } from "./ensemble-vocabulary.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
+import { brokerFaultWords } from "./kafka-broker-faults.ts"
 import { brokerWords, isPaused } from "./kafka-brokers.ts"
 import { clientWords, polling, read, write } from "./kafka-clients.ts"
 import { controllerWords, zooKeeperWords } from "./kafka-controllers.ts"
 import { topicWords } from "./kafka-topics.ts"
+import { kraftFaultWords } from "./kraft-faults.ts"
+import { kraftEventNeeds, zooKeeperModeEventNeeds } from "./needs.ts"
+import { networkWords } from "./network.ts"
 import type { Timeouts, Vocabulary, WantedChoice } from "./vocabulary.ts"
+import { zooKeeperModeFaultWords } from "./zk-mode-faults.ts"
 
 const timeouts: Timeouts<KafkaClusterState> = {
   groups: [
@@ -46,9 +51,18 @@ function applyStep(draft: KafkaDraft, step: Step): void {
 
 const createVocabulary = (
   ofMode: readonly KafkaWord[],
+  eventNeeds: Vocabulary<KafkaClusterState>["eventNeeds"],
   grain: Vocabulary<KafkaClusterState>["grain"],
 ): Vocabulary<KafkaClusterState> => ({
-  words: [...clientWords, ...topicWords, ...brokerWords, ...ofMode],
+  words: [
+    ...clientWords,
+    ...topicWords,
+    ...brokerWords,
+    ...brokerFaultWords,
+    ...networkWords<KafkaClusterState>("broker"),
+    ...ofMode,
+  ],
+  eventNeeds,
   timeouts,
   needs: { start: "created", "kafka.remembersAcks1": true },
   grain,
@@ -59,8 +73,12 @@ const createVocabulary = (
   },
 })
 
-export const kraftVocabulary = createVocabulary(controllerWords, {
+export const kraftVocabulary = createVocabulary([...controllerWords, ...kraftFaultWords], kraftEventNeeds, {
   key: "kraft.grain",
   levels: ["log", "raft", "voters"],
 })
-export const zooKeeperModeVocabulary = createVocabulary(zooKeeperWords, ensembleGrain)
+export const zooKeeperModeVocabulary = createVocabulary(
+  [...zooKeeperWords, ...zooKeeperModeFaultWords],
+  zooKeeperModeEventNeeds,
+  ensembleGrain,
+)

@@ -1,5 +1,5 @@
 import type { DrivenModelName } from "../model-names.ts"
-import { ensembleVocabulary } from "./ensemble.ts"
+import { ensembleVocabulary } from "./ensemble-vocabulary.ts"
 import { kraftVocabulary, zooKeeperModeVocabulary } from "./kafka.ts"
 import type { DrivenState, Vocabulary } from "./vocabulary.ts"
 

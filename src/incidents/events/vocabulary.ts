@@ -1,6 +1,6 @@
 // What the events of a model are, and what running them needs to know of that model.
 
-import type { Step, Where } from "../../engine/index.ts"
+import type { Model, Step, Where } from "../../engine/index.ts"
 import type { Budgets } from "../../model/budgets.ts"
 import type { Links } from "../../model/network/state.ts"
 import type { EventDraft } from "../run/event-draft.ts"
@@ -23,11 +23,28 @@ export interface EventWord<S extends DrivenState> {
   /** The event's name, and its arguments in upper case: `move PARTITION [BROKER]`. The last one may repeat, with `…`. */
   readonly usage: string
   readonly about: string
+  /** The faults, requests and repairs of the model that it stands for. */
+  readonly actions: readonly string[]
   /** The budgets that its steps can spend. */
   readonly spends: readonly string[]
-  /** What the model needs for this event, unless the file says otherwise. Of several numbers or levels of detail, the largest counts. */
-  needs?(...args: string[]): Settings
   apply(draft: EventDraft<S>, ...args: string[]): void
+  /** For generated runs: the arguments with which it can happen in a state, each as one text. */
+  offer?(model: Model<S>, state: S): readonly string[]
+}
+
+/** What the model must have for an event. The file's own settings outrank it. */
+export interface EventNeeds {
+  /** The coarsest level of detail in which it can happen. */
+  readonly grain?: string
+  /** Other settings. Of several numbers for one key, the largest counts. */
+  settings?(config: unknown, ...args: string[]): Settings
+  /**
+   * The events of a simulation come one by one, so its model is built again for an event that it lacks. This says when it has this one:
+   * - `always`: from the start, because the event costs nothing while it is not used;
+   * - `onceUsed`: from its first use, because it makes each step slower, or gives some properties an exemption;
+   * - `byArguments`: each use builds the model again, because its arguments change the size of the cluster.
+   */
+  readonly included: "always" | "onceUsed" | "byArguments"
 }
 
 /** Says what in a model takes time, so that settling can deliver every message before a timeout expires. */
@@ -45,6 +62,8 @@ export interface Timeouts<S extends DrivenState> {
 /** The events of one model. */
 export interface Vocabulary<S extends DrivenState> {
   readonly words: readonly EventWord<S>[]
+  /** By the name of an event. */
+  readonly eventNeeds: Readonly<Record<string, EventNeeds>>
   readonly timeouts: Timeouts<S>
   /** What every incident needs, unless the file says otherwise. */
   readonly needs: Settings
@@ -63,6 +82,11 @@ export type ParsedEvent = { readonly text: string } & (
 )
 
 export const nameOfWord = ({ usage }: { readonly usage: string }): string => usage.split(" ")[0] as string
+
+export const needsOf = (
+  { eventNeeds }: Pick<Vocabulary<DrivenState>, "eventNeeds">,
+  word: { readonly usage: string },
+): EventNeeds => eventNeeds[nameOfWord(word)] as EventNeeds
 
 /** An event that is written wrongly. Its message says what was expected. */
 export class InvalidEvent extends Error {}

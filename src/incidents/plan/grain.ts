@@ -6,7 +6,7 @@ import { tryOverrides } from "../../formats/spec/variations.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
-import type { Settings } from "../events/vocabulary.ts"
+import { needsOf, type Settings } from "../events/vocabulary.ts"
 import type { IncidentFile } from "../read/incident-file.ts"
 
 /** What is known of a configuration before the events have added to it. */
@@ -28,10 +28,9 @@ export function chooseGrain(
   const { key, levels } = vocabulary.grain
   const path = key.split(".")
   const own = String(partAt(config, path))
-  const wanted = events.map((event) => (event.step === undefined ? event.word.needs?.(...event.args)[key] : undefined))
-  const least = Math.max(
-    ...[own, ...wanted, ...laterWords.map((word) => word.needs?.()[key])].map((level) => levels.indexOf(String(level))),
-  )
+  const words = [...events.flatMap(({ word }) => word ?? []), ...laterWords]
+  const wanted = words.flatMap((word) => needsOf(vocabulary, word).grain ?? [])
+  const least = Math.max(...[own, ...wanted].map((level) => levels.indexOf(level)))
   const steps = events.flatMap(({ step }) => step?.action ?? [])
   const shape = shapeOf(system.config)
   const settings = keysAt(shape, path.slice(0, -1))
@@ -49,7 +48,7 @@ export function chooseGrain(
     return { level, actions, score: possible.length + effective.length }
   })
   const [{ level, actions } = { level: own, actions: [] }] = candidates.toSorted((a, b) => b.score - a.score)
-  // No event is about a spare controller, unless it is a step that changes the voters.
+  // An event that is about a spare controller asks for it, unless it is a step that changes the voters.
   const hasNoSpare = level === "voters" && level !== own && !steps.some((name) => name.includes("Voter"))
   return { grain: { [key]: level, ...(hasNoSpare && { "kraft.spareControllers": 0 }) }, actions }
 }

@@ -13,7 +13,7 @@ import { budgetMax } from "../../model/budgets.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
-import { type DrivenState, InvalidEvent, nameOfWord, type Settings } from "../events/vocabulary.ts"
+import { type DrivenState, InvalidEvent, nameOfWord, needsOf, type Settings } from "../events/vocabulary.ts"
 import { atPlace, type FirstLeader, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
 import { type AppliedEvent, applyEvent, startSimulation } from "../run/simulation.ts"
 import { completeCluster, type KafkaConfig, placeLeaders, planSpareBrokers } from "./cluster.ts"
@@ -61,8 +61,8 @@ export function planIncident(file: IncidentFile, options: PlanOptions): Incident
   const { grain, actions } = chooseGrain(file, written)
   const settings = {
     ...(data.baseline === undefined && vocabulary.needs),
-    ...mergeNeeds(file),
     ...grain,
+    ...mergeNeeds(file, config),
     ...(needsReassignmentNode(file, () => read(overrides).config) && { "kafka.reassignsThroughZooKeeper": true }),
     ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...options.needs,
@@ -95,14 +95,15 @@ export function planIncident(file: IncidentFile, options: PlanOptions): Incident
   return { file, options, events, ample, start, withSpentBudgets }
 }
 
-function mergeNeeds({ events, vocabulary: { grain } }: IncidentFile): Settings {
+function mergeNeeds({ events, laterWords = [], vocabulary }: IncidentFile, config: unknown): Settings {
+  const uses = [
+    ...events.filter((event) => event.step === undefined),
+    ...laterWords.map((word) => ({ word, args: [] })),
+  ]
   const needs: Record<string, unknown> = {}
-  for (const event of events)
-    for (const [path, value] of Object.entries(
-      event.step === undefined ? (event.word.needs?.(...event.args) ?? {}) : {},
-    ))
-      if (path !== grain.key)
-        needs[path] = typeof value === "number" ? Math.max(value, Number(needs[path] ?? 0)) : value
+  for (const { word, args } of uses)
+    for (const [path, value] of Object.entries(needsOf(vocabulary, word).settings?.(config, ...args) ?? {}))
+      needs[path] = typeof value === "number" ? Math.max(value, Number(needs[path] ?? 0)) : value
   return needs
 }
 

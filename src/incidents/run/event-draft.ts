@@ -116,12 +116,16 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   }
 
   whyNot(action: string, wanted: WantedChoice): string {
-    const budget = this.#find(action)?.spends
-    if (budget !== undefined && budgetLeft(this.state, budget) === 0)
-      return this.#unsupported[budget] ?? `budgets.${budget} is used up`
     const [whole] = this.#match(action, wanted)
-    const reason = whole && explainImpossible(this.state, { action, choice: wanted })
+    const reason = this.whyNoBudget(action) ?? (whole && explainImpossible(this.state, { action, choice: wanted }))
     return reason ?? explainRefusal(this.model, this.state, whole ?? { action, choice: wanted }, 0).why
+  }
+
+  /** Undefined if the action has some budget left, or needs none. */
+  whyNoBudget(action: string): string | undefined {
+    const budget = this.#find(action)?.spends
+    if (budget === undefined || budgetLeft(this.state, budget) > 0) return undefined
+    return this.#unsupported[budget] ?? `budgets.${budget} is used up`
   }
 
   /** Cuts the working links between some processes, in both directions. */
@@ -135,7 +139,8 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   }
 
   healLinks(): void {
-    while (this.tryStep("HealLink"));
+    for (const action of ["HealSite", "HealLink", "RenewVoteConnection", "LeaveReplacedBroker"])
+      while (this.tryStep(action));
   }
 
   /** Remembers a request until the cluster has carried it out. */

@@ -25,7 +25,7 @@ import { checkOptionNames } from "../../support/known-options.ts"
 import { drawEvent, resolveWeights, type Weights } from "./draw-event.ts"
 import type { EventName, EventsOf, SimulatedModel } from "./events.ts"
 import { endOf, linkOf, listLinks } from "./links.ts"
-import { noExtras, prepare, type SimulationSetup, shapingWords } from "./setup.ts"
+import { noExtras, prepare, type SimulationSetup } from "./setup.ts"
 import { type Items, listRenamed, listShorter, listSimpler } from "./shrink-events.ts"
 import { begin, type Simulation, step } from "./simulate.ts"
 
@@ -59,7 +59,9 @@ function startFor(
   const plain = prepare(setup, noExtras)
   const others = checkNumber(caller, "otherWeights", options.otherWeights ?? 1, 0, 1_000)
   const weights = resolveWeights(caller, plain, options.weights ?? {}, others)
-  const words = Object.keys(weights).filter((name) => !plain.words.has(name) && !shapingWords.includes(name))
+  const words = Object.keys(weights).filter(
+    (name) => plain.plan.file.vocabulary.eventNeeds[name]?.included === "onceUsed" && !plain.words.has(name),
+  )
   return {
     start: begin(words.length === 0 ? plain : prepare(setup, { ...noExtras, words: words.toSorted() })),
     weights,

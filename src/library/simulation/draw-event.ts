@@ -79,13 +79,14 @@ export function drawEvent(
   chance: Chance,
   isBlind = false,
 ): string | undefined {
-  const { state } = after
+  const { state, setup } = after
   const table = isKafkaState(state)
     ? kafkaArguments(after, chance, isBlind)
     : ensembleArguments(state as ZooKeeperState, isBlind)
   for (let names = Object.keys(weights); names.length > 0; ) {
     const name = chance.weighted(names, (one) => weights[one] ?? 0)
-    const choices = table[name]?.() ?? []
+    const word = setup.vocabulary.words.find((one) => nameOfWord(one) === name)
+    const choices = table[name]?.() ?? word?.offer?.(setup.model, state) ?? []
     if (choices.length > 0) return `${name} ${chance.pick(choices)}`.trimEnd()
     names = names.filter((other) => other !== name)
   }

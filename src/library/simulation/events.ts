@@ -5,11 +5,22 @@ import type { DrivenModelName } from "../../incidents/model-names.ts"
 export type { DrivenModelName as SimulatedModel }
 
 type Id = number | "leader"
+type Member = Id | "observer"
+type Process = number | `${"broker" | "controller" | "zk" | "client"}${number}` | "controller"
 type Partition = `${string}-${number}`
 type Optional<Argument extends string | number> = "" | ` ${Argument}`
 type Ids = `${number}` | `${number} ${string}`
 
+type NetworkEvent =
+  | `block ${Process} ${Process}${Optional<"kept" | "dropped">}`
+  | `${"isolate-site" | "crash-site"} ${string}`
+  | "heal"
+
 type KafkaEvent =
+  | NetworkEvent
+  | `${"remove-broker" | "start-duplicate"} ${Id}`
+  | `${"shrink-isr" | "apply-retention"} ${Id}${Optional<Partition>}`
+  | `list-offsets${Optional<Partition>}`
   | `write${Optional<Partition>}${Optional<`acks=${"all" | 1 | 0}`>}`
   | `${"read" | "delete-records" | "cancel-reassignment" | "elect-preferred" | "elect-unclean"}${Optional<Partition>}`
   | `${"create-topic" | "delete-topic" | "add-partition"} ${string}`
@@ -20,27 +31,49 @@ type KafkaEvent =
   | `${"hold" | "hold-leader" | "release"} ${Id}`
   | `fail-disk ${Id}${Optional<Partition>}`
   | `partition-network ${Id} ${Id | "brokers" | "controller" | "clients"}`
-  | "heal"
 
 interface EventsByModel {
   kraft:
     | KafkaEvent
-    | `${"crash-controller" | "isolate-controller"}${Optional<Id>}`
-    | `${"restart-controller" | "lose-controller-disk"} ${Id}`
+    | `${"crash-controller" | "isolate-controller" | "resign-controller"}${Optional<Member>}`
+    | `${"restart-controller" | "lose-controller-disk" | "lose-controller-tail" | "time-out-controller"} ${Member}`
+    | `${"add-controller" | "remove-controller" | "acknowledge-leader-late" | "fail-replay"} ${Member}`
+    | `${"lose-snapshot" | "delete-snapshot" | "restore-snapshot"} ${Member}`
+    | `answer-fetch-late ${Member} ${Member}`
+    | `set-voters ${Id} ${Ids}`
+    | `fail-over-controller${Optional<number>}`
+    | "time-out-removal"
+    | `remove-replica ${Partition} ${Id}`
+    | `${"unregister-broker" | "load-snapshot" | "register-again" | "register-before-fencing"} ${Id}`
   cluster:
     | KafkaEvent
     | "crash-controller"
     | `partition-network ${Id} zookeeper`
-    | `crash-zookeeper${Optional<Id>}`
-    | `${"restart-zookeeper" | "lose-zookeeper-disk"} ${Id}`
+    | `crash-zookeeper${Optional<Member>}`
+    | `${"restart-zookeeper" | "lose-zookeeper-disk" | "lose-zookeeper-tail"} ${Member}`
+    | `${"time-out-learner" | "end-election-early"} ${Member}`
+    | "delete-controller-znode"
+    | "fail-reassignment"
+    | `allow-unclean ${string}`
+    | `fail-controller-event${Optional<"brokers" | "topics" | "deletions" | "broker-startup">}`
+    | `${"fail-isr-write" | "fail-resignation" | "resend-stop-replica"} ${Id}`
+    | `${"fail-session-renewal" | "crash-while-loading"} ${Id}`
+    | `fail-authentication ${Id}${Optional<"lost" | "kept">}`
+    | `${"slow-log-creation" | "fail-log-creation"} ${Id}${Optional<Partition>}`
   zookeeper:
     | `${"write" | "read" | "lock" | "silence" | "disconnect" | "expire-session"}${Optional<number>}`
     | `create ${"plain" | "ephemeral" | "sequential"}${Optional<number>}`
-    | `${"crash" | "isolate"}${Optional<Id>}`
-    | `${"restart" | "lose-disk"} ${Id}`
+    | `${"read-local" | "watch" | "close-session" | "abandon-session"}${Optional<number>}`
+    | `${"crash-client" | "restart-client"}${Optional<number>}`
+    | `${"crash" | "isolate" | "propose-write"}${Optional<Member>}`
+    | `${"restart" | "lose-disk" | "lose-tail" | "time-out-learner" | "end-election-early"} ${Member}`
+    | `propose-change ${Id}${Optional<"create" | "create-child" | "delete" | "multi">}`
+    | `snapshot ${Member}${Optional<"start" | "midway">}`
+    | `${"snapshot-before-session" | "lose-snapshots" | "lose-received-snapshot"} ${Member}`
+    | `${"fail-epoch-write" | "fail-log-write" | "fail-truncation" | "stall-commit"} ${Member}`
     | `set-members ${Id} ${Ids}`
-    | `partition-network ${Id} ${Id}`
-    | "heal"
+    | `${"partition-network" | "lose-election-connection"} ${Member} ${Member}`
+    | NetworkEvent
 }
 
 /** An event of a model, such as `"crash 2"` or `"write orders-0 acks=1"`. */

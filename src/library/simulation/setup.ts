@@ -5,7 +5,7 @@ import { extendSystem, replacedRules } from "../../formats/spec/extension.ts"
 import { listGuaranteedProperties } from "../../formats/spec/known-bugs.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
-import { nameOfWord, type Settings } from "../../incidents/events/vocabulary.ts"
+import { nameOfWord, needsOf, type Settings } from "../../incidents/events/vocabulary.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/plan/plan.ts"
 import { type FirstLeader, readIncidentFile } from "../../incidents/read/incident-file.ts"
 import { visibleProperties } from "../../incidents/timings/worse.ts"
@@ -43,11 +43,6 @@ export interface Extras {
 }
 
 export const noExtras: Extras = { words: [], shaping: [] }
-
-export const shapingWords: readonly string[] = ["add-broker", "add-partition", "set-members"]
-
-/** With these, each step costs more, and some properties get exemptions. So a model has them only once they are asked for. */
-const costlyWords = /^(lose-|fail-disk|elect-unclean|.*-controller)/
 
 export interface Prepared {
   readonly setup: SimulationSetup
@@ -116,9 +111,12 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   const events = extras.shaping.length > 0 ? extras.shaping : ["heal"]
   const file = readIncidentFile(createDocument({ ...toFileKeys(setup), events }, "simulate"), extended)
   const grainWords = needsQuorum(file.system) ? ["crash-controller"] : []
-  const isWanted = (name: string): boolean =>
-    !shapingWords.includes(name) && ([...extras.words, ...grainWords].includes(name) || !costlyWords.test(name))
-  const laterWords = file.vocabulary.words.filter((word) => isWanted(nameOfWord(word)))
+  const laterWords = file.vocabulary.words.filter((word) => {
+    const { included } = needsOf(file.vocabulary, word)
+    return (
+      included === "always" || (included === "onceUsed" && [...extras.words, ...grainWords].includes(nameOfWord(word)))
+    )
+  })
   const plan = planIncident(
     { ...file, laterWords },
     { systems: extended, overrides: [], root: packageRoot, needs: extras.needs },

@@ -13,7 +13,7 @@ import { QuorateError } from "../../support/errors.ts"
 import type { StateOf } from "../types.ts"
 import type { EventsOf, SimulatedModel } from "./events.ts"
 import { linkOf, listLinks, register, type SimulationLink } from "./links.ts"
-import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup, shapingWords } from "./setup.ts"
+import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup } from "./setup.ts"
 import { timelineOf } from "./timeline.ts"
 
 /** A settled cluster or ensemble, with the events that have led to it. */
@@ -123,7 +123,9 @@ function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extra
   return {
     ...extras,
     words: [...new Set([...extras.words, ...missing.map(nameOf)])].toSorted(),
-    shaping: [...earlier, ...events].flatMap((event) => (shapingWords.includes(nameOf(event)) ? event.text : [])),
+    shaping: [...earlier, ...events].flatMap((event) =>
+      plan.file.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
+    ),
   }
 }
 

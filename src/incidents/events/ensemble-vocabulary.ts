@@ -1,0 +1,23 @@
+// The events of a ZooKeeper ensemble, and the order of its timeouts.
+
+import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
+import { ensembleWords, sendRequest } from "./ensemble.ts"
+import { ensembleFaultWords } from "./ensemble-faults.ts"
+import { ensembleEventNeeds } from "./needs.ts"
+import { networkWords } from "./network.ts"
+import type { Vocabulary, WantedChoice } from "./vocabulary.ts"
+
+export const ensembleGrain = { key: "zookeeper.grain", levels: ["atomic", "zab", "server"] } as const
+
+export const ensembleVocabulary: Vocabulary<ZooKeeperState> = {
+  words: [...ensembleWords, ...networkWords<ZooKeeperState>("zk"), ...ensembleFaultWords],
+  eventNeeds: ensembleEventNeeds,
+  timeouts: { groups: [["ExpireLostSession"]], onRequest: [] },
+  needs: {},
+  grain: ensembleGrain,
+  applyStep(draft, { action, choice }) {
+    if (action.startsWith("Client")) sendRequest(draft, action, choice as WantedChoice)
+    else draft.step(action, choice as WantedChoice)
+  },
+  focus: () => ({}),
+}

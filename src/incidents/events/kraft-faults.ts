@@ -1,0 +1,180 @@
+// The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the registrations of brokers.
+
+import type { KraftCluster } from "../../model/kraft/index.ts"
+import {
+  brokerArgument,
+  controllerArgument,
+  type KafkaArgument,
+  type KafkaWord,
+  partitionArgument,
+  resolveController,
+} from "./kafka-arguments.ts"
+import { asField, listPossibleChoices, optional, stepWord } from "./step-word.ts"
+import { ImpossibleEvent, InvalidEvent } from "./vocabulary.ts"
+
+const ofController: readonly KafkaArgument[] = [controllerArgument]
+
+const committedOffset = (state: object): number => (state as KraftCluster).metadataLog.committed
+
+const failOver: KafkaWord = {
+  usage: "fail-over-controller [COUNT]",
+  about:
+    "let another controller take over, with so many of the uncommitted metadata records (default: none); only while the controllers are one process",
+  actions: ["ChangeController"],
+  spends: ["controllerFailovers"],
+  apply(draft, count = "0") {
+    if (!/^\d+$/.test(count)) throw new InvalidEvent(`expected a number of records, found ${count}`)
+    if (!draft.has("ChangeController"))
+      throw new ImpossibleEvent("the controllers are separate processes here, so write crash-controller")
+    if (draft.tryStep("ChangeController", { keeps: committedOffset(draft.state) + Number(count) })) return
+    throw new ImpossibleEvent(draft.whyNoBudget("ChangeController") ?? `fewer than ${count} records are uncommitted`)
+  },
+  offer: (model, state) =>
+    listPossibleChoices(model, state, ["ChangeController"]).map(({ keeps }) =>
+      String(Number(keeps) - committedOffset(state) || ""),
+    ),
+}
+
+const setVoters: KafkaWord = {
+  usage: "set-voters CONTROLLER VOTER…",
+  about: "restart the controller with this static list of voters; only with `kraft.voterIdentity: number`",
+  actions: ["RestartControllerWithMembers"],
+  spends: ["memberChanges"],
+  apply(draft, word, ...words) {
+    const voter = resolveController(draft, word)
+    const members = [...new Set(words.map((one) => resolveController(draft, one)))].toSorted((a, b) => a - b)
+    if (!draft.has("RestartControllerWithMembers"))
+      throw new InvalidEvent("expected kraft.voterIdentity number for this event; a dynamic quorum has add-controller")
+    if (draft.tryStep("RestartControllerWithMembers", { voter, members })) return
+    throw new ImpossibleEvent(`controller ${voter} has these voters already, or kraft.newMembers rules them out`)
+  },
+}
+
+const quorumWords: readonly KafkaWord[] = [
+  failOver,
+  stepWord("add-controller", {
+    about: "make an observer a voter. A number above `kraft.controllers` is a new controller",
+    actions: ["AddVoter"],
+    spends: "voterChanges",
+    args: ofController,
+    only: "once it has caught up, and while no other change of the voters is under way",
+  }),
+  stepWord("remove-controller", {
+    about: "make a voter an observer",
+    actions: ["RemoveVoter"],
+    spends: "voterChanges",
+    args: ofController,
+    only: "while the quorum has a leader and another voter, and no other change of the voters is under way",
+  }),
+  setVoters,
+  stepWord("time-out-removal", {
+    about: "let the request to remove the active controller time out",
+    actions: ["RemovalTimesOut"],
+    spends: "removalTimeouts",
+    only: "before that removal is committed",
+  }),
+  stepWord("resign-controller", {
+    about: "let the quorum's leader resign, as in a controlled shutdown",
+    actions: ["StopLeading"],
+    spends: "controllerStops",
+    args: [optional(controllerArgument)],
+    only: "while it leads",
+  }),
+  stepWord("time-out-controller", {
+    about: "let a controller give up on a leader that is only slow, and begin an election",
+    actions: ["TimeOutEarly"],
+    spends: "electionTimeouts",
+    args: ofController,
+    only: "for a running voter that neither leads nor stands",
+  }),
+  stepWord("answer-fetch-late", {
+    about: "let the first controller answer an old fetch of the second with records of a later epoch",
+    actions: ["AnswerFetchLate"],
+    spends: "lateAnswers",
+    args: [asField(controllerArgument, "from"), asField(controllerArgument, "to")],
+    only: "while the second still follows the first, which has lost its leadership",
+  }),
+  stepWord("acknowledge-leader-late", {
+    about: "let a controller answer the leader's announcement late",
+    actions: ["AcknowledgeLeaderLate"],
+    spends: "lateAnswers",
+    args: ofController,
+    only: "while its removal from the voters is under way",
+  }),
+]
+
+const diskWords: readonly KafkaWord[] = [
+  stepWord("lose-controller-tail", {
+    about: "start the controller without the records that it had not flushed",
+    actions: ["RestartControllerWithoutTail"],
+    spends: "controllerTailLosses",
+    args: ofController,
+    only: "after it has crashed with such records",
+  }),
+  stepWord("lose-snapshot", {
+    about: "let a power failure cost the controller a snapshot that it had not flushed",
+    actions: ["LoseSnapshot"],
+    spends: "controllerTailLosses",
+    args: ofController,
+    only: "with `kraft.snapshotFlush: later`, after it has crashed",
+  }),
+  stepWord("delete-snapshot", {
+    about: "delete the controller's snapshot of the metadata",
+    actions: ["DeleteSnapshot"],
+    spends: "snapshotsDeleted",
+    args: ofController,
+    only: "after it has crashed",
+  }),
+  stepWord("restore-snapshot", {
+    about: "put that snapshot back",
+    actions: ["RestoreSnapshot"],
+    args: ofController,
+    only: "after `delete-snapshot`",
+  }),
+  stepWord("fail-replay", {
+    about: "let a standby controller fail to apply a committed record",
+    actions: ["FailToApplyRecord"],
+    spends: "failedReplays",
+    args: ofController,
+    only: "while it follows a leader",
+  }),
+]
+
+const brokerWords: readonly KafkaWord[] = [
+  stepWord("remove-replica", {
+    about: "reassign the partition to its replicas without this broker",
+    actions: ["RemoveReplica"],
+    spends: "replicasRemoved",
+    args: [partitionArgument, brokerArgument],
+    only: "if the broker has one of several replicas",
+  }),
+  stepWord("unregister-broker", {
+    about: "remove the broker's registration from the metadata",
+    actions: ["UnregisterBroker"],
+    args: [brokerArgument],
+    only: "after `remove-broker`",
+  }),
+  stepWord("load-snapshot", {
+    about: "let the broker load a snapshot of the metadata in place of the records that it lacks",
+    actions: ["LoadSnapshot"],
+    spends: "snapshotsLoaded",
+    args: [brokerArgument],
+    only: "while it has committed metadata left to read",
+  }),
+  stepWord("register-again", {
+    about: "let the broker register again, as after an upgrade of the metadata version",
+    actions: ["RegisterAgain"],
+    spends: "registrationsRepeated",
+    args: [brokerArgument],
+    only: "while it is registered and reaches the controller",
+  }),
+  stepWord("register-before-fencing", {
+    about: "let a restarted broker register before the controller has fenced its previous process",
+    actions: ["RegisterBeforeFencing"],
+    spends: "lateFencings",
+    args: [brokerArgument],
+    only: "while it waits to register",
+  }),
+]
+
+export const kraftFaultWords: readonly KafkaWord[] = [...quorumWords, ...diskWords, ...brokerWords]

@@ -1,0 +1,91 @@
+// What each event needs of the model. `actions.test.ts` checks that every event has an entry.
+
+import { budgetMax } from "../../model/budgets.ts"
+import { votersMax } from "../../model/sizes.ts"
+import { partAt } from "../../support/validate.ts"
+import type { EventNeeds, Settings } from "./vocabulary.ts"
+
+type NeedsByEvent = Readonly<Record<string, EventNeeds>>
+
+const forEach = (names: readonly string[], needs: EventNeeds): NeedsByEvent =>
+  Object.fromEntries(names.map((name) => [name, needs]))
+
+const always = (...names: readonly string[]): NeedsByEvent => forEach(names, { included: "always" })
+const onceUsed = (...names: readonly string[]): NeedsByEvent => forEach(names, { included: "onceUsed" })
+const atGrain = (grain: string, ...names: readonly string[]): NeedsByEvent =>
+  forEach(names, { included: "onceUsed", grain })
+
+/** Each site has budgets of its own. */
+const siteBudget = (key: "cuts" | "failures"): EventNeeds => ({
+  included: "onceUsed",
+  settings: (config) =>
+    Object.fromEntries(Object.keys(partAt(config, ["sites"]) ?? {}).map((site) => [`sites.${site}.${key}`, budgetMax])),
+})
+
+const largestId = (words: readonly string[]): number =>
+  Math.max(1, ...words.map(Number).filter((id) => Number.isInteger(id) && id <= votersMax))
+
+/** The controllers beyond the first voters that some arguments name. */
+function spareControllers(config: unknown, ...words: readonly string[]): Settings {
+  const beyond = largestId(words) - Number(partAt(config, ["kraft", "controllers"]))
+  const count = Math.max(beyond, Number(words.includes("observer")))
+  return count > 0 ? { "kraft.spareControllers": count } : {}
+}
+
+const ofNetwork: NeedsByEvent = {
+  ...always("partition-network", "isolate", "block", "heal"),
+  "isolate-site": siteBudget("cuts"),
+  "crash-site": siteBudget("failures"),
+}
+
+/** `plan/topics.ts` and `plan/cluster.ts` add the partitions and the brokers that events name. */
+const ofKafka: NeedsByEvent = {
+  ...ofNetwork,
+  ...always("write", "read", "create-topic", "delete-topic", "set-min-isr", "delete-records"),
+  ...always("reassign", "cancel-reassignment", "move", "elect-preferred"),
+  ...always("crash", "stop", "restart", "expire-broker", "hold", "hold-leader", "release", "shrink-isr"),
+  ...onceUsed("elect-unclean", "lose-disk", "lose-tail", "fail-disk"),
+  ...onceUsed("remove-broker", "start-duplicate", "apply-retention", "list-offsets"),
+  ...forEach(["add-broker", "add-partition"], { included: "byArguments" }),
+}
+
+export const kraftEventNeeds: NeedsByEvent = {
+  ...ofKafka,
+  ...onceUsed("remove-replica", "unregister-broker", "load-snapshot", "register-again", "register-before-fencing"),
+  ...onceUsed("fail-over-controller"),
+  ...atGrain("raft", "crash-controller", "restart-controller", "isolate-controller"),
+  ...atGrain("raft", "resign-controller", "time-out-controller", "answer-fetch-late"),
+  ...atGrain("voters", "remove-controller", "time-out-removal", "acknowledge-leader-late", "fail-replay"),
+  ...atGrain("voters", "lose-controller-disk", "lose-controller-tail"),
+  ...atGrain("voters", "lose-snapshot", "delete-snapshot", "restore-snapshot"),
+  ...forEach(["add-controller", "set-voters"], {
+    included: "byArguments",
+    grain: "voters",
+    settings: spareControllers,
+  }),
+}
+
+const ofServers: NeedsByEvent = { ...atGrain("zab", "time-out-learner"), ...atGrain("server", "end-election-early") }
+
+export const zooKeeperModeEventNeeds: NeedsByEvent = {
+  ...ofKafka,
+  ...ofServers,
+  ...always("crash-zookeeper", "restart-zookeeper"),
+  ...onceUsed("crash-controller", "lose-zookeeper-disk", "lose-zookeeper-tail", "delete-controller-znode"),
+  ...onceUsed("fail-controller-event", "fail-reassignment", "fail-isr-write", "fail-resignation"),
+  ...onceUsed("resend-stop-replica", "fail-authentication", "fail-session-renewal", "crash-while-loading"),
+  ...onceUsed("slow-log-creation", "fail-log-creation"),
+  "allow-unclean": { included: "onceUsed", settings: () => ({ "kafka.altersUncleanElection": true }) },
+}
+
+export const ensembleEventNeeds: NeedsByEvent = {
+  ...ofNetwork,
+  ...ofServers,
+  ...always("write", "read", "lock", "create", "crash", "restart", "silence", "disconnect", "expire-session"),
+  ...onceUsed("read-local", "watch", "close-session", "abandon-session", "crash-client", "restart-client"),
+  ...onceUsed("lose-disk", "lose-tail"),
+  ...atGrain("zab", "propose-write", "propose-change", "fail-epoch-write", "lose-snapshots", "lose-received-snapshot"),
+  ...atGrain("server", "snapshot", "snapshot-before-session", "fail-log-write", "fail-truncation", "stall-commit"),
+  ...atGrain("server", "lose-election-connection"),
+  "set-members": { included: "byArguments", settings: (_, ...ids) => ({ largestMember: largestId(ids) }) },
+}

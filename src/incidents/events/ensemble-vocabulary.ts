@@ -5,14 +5,22 @@ import { ensembleWords, sendRequest } from "./ensemble.ts"
 import { ensembleFaultWords } from "./ensemble-faults.ts"
 import { ensembleEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
+import { timingWords } from "./timing.ts"
 import type { Vocabulary, WantedChoice } from "./vocabulary.ts"
 
 export const ensembleGrain = { key: "zookeeper.grain", levels: ["atomic", "zab", "server"] } as const
 
+export const ensembleElections: readonly string[] = ["ConcludeElection", "FindLeader"]
+
 export const ensembleVocabulary: Vocabulary<ZooKeeperState> = {
-  words: [...ensembleWords, ...networkWords<ZooKeeperState>("zk"), ...ensembleFaultWords],
+  words: [
+    ...ensembleWords,
+    ...networkWords<ZooKeeperState>("zk"),
+    ...timingWords<ZooKeeperState>(),
+    ...ensembleFaultWords,
+  ],
   eventNeeds: ensembleEventNeeds,
-  timeouts: { groups: [["ExpireLostSession"]], onRequest: [] },
+  timeouts: { groups: [["ExpireLostSession"]], onRequest: [], elections: ensembleElections },
   needs: {},
   grain: ensembleGrain,
   applyStep(draft, { action, choice }) {

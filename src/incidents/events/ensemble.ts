@@ -175,7 +175,7 @@ export const ensembleWords: readonly EventWord<ZooKeeperState>[] = [
   },
   {
     usage: "heal",
-    about: "end all network partitions and all silence",
+    about: "end all network partitions, all delays and all silence",
     actions: ["HealLink", "HealSite", "RenewVoteConnection"],
     spends: [],
     apply: (draft) => draft.healLinks(),

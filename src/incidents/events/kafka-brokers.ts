@@ -164,7 +164,7 @@ export const brokerWords: readonly KafkaWord[] = [
   ),
   {
     usage: "heal",
-    about: "end all network partitions, and resume all replication",
+    about: "end all network partitions and all delays, and resume all replication",
     actions: ["HealLink", "HealSite", "LeaveReplacedBroker"],
     spends: [],
     apply(draft) {

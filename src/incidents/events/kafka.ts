@@ -2,7 +2,7 @@
 
 import { isKraft, type KafkaClusterState, storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import { ensembleGrain } from "./ensemble-vocabulary.ts"
+import { ensembleElections, ensembleGrain } from "./ensemble-vocabulary.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import { brokerFaultWords } from "./kafka-broker-faults.ts"
 import { brokerWords, isPaused } from "./kafka-brokers.ts"
@@ -12,6 +12,7 @@ import { topicWords } from "./kafka-topics.ts"
 import { kraftFaultWords } from "./kraft-faults.ts"
 import { kraftEventNeeds, zooKeeperModeEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
+import { timingWords } from "./timing.ts"
 import type { Timeouts, Vocabulary, WantedChoice } from "./vocabulary.ts"
 import { zooKeeperModeFaultWords } from "./zk-mode-faults.ts"
 
@@ -27,6 +28,7 @@ const timeouts: Timeouts<KafkaClusterState> = {
     ["ElectPeriodically"],
   ],
   onRequest: polling,
+  elections: ["StandForElection", ...ensembleElections],
   // Metadata spreads before the next fetch, so that no leader has two ISR changes under way. `check` tries that race.
   yieldsTo: { HandleFetch: ["CommitMetadata", "FetchMetadataLog", "ReadMetadata"] },
   listDue: ({ state, holds }) =>
@@ -60,6 +62,7 @@ const createVocabulary = (
     ...brokerWords,
     ...brokerFaultWords,
     ...networkWords<KafkaClusterState>("broker"),
+    ...timingWords<KafkaClusterState>(),
     ...ofMode,
   ],
   eventNeeds,

@@ -33,7 +33,7 @@ function spareControllers(config: unknown, ...words: readonly string[]): Setting
 }
 
 const ofNetwork: NeedsByEvent = {
-  ...always("partition-network", "isolate", "block", "heal"),
+  ...always("partition-network", "isolate", "block", "heal", "wait", "deliver"),
   "isolate-site": siteBudget("cuts"),
   "crash-site": siteBudget("failures"),
 }

@@ -53,6 +53,8 @@ export interface Timeouts<S extends DrivenState> {
   readonly groups: readonly (readonly string[])[]
   /** Protocol actions that run only when an event asks for them. */
   readonly onRequest: readonly string[]
+  /** The actions that a server of the quorum takes once in each election. */
+  readonly elections: readonly string[]
   /** In a settled run, the steps of an action wait while one of these actions is enabled. */
   readonly yieldsTo?: Readonly<Record<string, readonly string[]>>
   /** The timeouts that the model treats as faults, but that the events have made certain. They come last. */
@@ -75,8 +77,27 @@ export interface Vocabulary<S extends DrivenState> {
   focus(state: S): Where
 }
 
+/** The protocol steps that a race is about: those of an action, those with a value in one field, or those with both. */
+export interface StepPattern {
+  /** The name of an action in lower case, with hyphens: `read-metadata`. Null stands for all actions. */
+  readonly action: string | null
+  readonly field?: string
+  readonly value?: string
+}
+
+/**
+ * How the cluster departs from settling after an event.
+ * - `until`: the next event comes just before the `nth` of these steps.
+ * - `delaying`: these steps wait, also after later events, until `deliver` or `heal`.
+ * - `shuffled`: messages and timeouts come in the random order of this seed.
+ */
+export type Race =
+  | { readonly kind: "until"; readonly steps: StepPattern; readonly nth: number }
+  | { readonly kind: "delaying"; readonly steps: StepPattern }
+  | { readonly kind: "shuffled"; readonly seed: number }
+
 /** An event of a file, ready to run. It has `step` if it is written as a step of the model, and otherwise `word`. */
-export type ParsedEvent = { readonly text: string } & (
+export type ParsedEvent = { readonly text: string; readonly race?: Race | undefined } & (
   | { readonly word: EventWord<DrivenState>; readonly args: readonly string[]; readonly step?: undefined }
   | { readonly step: Step; readonly word?: undefined }
 )

@@ -2,6 +2,7 @@
 
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
 import { type DrivenState, InvalidEvent, nameOfWord, type ParsedEvent, type Vocabulary } from "../events/vocabulary.ts"
+import { splitRace } from "./race-text.ts"
 
 const aliases: ReadonlyMap<string, string> = new Map([
   ["cut", "partition-network"],
@@ -20,7 +21,8 @@ export const splitEvents = (text: string): readonly string[] => text.split(/,(?!
 
 /** Splits `crash broker 3` into its word and its arguments. */
 export function parseEvent({ words }: Pick<Vocabulary<DrivenState>, "words">, text: string): ParsedEvent {
-  const [given = "", ...rest] = text
+  const { plain, race } = splitRace(text)
+  const [given = "", ...rest] = plain
     .replaceAll(/\s*=\s*/g, "=")
     .split(/[\s,[\]]+/)
     .filter((part) => part !== "")
@@ -30,6 +32,8 @@ export function parseEvent({ words }: Pick<Vocabulary<DrivenState>, "words">, te
   const word = ofProcess ?? named(verb)
   if (word === undefined) {
     const names = words.map(nameOfWord)
+    if (["until", "delaying", "shuffled"].includes(verb))
+      throw new InvalidEvent(`expected an event before ${verb}, without a comma between them`)
     const hint = onlyServed.includes(verb)
       ? `, which only serve has; valid: ${joinTruncated(names, names.length)}`
       : formatSuggestion(verb, names)
@@ -40,7 +44,7 @@ export function parseEvent({ words }: Pick<Vocabulary<DrivenState>, "words">, te
   const least = placeholders.filter((one) => !one.startsWith("[")).length
   if (args.length < least || (args.length > placeholders.length && !word.usage.endsWith("…")))
     throw new InvalidEvent(`expected ${word.usage}, found ${text}`)
-  return { text, word, args }
+  return { text, word, args, race }
 }
 
 /** `crash controller` is `crash-controller`, and `lose-disk controller` is `lose-controller-disk`. */

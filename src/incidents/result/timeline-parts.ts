@@ -4,6 +4,7 @@ import type { Model, Violation } from "../../engine/index.ts"
 import type { EventHeading, TraceParts } from "../../formats/trace/timeline.ts"
 import type { TimelineStyle } from "../../formats/trace/timeline-table.ts"
 import type { IncidentTrace } from "../load.ts"
+import { describeRace, splitRace } from "../read/race-text.ts"
 import type { RunEvent } from "../run/run-incident.ts"
 
 type TimelineParts = TraceParts &
@@ -15,7 +16,10 @@ export type IncidentViolation = Pick<Violation, "where" | "length"> &
 
 const effectWords = { happened: "", needless: " (changes nothing)", failed: " (fails)", impossible: " (impossible)" }
 
-const formatHeading = ({ number, event, effect }: RunEvent): string => `Event ${number}: ${event}${effectWords[effect]}`
+function formatHeading({ number, event, effect, race }: RunEvent): string {
+  const heading = `Event ${number}: ${splitRace(event).plain}${effectWords[effect]}`
+  return race === undefined ? heading : `${heading}; ${describeRace(race)}`
+}
 
 export function selectParts(trace: IncidentTrace, violation: IncidentViolation | undefined): TimelineParts {
   const { model, data, property, incident } = trace

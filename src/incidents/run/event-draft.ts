@@ -1,6 +1,7 @@
 // What an event changes while it runs. `applyEvent` makes a draft of an immutable `Simulation`, and a new one from the result.
 
 import { hasValues } from "../../driver/apply.ts"
+import { stepIdentity } from "../../engine/healing.ts"
 import { type Action, budgetLeft, type Chance, type EnabledStep, type Step } from "../../engine/index.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { drawHold, type Hold, isHeldBy } from "../../engine/random/generate/delays.ts"
@@ -15,7 +16,9 @@ import {
   type Vocabulary,
   type WantedChoice,
 } from "../events/vocabulary.ts"
+import { type EndlessElection, findEndlessElection, lacksMajority } from "./elections.ts"
 import { deliverMessages, type ProtocolScope, settle, takeRandomSteps } from "./protocol.ts"
+import type { NamedSteps } from "./race.ts"
 import type { Simulation, SimulationSetup } from "./simulation.ts"
 import { StepLog } from "./step-log.ts"
 import type { Pace } from "./timing.ts"
@@ -37,6 +40,8 @@ export interface ClusterMemory<S> {
   readonly holds: readonly Hold[]
   /** The steps that a timing holds back, each for so many more pauses. */
   readonly delays: readonly (Hold & { readonly pauses: number })[]
+  /** The steps that races hold back, until an event delivers them. */
+  readonly delayed: readonly NamedSteps[]
   readonly requests: readonly OpenRequest<S>[]
 }
 
@@ -61,8 +66,11 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   readonly notes: string[] = []
   holds: ClusterMemory<S>["holds"]
   delays: ClusterMemory<S>["delays"]
+  delayed: ClusterMemory<S>["delayed"]
   requests: ClusterMemory<S>["requests"]
   isEarly = false
+  /** Whether a race with `until` has reached its step, so that the protocol takes no further one. */
+  isInterrupted = false
   isUnsettled = false
   readonly #unsupported: SimulationSetup["unsupported"]
   readonly #isInList: boolean
@@ -70,6 +78,10 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   readonly #stepsMax: number
   #chance: Chance | undefined
   #randomSteps = 0
+  #until: { readonly steps: NamedSteps; readonly nth: number } | undefined
+  /** The steps of elections that cannot end. Each has happened once, and does not happen again in this event. */
+  readonly #stopped = new Set<unknown>()
+  #endless: EndlessElection<S> | undefined
 
   constructor(before: Simulation<S>, isInList: boolean, pace?: Pace) {
     super(before.setup.model, before.state)
@@ -78,6 +90,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.#unsupported = before.setup.unsupported
     this.holds = before.holds
     this.delays = before.delays
+    this.delayed = before.delayed
     this.requests = before.requests
     this.#isInList = isInList
     this.#pace = pace
@@ -86,13 +99,32 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
 
   /** Returns a function that takes back all that happens from now on. */
   mark(): () => void {
-    const { holds, delays, requests, steps, notes } = this
+    const { holds, delays, delayed, requests, steps, notes } = this
     const [length, noted] = [steps.length, notes.length]
     return () => {
       this.rewind(length)
       notes.length = noted
-      Object.assign(this, { holds, delays, requests, isUnsettled: false })
+      Object.assign(this, { holds, delays, delayed, requests, isUnsettled: false, isInterrupted: false })
     }
+  }
+
+  /** Ends the work of the protocol just before the `nth` of these steps. */
+  interruptAt(steps: NamedSteps, nth: number): void {
+    this.#until = { steps, nth }
+  }
+
+  /** The protocol takes all its steps here. */
+  override takeIfChanging(step: EnabledStep<S>): boolean {
+    if (this.#isHalted() || !super.takeIfChanging(step)) return false
+    const until = this.#until
+    if (until?.steps.includes(step) && this.steps.filter(until.steps.includes).length >= until.nth) {
+      this.rewind(this.steps.length - 1)
+      this.isInterrupted = true
+      return false
+    }
+    const endless = findEndlessElection(this.steps, this.vocabulary.timeouts.elections)
+    if (endless !== undefined && this.#hasObstacle()) this.#endless = endless
+    return true
   }
 
   has(action: string): boolean {
@@ -139,6 +171,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   }
 
   healLinks(): void {
+    this.delayed = []
     for (const action of ["HealSite", "HealLink", "RenewVoteConnection", "LeaveReplacedBroker"])
       while (this.tryStep(action));
   }
@@ -171,7 +204,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     }
     const due = (): readonly Step[] => listDue?.(this).filter(isFresh) ?? []
     const scope = this.#orderly(this.#scope(request))
-    if (!this.isUnsettled) this.isUnsettled = !settle(this, scope, [...timeouts, due])
+    if (!this.isUnsettled) this.isUnsettled = !this.#withoutCycles(() => settle(this, scope, [...timeouts, due]))
   }
 
   /** Lets a client's request get as far as it can without a timeout. */
@@ -182,21 +215,26 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     const isOwnNext = (): boolean => first.some((action) => this.list(action).some(scope.mayRun))
     const mayRun = (step: EnabledStep<S>): boolean =>
       scope.mayRun(step) && (first.includes(step.definition) || !isOwnNext())
-    deliverMessages(this, { ...scope, mayRun })
+    this.#withoutCycles(() => deliverMessages(this, { ...scope, mayRun }))
   }
 
   /** Runs what the rest of an event depends on, at any pace. Timeouts expire only if the messages are not enough. */
   waitUntil(until: (state: S) => boolean, waits: (step: Step) => boolean): void {
-    const { delays } = this
+    const [delays, interruption, isInterrupted] = [this.delays, this.#until, this.isInterrupted]
     this.delays = []
+    this.#until = undefined
+    this.isInterrupted = false
     this.settle({ until, waits })
     this.delays = delays
+    this.#until = interruption
+    this.isInterrupted = isInterrupted
   }
 
   /** Lets an early event wait for a step. Returns false once the cluster has settled, so that more waiting changes nothing. */
   waitAMoment(): boolean {
     const scope = this.#scope({ also: this.vocabulary.timeouts.groups.flat() })
-    if (this.steps.length < waitingStepsMax && takeRandomSteps(this, scope, this.#random(), 1)) return true
+    const takeOne = (): boolean => takeRandomSteps(this, scope, this.#random(), 1)
+    if (this.steps.length < waitingStepsMax && this.#withoutCycles(takeOne)) return true
     this.delays = []
     this.settle()
     return false
@@ -211,7 +249,30 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
       if (isDelayed) this.delays = [...this.delays, { ...drawHold(step, this.#random()), pauses: delay.pauses }]
       return !isDelayed
     }
-    return takeRandomSteps(this, scope, this.#random(), count, mayTake)
+    return this.#withoutCycles(() => takeRandomSteps(this, scope, this.#random(), count, mayTake))
+  }
+
+  /** Runs the protocol. If an election turns out to be endless, its first round stays, and the rest of the protocol runs on without it. */
+  #withoutCycles<T>(run: () => T): T {
+    const start = this.steps.length
+    for (;;) {
+      const result = run()
+      if (this.#endless === undefined) return result
+      this.rewind(Math.max(start, this.#endless.secondRound))
+      this.#stopped.add(stepIdentity(this.#endless.step))
+      this.#endless = undefined
+      this.notes.push("an election repeats without end, and only its first round is shown")
+    }
+  }
+
+  /** Whether a fault can keep an election from ending. Otherwise an endless election is a bug. */
+  #hasObstacle(): boolean {
+    const { state, delayed, delays } = this
+    return delayed.length + delays.length > 0 || Object.values(state.links).includes(false) || lacksMajority(state)
+  }
+
+  #isHalted(): boolean {
+    return this.isInterrupted || this.#endless !== undefined
   }
 
   /** The protocol without its timeouts, and without the steps that are held back. */
@@ -219,11 +280,14 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     const { groups, onRequest } = this.vocabulary.timeouts
     const without = [...groups.flat(), ...onRequest].filter((name) => !also.includes(name))
     const actions = this.model.actions.filter(({ name, kind }) => kind === "protocol" && !without.includes(name))
-    const mayRun = (step: Step): boolean =>
+    const mayRun = (step: EnabledStep<S>): boolean =>
       !this.holds.some((hold) => isHeldBy(hold, step)) &&
       !this.delays.some((delay) => isHeldBy(delay, step)) &&
-      waits?.(step) !== true
-    return { actions, mayRun, until, lengthMax: this.steps.length + this.#stepsMax }
+      !this.delayed.some(({ includes }) => includes(step)) &&
+      waits?.(step) !== true &&
+      (this.#stopped.size === 0 || !this.#stopped.has(stepIdentity(step)))
+    const isDone = (state: S): boolean => this.#isHalted() || until?.(state) === true
+    return { actions, mayRun, until: isDone, lengthMax: this.steps.length + this.#stepsMax }
   }
 
   /** The same in the order of `yieldsTo`. */

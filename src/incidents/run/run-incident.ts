@@ -2,7 +2,7 @@
 
 import type { Property, Step } from "../../engine/index.ts"
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
-import type { DrivenState, Settings } from "../events/vocabulary.ts"
+import type { DrivenState, Race, Settings } from "../events/vocabulary.ts"
 import type { IncidentPlan } from "../plan/plan.ts"
 import { atPlace, type WrittenEvent } from "../read/incident-file.ts"
 import { summariseEvent } from "../result/digest.ts"
@@ -10,7 +10,14 @@ import { type Findings, RunJudge } from "../result/judge.ts"
 import { LossWatch, type RunLosses } from "../result/loss-watch.ts"
 import type { Trouble } from "../result/trouble.ts"
 import { listStoppedProcesses, listTroubles } from "../result/troubles.ts"
-import { type AppliedEvent, applyEvent, type EventEffect, type Simulation, settleSimulation } from "./simulation.ts"
+import {
+  type AppliedEvent,
+  applyEvent,
+  type EventEffect,
+  isAtRest,
+  type Simulation,
+  settleSimulation,
+} from "./simulation.ts"
 import { settledTiming, type Timing } from "./timing.ts"
 
 /** What came of an event. */
@@ -32,6 +39,7 @@ export interface RunEvent extends EventResult {
   readonly standsForStep: boolean
   /** Whether a timing has let it come before the cluster had settled. */
   readonly isEarly: boolean
+  readonly race: Race | undefined
   /** What it has changed in the end. */
   readonly digest: string
 }
@@ -103,7 +111,7 @@ export function runIncident(plan: IncidentPlan, options: RunOptions): IncidentRu
     if (isCutShort) break
   }
   // The run may have ended within a list, or in a pause that was cut short.
-  if (!isUnsettled && (isCutShort || last.isEarly)) {
+  if (!isUnsettled && (isCutShort || !isAtRest(last))) {
     const settled = settleSimulation(last)
     last = record(settled)
     isCutShort ||= settled.isUnsettled
@@ -136,11 +144,13 @@ function toRunEvent(event: WrittenEvent, before: Simulation, applied: AppliedEve
     impossible: effect === "impossible" ? reason : null,
     standsForStep:
       event.step === undefined &&
+      event.race === undefined &&
       own === applied.steps[waited] &&
       another === undefined &&
       subject !== "" &&
       event.args.join() === subject,
     isEarly: before.isEarly,
+    race: event.race,
     digest: summariseEvent(before.state, applied.after.state),
   }
 }

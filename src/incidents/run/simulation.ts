@@ -3,7 +3,8 @@
 // Invariants, which `laws.slow.test.ts` checks:
 // 1. Every change of the state is a step of the model, so the steps of the results are an ordinary trace.
 // 2. An event happens, or its result says why not. An event that does not happen has taken no step.
-// 3. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its response.
+// 3. A race only changes the order of protocol steps, or postpones some. It adds no step that the model does not have.
+// 4. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its response.
 
 import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
 import {
@@ -16,7 +17,9 @@ import {
   UnmetNeed,
   type Vocabulary,
 } from "../events/vocabulary.ts"
+import { formatSteps } from "../read/race-text.ts"
 import { type ClusterMemory, EventDraft } from "./event-draft.ts"
+import { findNamedSteps, type NamedSteps } from "./race.ts"
 import type { Pace } from "./timing.ts"
 
 /** What no event changes. */
@@ -37,7 +40,13 @@ export interface Simulation<S extends DrivenState = DrivenState> extends Cluster
   readonly count: number
   /** Whether a timing has let the next event come before the cluster has settled. */
   readonly isEarly: boolean
+  /** Whether a race with `until` has done so. */
+  readonly isInterrupted: boolean
 }
+
+/** Whether no timing and no race keeps the cluster from settling. */
+export const isAtRest = ({ isEarly, isInterrupted, delayed }: Simulation): boolean =>
+  !isEarly && !isInterrupted && delayed.length === 0
 
 export type PlannedEvent = ParsedEvent & {
   readonly isInList: boolean
@@ -69,12 +78,13 @@ export interface AppliedEvent<S extends DrivenState = DrivenState> {
 /** A cluster before its first event. */
 export function startSimulation<S extends DrivenState>(setup: SimulationSetup<S>): AppliedEvent<S> {
   const state = initialState(setup.model)
-  return settleSimulation({ setup, state, count: 0, isEarly: false, holds: [], delays: [], requests: [] })
+  const memory = { holds: [], delays: [], delayed: [], requests: [] }
+  return settleSimulation({ setup, state, count: 0, isEarly: false, isInterrupted: false, ...memory })
 }
 
 /** Ends all delays, and lets the cluster settle. */
 export function settleSimulation<S extends DrivenState>(before: Simulation<S>): AppliedEvent<S> {
-  const draft = new EventDraft({ ...before, delays: [] }, false)
+  const draft = new EventDraft({ ...before, delays: [], delayed: [] }, false)
   draft.settle()
   return finish(before, draft, happened, 0)
 }
@@ -85,16 +95,23 @@ export function applyEvent<S extends DrivenState>(
   event: PlannedEvent,
   pace?: Pace,
 ): AppliedEvent<S> {
-  const draft = new EventDraft(before, event.isInList, pace)
+  const { race } = event
+  const draft = new EventDraft(before, event.isInList, pace ?? (race?.kind === "shuffled" ? race : undefined))
+  const { model, vocabulary } = before.setup
+  const named = race && "steps" in race ? findNamedSteps(model, vocabulary.timeouts, race.steps) : undefined
+  if (named && race?.kind === "until") draft.interruptAt(named, race.nth)
+  const delayed = race?.kind === "delaying" ? named : undefined
   let waited = 0
-  let outcome = attempt(draft, event)
+  let outcome = attempt(draft, event, delayed)
   // An operator or a client tries again, so an early event is not lost only because it is early.
   for (let isEarly = before.isEarly; isEarly && outcome.effect !== "happened"; ) {
     isEarly = draft.waitAMoment()
     waited = draft.steps.length
-    outcome = attempt(draft, event)
+    outcome = attempt(draft, event, delayed)
   }
   if (!event.isJoined) draft.pause("after")
+  if (race?.kind === "until" && !draft.isInterrupted)
+    draft.notes.push(`its race changes nothing, because no step ${formatSteps(race.steps)} comes in time`)
   return finish({ ...before, count: before.count + 1 }, draft, outcome, waited)
 }
 
@@ -103,15 +120,22 @@ type Outcome = Pick<AppliedEvent, "effect" | "reason" | "needs">
 const happened: Outcome = { effect: "happened", reason: null }
 
 /** If the event is impossible, nothing of it has happened. */
-function attempt<S extends DrivenState>(draft: EventDraft<S>, event: PlannedEvent): Outcome {
+function attempt<S extends DrivenState>(draft: EventDraft<S>, event: PlannedEvent, delayed?: NamedSteps): Outcome {
   const undo = draft.mark()
+  // The delay begins before the event's own request, and outlasts an event that ends all other delays.
+  const beginDelay = (): void => {
+    if (delayed && !draft.delayed.includes(delayed)) draft.delayed = [...draft.delayed, delayed]
+  }
   try {
+    beginDelay()
     if (event.step === undefined) event.word.apply(draft as unknown as EventDraft<DrivenState>, ...event.args)
     else draft.vocabulary.applyStep(draft, event.step)
+    beginDelay()
     return happened
   } catch (error) {
     if (!(error instanceof ImpossibleEvent)) throw error
     undo()
+    if (error instanceof NeedlessEvent || error instanceof FailedRequest) beginDelay()
     if (error instanceof NeedlessEvent) return { effect: "needless", reason: error.message }
     if (error instanceof FailedRequest) return { effect: "failed", reason: error.message }
     return { effect: "impossible", reason: error.message, ...(error instanceof UnmetNeed && { needs: error.needs }) }
@@ -124,9 +148,9 @@ function finish<S extends DrivenState>(
   outcome: Outcome,
   waited: number,
 ): AppliedEvent<S> {
-  const { state, steps, states, holds, isUnsettled } = draft
+  const { state, steps, states, holds, delayed, isEarly, isInterrupted, isUnsettled } = draft
   const requests = draft.requests.filter(({ isCarriedOut }) => !isCarriedOut(state))
   const delays = draft.delays.flatMap((one) => (one.pauses > 0 ? one : []))
-  const after = { setup, state, count, isEarly: draft.isEarly, holds, delays, requests }
+  const after = { setup, state, count, isEarly, isInterrupted, holds, delays, delayed, requests }
   return { ...outcome, after, notes: [...new Set(draft.notes)], steps, states, waited, isUnsettled }
 }

@@ -14,6 +14,8 @@ type Ids = `${number}` | `${number} ${string}`
 type NetworkEvent =
   | `block ${Process} ${Process}${Optional<"kept" | "dropped">}`
   | `${"isolate-site" | "crash-site"} ${string}`
+  | `deliver${Optional<string>}`
+  | "wait"
   | "heal"
 
 type KafkaEvent =
@@ -76,8 +78,10 @@ interface EventsByModel {
     | NetworkEvent
 }
 
-/** An event of a model, such as `"crash 2"` or `"write orders-0 acks=1"`. */
-export type EventOf<Name extends DrivenModelName> = EventsByModel[Name]
+/** An event of a model, such as `"crash 2"` or `"write orders-0 acks=1"`. It can end with a race: `"write until handle-fetch"`. */
+export type EventOf<Name extends DrivenModelName> =
+  | EventsByModel[Name]
+  | `${EventName<Name>}${Optional<string>} ${"until" | "delaying" | "shuffled"} ${string}`
 
 /** An event, or a list of events that come faster than any timeout. */
 export type EventsOf<Name extends DrivenModelName> = EventOf<Name> | readonly EventOf<Name>[]
@@ -85,4 +89,4 @@ export type EventsOf<Name extends DrivenModelName> = EventOf<Name> | readonly Ev
 type FirstWord<Text> = Text extends `${infer Word} ${string}` ? Word : Text
 
 /** The first word of an event, such as `"crash"`. */
-export type EventName<Name extends DrivenModelName> = FirstWord<EventOf<Name>>
+export type EventName<Name extends DrivenModelName> = FirstWord<EventsByModel[Name]>

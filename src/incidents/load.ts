@@ -80,7 +80,7 @@ export function toTrace(plan: IncidentPlan, run: IncidentRun, name: string | und
       ...trace.data,
       property: property.name,
       says: file.about ?? formatCount(plan.events.length, "event"),
-      where: file.vocabulary.focus(model.initial as DrivenState),
+      where: file.vocabulary.focus(model.initial as DrivenState, config),
       steps: run.steps.map(({ action, choice }) => ({ action, choice })) as TraceStep[],
     },
     incident: {

@@ -11,13 +11,6 @@ const withoutEvent: Record<string, string> = {
   ElectPeriodically: "It is a timeout, so it happens whenever the cluster settles",
 }
 
-/** These have no events yet. */
-const ofTransactions = [
-  ...["BeginTransaction", "StartProducer", "CrashProducer", "ReadPartition", "GiveUpRecord", "RefuseRecord"],
-  ...["RepeatMarker", "RepeatRequest", "TimeOutStateWrite", "TimeOutTransaction", "ExpireTransactionalId"],
-  ...["AbortAbandonedTransaction", "MoveInputPartition", "PollInputAndAbort", "ReplaceOwner", "TimeOutOffsetCommit"],
-]
-
 describe.each([...vocabularies])("%s", (model, { words, eventNeeds }) => {
   const system = systems.find(({ name }) => name === model) as (typeof systems)[number]
   const actions = buildVariants(system)
@@ -27,7 +20,7 @@ describe.each([...vocabularies])("%s", (model, { words, eventNeeds }) => {
     .filter(({ spends }) => spends === undefined || spends === "late" || hasKey(system, ["budgets", spends]))
 
   test("each fault, request and repair has an event or a reason", () => {
-    const covered = [...words.flatMap((word) => word.actions), ...Object.keys(withoutEvent), ...ofTransactions]
+    const covered = [...words.flatMap((word) => word.actions), ...Object.keys(withoutEvent)]
     expect([...new Set(actions.map(({ name }) => name))].filter((name) => !covered.includes(name))).toEqual([])
   })
 

@@ -9,6 +9,11 @@ import { brokerWords, isPaused } from "./kafka-brokers.ts"
 import { clientWords, polling, read, write } from "./kafka-clients.ts"
 import { controllerWords, zooKeeperWords } from "./kafka-controllers.ts"
 import { topicWords } from "./kafka-topics.ts"
+import { producerWords } from "./kafka-transactions.ts"
+import { applicationWords } from "./kafka-transactions-application.ts"
+import { transactionFaultWords } from "./kafka-transactions-faults.ts"
+import { hasTransactionEvents } from "./kafka-transactions-state.ts"
+import { isMisdirected, listTransactionTimeouts } from "./kafka-transactions-timing.ts"
 import { kraftFaultWords } from "./kraft-faults.ts"
 import { kraftEventNeeds, zooKeeperModeEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
@@ -31,15 +36,18 @@ const timeouts: Timeouts<KafkaClusterState> = {
   elections: ["StandForElection", ...ensembleElections],
   // Metadata spreads before the next fetch, so that no leader has two ISR changes under way. `check` tries that race.
   yieldsTo: { HandleFetch: ["CommitMetadata", "FetchMetadataLog", "ReadMetadata"] },
-  listDue: ({ state, holds }) =>
-    holds.length === 0
-      ? []
-      : storedPartitions(state).flatMap(({ partition, leader, isr }) =>
-          isr
-            .filter((follower) => follower !== leader && isPaused(holds, leader, follower))
-            .map((follower) => ({ action: "ShrinkIsrOfSlowFollower", choice: { leader, follower, partition } })),
-        ),
+  waits: isMisdirected,
+  listDue: (draft) => [...listSlowFollowers(draft), ...listTransactionTimeouts(draft)],
 }
+
+const listSlowFollowers = ({ state, holds }: KafkaDraft): readonly Step[] =>
+  holds.length === 0
+    ? []
+    : storedPartitions(state).flatMap(({ partition, leader, isr }) =>
+        isr
+          .filter((follower) => follower !== leader && isPaused(holds, leader, follower))
+          .map((follower) => ({ action: "ShrinkIsrOfSlowFollower", choice: { leader, follower, partition } })),
+      )
 
 function applyStep(draft: KafkaDraft, step: Step): void {
   const choice = step.choice as WantedChoice
@@ -63,6 +71,9 @@ const createVocabulary = (
     ...brokerFaultWords,
     ...networkWords<KafkaClusterState>("broker"),
     ...timingWords<KafkaClusterState>(),
+    ...producerWords,
+    ...transactionFaultWords,
+    ...applicationWords,
     ...ofMode,
   ],
   eventNeeds,
@@ -70,7 +81,8 @@ const createVocabulary = (
   needs: { start: "created", "kafka.remembersAcks1": true },
   grain,
   applyStep,
-  focus(state) {
+  focus(state, config) {
+    if (hasTransactionEvents(config)) return { producer: 1 }
     const [only, other] = storedPartitions(state)
     return only === undefined || other !== undefined ? {} : { partition: only.partition }
   },

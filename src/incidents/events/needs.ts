@@ -2,6 +2,8 @@
 
 import { budgetMax } from "../../model/budgets.ts"
 import { votersMax } from "../../model/sizes.ts"
+import { inputsMax } from "../../model/transactions/behaviour/group.ts"
+import { producersMax } from "../../model/transactions/config.ts"
 import { partAt } from "../../support/validate.ts"
 import type { EventNeeds, Settings } from "./vocabulary.ts"
 
@@ -38,9 +40,26 @@ const ofNetwork: NeedsByEvent = {
   "crash-site": siteBudget("failures"),
 }
 
+/** Any of these settings gives a cluster the section `transactions`. */
+const withTransactions = (settings: Settings, ...names: readonly string[]): NeedsByEvent =>
+  forEach(names, { included: "onceUsed", settings: () => ({ "transactions.interactive": true, ...settings }) })
+
+const ofTransactions: NeedsByEvent = {
+  ...withTransactions({}, "begin-transaction", "send-record", "commit-transaction", "abort-transaction"),
+  ...withTransactions({}, "read-committed", "crash-producer", "expire-transaction", "expire-transactional-id"),
+  ...withTransactions({}, "time-out-state-write", "refuse-record", "give-up-record"),
+  ...withTransactions({}, "repeat-request", "repeat-marker"),
+  ...withTransactions({ "transactions.producers": Array(producersMax).fill({}) }, "start-producer"),
+  ...withTransactions(
+    { "transactions.application": "exactly-once", "transactions.inputs": inputsMax },
+    ...["process-input", "poll-input", "abort-input", "rebalance", "time-out-offset-commit"],
+  ),
+}
+
 /** `plan/topics.ts` and `plan/cluster.ts` add the partitions and the brokers that events name. */
 const ofKafka: NeedsByEvent = {
   ...ofNetwork,
+  ...ofTransactions,
   ...always("write", "read", "create-topic", "delete-topic", "set-min-isr", "delete-records"),
   ...always("reassign", "cancel-reassignment", "move", "elect-preferred"),
   ...always("crash", "stop", "restart", "expire-broker", "hold", "hold-leader", "release", "shrink-isr"),

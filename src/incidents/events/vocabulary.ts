@@ -57,6 +57,8 @@ export interface Timeouts<S extends DrivenState> {
   readonly elections: readonly string[]
   /** In a settled run, the steps of an action wait while one of these actions is enabled. */
   readonly yieldsTo?: Readonly<Record<string, readonly string[]>>
+  /** Other steps that a settled run does not take in the present state. */
+  waits?(draft: EventDraft<S>, step: Step): boolean
   /** The timeouts that the model treats as faults, but that the events have made certain. They come last. */
   listDue?(draft: EventDraft<S>): readonly Step[]
 }
@@ -74,7 +76,7 @@ export interface Vocabulary<S extends DrivenState> {
   /** Applies an event that is written as a step of the model. */
   applyStep(draft: EventDraft<S>, step: Step): void
   /** What a timeline without a violation is about. */
-  focus(state: S): Where
+  focus(state: S, config: unknown): Where
 }
 
 /** The protocol steps that a race is about: those of an action, those with a value in one field, or those with both. */

@@ -62,9 +62,9 @@ export function planIncident(file: IncidentFile, options: PlanOptions): Incident
   const settings = {
     ...(data.baseline === undefined && vocabulary.needs),
     ...grain,
+    ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...mergeNeeds(file, config),
     ...(needsReassignmentNode(file, () => read(overrides).config) && { "kafka.reassignsThroughZooKeeper": true }),
-    ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...options.needs,
   }
   const needs = [

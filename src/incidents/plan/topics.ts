@@ -7,7 +7,7 @@ import { topicPartitionsMax } from "../../model/sizes.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { formatList, isMap } from "../../support/text.ts"
 import { InvalidEvent, nameOfWord, type WantedChoice } from "../events/vocabulary.ts"
-import { isTopicPlaceholder } from "../read/event-text.ts"
+import { isTopicPlaceholder, matchPlaceholders } from "../read/event-text.ts"
 import { atPlace, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
 
 /** A topic or a partition as an event names it. Without a name, the event is about the default partition. */
@@ -34,14 +34,20 @@ function listMentions(events: readonly WrittenEvent[], declared: readonly string
       if (typeof partition === "string") return [{ event, ...ofPartition(partition) }]
       return typeof topic === "string" ? [{ event, topic }] : []
     }
-    const placeholders = event.word.usage.split(" ").slice(1)
+    const placeholders = matchPlaceholders(event.word, event.args)
     const at = placeholders.findIndex(isTopicPlaceholder)
     const name = event.args.filter((one) => !one.includes("="))[at]
     const named = name === undefined ? {} : placeholders[at] === "TOPIC" ? { topic: name } : ofPartition(name)
     const ofLeader = event.args.some(
       (one, index) => one === "leader" && placeholders[index] !== "CONTROLLER" && index !== at,
     )
-    return [...(at < 0 ? [] : [{ event, ...named }]), ...(ofLeader ? [{ event }] : [])]
+    const repeated =
+      at < 0 ? [] : event.args.filter((_, index) => index > at && placeholders[index] === placeholders[at])
+    return [
+      ...(at < 0 ? [] : [{ event, ...named }]),
+      ...repeated.map((one) => ({ event, ...ofPartition(one) })),
+      ...(ofLeader ? [{ event }] : []),
+    ]
   })
 }
 

@@ -4,6 +4,8 @@ import type { Model } from "../../engine/index.ts"
 import { listsEvents } from "../../formats/trace/read.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
+import { hasTransactionEvents } from "../events/kafka-transactions-state.ts"
+import { needsOf } from "../events/vocabulary.ts"
 import type { IncidentFile, WrittenEvent } from "../read/incident-file.ts"
 import type { WrittenConfig } from "./grain.ts"
 
@@ -22,25 +24,39 @@ export function describeUnusedSteps({ events }: IncidentFile, model: Model<objec
 
 /** `budgets` are those that the events can spend. A trace lists every setting, so only a file of events gets these notes. */
 export function describeUnusedSettings(
-  { document, events }: IncidentFile,
+  file: IncidentFile,
   { config, isChosen }: WrittenConfig,
   budgets: readonly string[],
 ): readonly string[] {
+  const { document } = file
   if (!listsEvents(document)) return []
   const idle = Object.entries(partAt(config, ["budgets"]) ?? {})
     .filter(([name, amount]) => amount > 0 && isChosen(["budgets", name]) && !budgets.includes(name))
     .map(([name]) => `budgets.${name}`)
-  const hasIdleTransactions =
-    partAt(config, ["transactions"]) !== undefined && events.every(({ step }) => step === undefined)
   return [
     ...(partAt(document.data, ["failsCheck"]) === true
       ? ["A test's own check failed on these events. Only assertTraces can run that check."]
       : []),
     ...(idle.length === 0 ? [] : [`Not used: ${formatList(idle)}, because only the file's events happen.`]),
-    ...(hasIdleTransactions
-      ? [
-          "No event uses transactions or committed offsets. Their settings only shape the internal topics, whose state the result names.",
-        ]
-      : []),
+    ...describeIdleTransactions(file, config),
+  ]
+}
+
+/** Without an event of transactions, an application processes its inputs before the first event. */
+function describeIdleTransactions(
+  { events, laterWords = [], vocabulary }: IncidentFile,
+  config: unknown,
+): readonly string[] {
+  const words = [...events.flatMap(({ word }) => word ?? []), ...laterWords]
+  const isUsed =
+    events.some(({ step }) => step !== undefined) ||
+    words.some((word) => needsOf(vocabulary, word).settings?.(config)["transactions.interactive"])
+  if (isUsed || partAt(config, ["transactions"]) === undefined) return []
+  const unused = "No event uses transactions or committed offsets."
+  const worksAlone = partAt(config, ["transactions", "application"]) !== "none" && !hasTransactionEvents(config)
+  return [
+    worksAlone
+      ? `${unused} The application reads its inputs before the first event, unless an event such as process-input says when.`
+      : `${unused} Their settings only shape the internal topics, whose state the result names.`,
   ]
 }

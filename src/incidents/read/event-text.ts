@@ -11,7 +11,7 @@ const aliases: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The commands of `serve` that need its clock, its real clients or its group coordinator. */
-const onlyServed = ["undo", "at", "lose", "delay", "error", "compact", "expire-member", "expire-transaction"]
+const onlyServed = ["undo", "at", "lose", "delay", "error", "compact", "expire-member"]
 
 /** The names of topics keep their case. Every other argument is a number or a keyword. */
 const topicPlaceholders = ["TOPIC", "PARTITION"]
@@ -40,9 +40,9 @@ export function parseEvent({ words }: Pick<Vocabulary<DrivenState>, "words">, te
     throw new InvalidEvent(`expected an event of this model, found ${given || "nothing"}${hint}`)
   }
   const placeholders = word.usage.split(" ").slice(1)
-  const args = readArguments(placeholders, ofProcess === undefined ? rest : rest.slice(1))
+  const args = readArguments(word, ofProcess === undefined ? rest : rest.slice(1))
   const least = placeholders.filter((one) => !one.startsWith("[")).length
-  if (args.length < least || (args.length > placeholders.length && !word.usage.endsWith("…")))
+  if (args.length < least || matchPlaceholders(word, args).length < args.length)
     throw new InvalidEvent(`expected ${word.usage}, found ${text}`)
   return { text, word, args, race }
 }
@@ -54,16 +54,29 @@ function withProcess(verb: string, process: string): string {
 }
 
 /** The arguments without the nouns before numbers: `broker 3`, `broker-3` and `Broker3` are all `3`. */
-function readArguments(placeholders: readonly string[], parts: readonly string[]): readonly string[] {
+function readArguments(word: { readonly usage: string }, parts: readonly string[]): readonly string[] {
   const args: string[] = []
   for (const [index, part] of parts.entries()) {
-    const isTopic = isTopicPlaceholder(placeholders[args.length]) && !part.includes("=")
-    const isNoun = /^(broker|server)$/i.test(part) && /^\d+$/.test(parts[index + 1] ?? "")
+    const isOfProducer = args.length === 0 && word.usage.includes("[PRODUCER]")
+    const noun = isOfProducer ? /^(producer|consumer)$/i : /^(broker|server)$/i
+    const isNoun = noun.test(part) && /^\d+$/.test(parts[index + 1] ?? "")
+    const placeholder = matchPlaceholders(word, [...args, part])[args.length]
+    const isTopic = isTopicPlaceholder(placeholder) && !part.includes("=") && !(isOfProducer && isNoun)
     if (isTopic) args.push(part)
     else if (!isNoun) args.push(part.toLowerCase().replace(/^(?:broker|server)-?(?=\d+$)/, ""))
   }
   return args
 }
 
+/** The placeholders of a usage in the order of these arguments. A producer is a number and may be missing, and `…` repeats. */
+export function matchPlaceholders({ usage }: { readonly usage: string }, args: readonly string[]): readonly string[] {
+  const all = usage.split(" ").slice(1)
+  const lacksProducer = all[0] === "[PRODUCER]" && all.length > 1 && !/^\d+$/.test(args[0] ?? "")
+  const placeholders = lacksProducer ? all.slice(1) : all
+  const last = placeholders.at(-1) ?? ""
+  const repeats = last.includes("…") ? Math.max(0, args.length - placeholders.length) : 0
+  return [...placeholders, ...Array<string>(repeats).fill(last)]
+}
+
 export const isTopicPlaceholder = (placeholder = ""): boolean =>
-  topicPlaceholders.includes(placeholder.replaceAll(/[[\]]/g, ""))
+  topicPlaceholders.includes(placeholder.replaceAll(/[[\]…]/g, ""))

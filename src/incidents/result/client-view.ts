@@ -6,6 +6,7 @@ import { findErrorName } from "../events/reasons.ts"
 import type { WantedChoice } from "../events/vocabulary.ts"
 import type { AppliedEvent } from "../run/simulation.ts"
 import { isKafkaState } from "./loss-watch.ts"
+import { viewTransactionEvent } from "./transaction-view.ts"
 
 /** What came of an event. */
 export interface EventOutcome {
@@ -20,7 +21,7 @@ export interface EventOutcome {
   readonly outcome: "acknowledged" | "failed" | "done" | "needless" | "impossible"
   /** As Kafka or ZooKeeper names it, such as `NOT_ENOUGH_REPLICAS` or `ConnectionLoss`. */
   readonly error: string | null
-  /** The numbers of the record that Kafka's producer has sent, or of those that its consumer has read for the first time. */
+  /** The numbers of the record that Kafka's producer has sent, or of those that its consumer has read for the first time. A record of the transaction t2 has the number -2. */
   readonly records: readonly number[]
   /** Why it has not happened, and what else the state does not show. */
   readonly notes: readonly string[]
@@ -44,6 +45,8 @@ export function viewEvent(
   if (effect === "failed") return { ...plain, outcome: "failed", error: error ?? noResponse(before) }
   if (effect !== "happened") return { ...plain, outcome: effect }
   const all = [applied, ...later]
+  const ofTransaction = viewTransactionEvent(all, error)
+  if (ofTransaction !== undefined) return { ...plain, ...ofTransaction }
   const states = [before, ...all.flatMap((one) => one.states)]
   const request = steps.findLast(
     ({ action, definition }) => definition.kind === "workload" && /^(Produce|Client)/.test(action),

@@ -292,11 +292,11 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
 
   /** The same in the order of `yieldsTo`. */
   #orderly(scope: ProtocolScope<S>): ProtocolScope<S> {
-    const { yieldsTo = {} } = this.vocabulary.timeouts
+    const { yieldsTo = {}, waits } = this.vocabulary.timeouts
     const before = new Map(Object.entries(yieldsTo).map(([name, names]) => [name, this.#select(names)]))
     const yields = ({ action }: Step): boolean =>
       before.get(action)?.some((one) => this.list(one).some(scope.mayRun)) === true
-    return { ...scope, mayRun: (step) => scope.mayRun(step) && !yields(step) }
+    return { ...scope, mayRun: (step) => scope.mayRun(step) && !yields(step) && waits?.(this, step) !== true }
   }
 
   #random(): Chance {

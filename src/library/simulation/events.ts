@@ -18,8 +18,18 @@ type NetworkEvent =
   | "wait"
   | "heal"
 
+type TransactionEvent =
+  | `begin-transaction${Optional<number>}${Optional<Partition | `${Partition} ${string}`>}`
+  | `${"send-record" | "refuse-record" | "give-up-record"}${Optional<number>}${Optional<Partition>}`
+  | `${"commit-transaction" | "abort-transaction" | "start-producer" | "crash-producer"}${Optional<number>}`
+  | `${"read-committed" | "repeat-marker"}${Optional<Partition>}`
+  | `${"expire-transaction" | "expire-transactional-id" | "time-out-state-write"}${Optional<string>}`
+  | `${"process-input" | "poll-input" | "abort-input" | "rebalance"}${Optional<number>}`
+  | `${"repeat-request" | "time-out-offset-commit"}${Optional<number>}`
+
 type KafkaEvent =
   | NetworkEvent
+  | TransactionEvent
   | `${"remove-broker" | "start-duplicate"} ${Id}`
   | `${"shrink-isr" | "apply-retention"} ${Id}${Optional<Partition>}`
   | `list-offsets${Optional<Partition>}`

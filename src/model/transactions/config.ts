@@ -9,6 +9,8 @@ import { partitionChoices } from "./behaviour/partitions.ts"
 /** Kafka's producer epoch is a signed 16-bit number. */
 export const producerEpochMax = 32767
 
+export const producersMax = 4
+
 const transactionalId = z
   .string()
   .regex(/^[\w .:/@+=-]{1,249}$/, "a name of letters, digits, spaces and the signs _ . : / @ + = -")
@@ -30,7 +32,7 @@ export const transactionsSection = z.strictObject({
   producers: z
     .array(producer)
     .min(1)
-    .max(4)
+    .max(producersMax)
     .default([{ protocol: "KIP-890" }, { protocol: "KIP-890" }])
     .describe(
       "The transactional producers, numbered from 1. The first one of each id runs from the start. The others are its successors: `budgets.producerStarts` starts them in their order, while the earlier ones may still run.",

@@ -1,13 +1,15 @@
 import { countSchema } from "../../broker/topics-config.ts"
 import { choice } from "../../choice.ts"
 
+export const inputsMax = 3
+
 /** The application that reads an input partition in a consumer group, and the choices of the group coordinator. */
 export const groupChoices = {
   application: choice(
     { none: "setting", "exactly-once": "setting", "commits-offsets": "setting", "auto-commit": "setting" },
     "An application in which each producer also has a consumer. The consumers form a group, and read one input partition. `exactly-once`: for each input, one transaction writes an output and commits the offset. `commits-offsets`: it processes an input outside Kafka, and then calls commitSync. `auto-commit`: the consumer commits automatically (enable.auto.commit).",
   ),
-  inputs: countSchema(1, 3, 2, "The number of records in the input partition of the `application`"),
+  inputs: countSchema(1, inputsMax, 2, "The number of records in the input partition of the `application`"),
   offsetReset: choice(
     { earliest: "setting", latest: "setting" },
     "Where the `application` starts if its group has no committed offset (auto.offset.reset). `earliest`: at the first input. `latest`, Kafka's default: after the last one.",

@@ -1,9 +1,15 @@
 // The requests of a Kafka cluster's administrators. Each is remembered until the cluster has carried it out, so that none vanishes unseen.
 
-import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
+import {
+  isKraft,
+  type KafkaClusterState,
+  replicaOf,
+  storedMetadata,
+} from "../../../properties/kafka/stored-partitions.ts"
 import { sameData } from "../../engine/data.ts"
 import type { CommittedPartition } from "../../model/broker/index.ts"
 import { partAt } from "../../support/validate.ts"
+import { type AdminChoice, explainAdminRefusal, findAdminObstacle, isExpansionBlocked } from "./admin-refusals.ts"
 import {
   findPartition,
   findStoredPartition,
@@ -14,9 +20,9 @@ import {
   resolveTopic,
 } from "./kafka-arguments.ts"
 import { isReplication } from "./kafka-brokers.ts"
-import { explainImpossible, findErrorName, hasController } from "./reasons.ts"
+import { findErrorName, hasController } from "./reasons.ts"
 import { listValues } from "./step-word.ts"
-import { ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "./vocabulary.ts"
+import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "./vocabulary.ts"
 
 type Condition = (state: KafkaClusterState) => boolean
 
@@ -54,19 +60,34 @@ function requireAdminApi(draft: KafkaDraft): void {
   throw new UnmetNeed(reason, { "kafka.reassignsThroughZooKeeper": false })
 }
 
-function requireChangeable({ config }: KafkaDraft, stored: CommittedPartition | undefined): void {
+/** A refusal of the event's own. Kafka's reason comes first if it has one, such as a missing controller. */
+const preferObstacle = ({ state }: KafkaDraft, action: string, choice: AdminChoice, reason: string): string =>
+  findAdminObstacle(state, action, choice) ?? reason
+
+/** The partition of a reassignment. A missing controller or broker can be the error even if the partition is missing too. */
+function findReassigned(draft: KafkaDraft, word: string, replicas: readonly number[]): CommittedPartition {
+  const partition = resolvePartition(draft, word)
+  const obstacle = findAdminObstacle(draft.state, "ReassignPartition", { partition, replicas })
+  if (obstacle !== undefined && findPartition(draft.state, partition) === undefined) throw new ImpossibleEvent(obstacle)
+  return findStoredPartition(draft, partition)
+}
+
+function requireChangeable({ config }: KafkaDraft, stored: CommittedPartition | undefined, error: string): void {
   if (stored === undefined || sameData(stored.replicas, stored.target)) return
   if (partAt(config, ["kafka", "runningReassignment"]) !== "final") return
   throw new ImpossibleEvent(
-    `${stored.partition} is being reassigned, and only since 2.4 can Kafka cancel or replace that (KIP-455)`,
+    `${stored.partition} is being reassigned, and only since 2.4 can Kafka cancel or replace that, with KIP-455 (${error})`,
   )
 }
 
 /** With ZooKeeper, the model replaces one replica at a time, or reverses the replicas. */
 function reassign(draft: KafkaDraft, stored: CommittedPartition, replicas: readonly number[]): void {
   const { partition, target } = stored
-  if (sameData(replicas, target)) throw new NeedlessEvent(`${partition} is already assigned to ${target.join(", ")}`)
-  requireChangeable(draft, stored)
+  const because = (reason: string): string =>
+    preferObstacle(draft, "ReassignPartition", { partition, replicas }, reason)
+  if (sameData(replicas, target))
+    throw new NeedlessEvent(because(`${partition} is already assigned to ${target.join(", ")}`))
+  requireChangeable(draft, stored, "REASSIGNMENT_IN_PROGRESS")
   const [from, ...others] = target.filter((one, index) => one !== replicas[index])
   if (from !== undefined && replicas.length === target.length && others.length === 0) {
     const action = draft.has("WriteReassignment") ? "WriteReassignment" : "ReassignReplica"
@@ -77,7 +98,9 @@ function reassign(draft: KafkaDraft, stored: CommittedPartition, replicas: reado
   } else if (isKraft(draft.state)) reassignFreely(draft, partition, replicas)
   else
     throw new ImpossibleEvent(
-      `with ZooKeeper, the model can only reverse the replicas ${target.join(", ")}, or replace one while the others keep their places`,
+      because(
+        `with ZooKeeper, the model can only reverse the replicas ${target.join(", ")}, or replace one while the others keep their places`,
+      ),
     )
   expectOfPartition(draft, stored, ["replicas", "the reassignment of"], (now) => sameData(now.target, replicas))
 }
@@ -85,20 +108,22 @@ function reassign(draft: KafkaDraft, stored: CommittedPartition, replicas: reado
 /** The engine cannot explain this refusal, because it would list every arrangement of the brokers. */
 function reassignFreely(draft: KafkaDraft, partition: string, replicas: readonly number[]): void {
   if (draft.tryStep("ReassignPartition", { partition, replicas })) return
-  const reason = explainImpossible(draft.state, { action: "ReassignPartition", choice: { partition } })
-  throw new ImpossibleEvent(reason ?? `the controller rejects the replicas ${replicas.join(", ")} for ${partition}`)
+  throw new ImpossibleEvent(explainAdminRefusal(draft.state, "ReassignPartition", { partition, replicas }))
 }
 
 function moveLeader(draft: KafkaDraft, partitionWord: string, brokerWord?: string): void {
   const named = brokerWord === undefined ? undefined : resolveBroker(draft, brokerWord)
-  const stored = findStoredPartition(draft, partitionWord)
+  const stored = findReassigned(draft, partitionWord, [])
   const { partition, leader, isr, target } = stored
+  const because = (reason: string, error = "PREFERRED_LEADER_NOT_AVAILABLE"): string =>
+    preferObstacle(draft, "ReassignPartition", { partition, replicas: [] }, `${reason} (${error})`)
   // The model can put the last replica first in both modes.
   const next = named ?? target.findLast((one) => one !== leader && isr.includes(one))
-  if (next === undefined) throw new ImpossibleEvent(`${partition} has no other replica in its ISR`)
-  if (draft.state.brokers[next]?.status !== "up") throw new ImpossibleEvent(`broker ${next} is down`)
-  if (next === leader) throw new NeedlessEvent(`broker ${next} already leads ${partition}`)
-  if (!isr.includes(next)) throw new ImpossibleEvent(`broker ${next} is not in the ISR of ${partition}`)
+  if (next === undefined) throw new ImpossibleEvent(because(`${partition} has no other replica in its ISR`))
+  if (draft.state.brokers[next]?.status !== "up") throw new ImpossibleEvent(because(`broker ${next} is down`))
+  if (next === leader)
+    throw new NeedlessEvent(because(`broker ${next} already leads ${partition}`, "ELECTION_NOT_NEEDED"))
+  if (!isr.includes(next)) throw new ImpossibleEvent(because(`broker ${next} is not in the ISR of ${partition}`))
   if (next !== target[0]) {
     const replicas = next === target.at(-1) ? target.toReversed() : [next, ...target.filter((one) => one !== next)]
     reassign(draft, stored, replicas)
@@ -112,7 +137,8 @@ function request(draft: KafkaDraft, action: string, partition: string): void {
   if (draft.tryStep(action, { partition })) return
   const reason = draft.whyNot(action, { partition })
   const isNeedless = ["ELECTION_NOT_NEEDED", "NO_REASSIGNMENT_IN_PROGRESS"].includes(findErrorName(reason) ?? "")
-  throw isNeedless ? new NeedlessEvent(reason) : new ImpossibleEvent(reason)
+  const exists = findPartition(draft.state, partition)?.isBeingDeleted === false
+  throw isNeedless && exists ? new NeedlessEvent(reason) : new ImpossibleEvent(reason)
 }
 
 function elect(draft: KafkaDraft, action: string, partition: string): void {
@@ -125,12 +151,60 @@ function elect(draft: KafkaDraft, action: string, partition: string): void {
 function cancelReassignment(draft: KafkaDraft, word: string | undefined): void {
   const partition = resolvePartition(draft, word)
   const before = findPartition(draft.state, partition)
-  requireChangeable(draft, before)
+  requireChangeable(draft, before, "UNSUPPORTED_VERSION")
   requireAdminApi(draft)
   request(draft, "CancelReassignment", partition)
   if (before === undefined) return
   const isCancelled = ({ target }: CommittedPartition): boolean => !before.adding?.some((one) => target.includes(one))
   expectOfPartition(draft, before, ["replicas", "the cancellation for"], isCancelled)
+}
+
+/** The leader serves this request, so it needs no controller. */
+function deleteRecords(draft: KafkaDraft, word: string | undefined): void {
+  const stored = findStoredPartition(draft, word)
+  const { partition, leader } = stored
+  if (leader !== null && draft.tryStep("DeleteRecords", { partition, broker: leader })) return
+  if (leader !== null && !draft.state.budgets.recordDeletions)
+    throw new ImpossibleEvent(draft.whyNot("DeleteRecords", {}))
+  throw new ImpossibleEvent(explainKeptRecords(draft.state, stored))
+}
+
+function explainKeptRecords(state: KafkaClusterState, stored: CommittedPartition): string {
+  const { partition, leader, isBeingDeleted } = stored
+  if (leader === null)
+    return isBeingDeleted
+      ? `${partition} is being deleted (UNKNOWN_TOPIC_OR_PARTITION)`
+      : `${partition} has no leader (LEADER_NOT_AVAILABLE)`
+  const who = `broker ${leader}, the leader of ${partition},`
+  const replica = replicaOf(state, stored, leader)
+  if (state.brokers[leader]?.status !== "up") return `${who} is down (REQUEST_TIMED_OUT)`
+  if (replica?.isOffline) return `${who} has a failed disk (KAFKA_STORAGE_ERROR)`
+  if (!replica?.leadership) return `${who} does not act as the leader (NOT_LEADER_OR_FOLLOWER)`
+  return `${partition} has no committed record that could be deleted`
+}
+
+/** The model takes this step, and then finds that it must write nothing. */
+function requireExpandable(draft: KafkaDraft, topic: string): void {
+  const isChecked = partAt(draft.config, ["kafka", "topicExpansion"]) === "asked"
+  if (isChecked && isExpansionBlocked(draft.state, topic) && draft.canStep("ExpandTopic", { topic }))
+    throw new FailedRequest(explainAdminRefusal(draft.state, "ExpandTopic", { topic }))
+}
+
+function setMinInsyncReplicas(draft: KafkaDraft, word: string, text: string): void {
+  const topic = resolveTopic(draft, word)
+  const allowed = listValues(draft, "AlterMinInsyncReplicas", "minInsyncReplicas")
+  if (!allowed.includes(text)) throw new InvalidEvent(`expected a count (${allowed.join(", ")}), found ${text}`)
+  const count = Number(text)
+  const choice = { topic, minInsyncReplicas: count }
+  const countIn = (state: KafkaClusterState) => storedMetadata(state).topics[topic]?.minInsyncReplicas
+  const obstacle = findAdminObstacle(draft.state, "AlterMinInsyncReplicas", choice)
+  if (countIn(draft.state) === count)
+    throw new NeedlessEvent(obstacle ?? `min.insync.replicas of ${topic} is already ${count}`)
+  draft.step("AlterMinInsyncReplicas", choice)
+  // With ZooKeeper, the model would change a topic that clients no longer see.
+  if (findErrorName(obstacle ?? "") === "UNKNOWN_TOPIC_OR_PARTITION") throw new FailedRequest(obstacle)
+  const isSet = (state: KafkaClusterState): boolean => (countIn(state) ?? count) === count
+  expect(draft, `settings ${topic}`, `the change of min.insync.replicas of ${topic}`, isSet)
 }
 
 type StoredTopic = ReturnType<typeof storedMetadata>["topics"][string] | undefined
@@ -148,6 +222,7 @@ const topicWord = (
     const topic = resolveTopic(draft, word)
     const storedIn = (state: KafkaClusterState): StoredTopic => storedMetadata(state).topics[topic]
     const before = storedIn(draft.state)
+    if (action === "ExpandTopic") requireExpandable(draft, topic)
     draft.step(action, { topic })
     expect(draft, `topic ${topic}`, `the ${noun} of ${topic}`, (state) => isCarriedOut(before, storedIn(state)))
   },
@@ -175,32 +250,14 @@ export const topicWords: readonly KafkaWord[] = [
     about: "change the topic's min.insync.replicas",
     actions: ["AlterMinInsyncReplicas"],
     spends: ["configsAltered"],
-    apply(draft, word, text) {
-      const topic = resolveTopic(draft, word)
-      const allowed = listValues(draft, "AlterMinInsyncReplicas", "minInsyncReplicas")
-      if (!allowed.includes(text)) throw new InvalidEvent(`expected a count (${allowed.join(", ")}), found ${text}`)
-      const count = Number(text)
-      const countIn = (state: KafkaClusterState) => storedMetadata(state).topics[topic]?.minInsyncReplicas
-      if (countIn(draft.state) === count) throw new NeedlessEvent(`min.insync.replicas of ${topic} is already ${count}`)
-      draft.step("AlterMinInsyncReplicas", { topic, minInsyncReplicas: count })
-      const isSet = (state: KafkaClusterState): boolean => (countIn(state) ?? count) === count
-      expect(draft, `settings ${topic}`, `the change of min.insync.replicas of ${topic}`, isSet)
-    },
+    apply: setMinInsyncReplicas,
   },
   {
     usage: "delete-records [PARTITION]",
     about: "delete all committed records, as retention does in the end",
     actions: ["DeleteRecords"],
     spends: ["recordDeletions"],
-    apply(draft, word) {
-      const { partition, leader } = findStoredPartition(draft, word)
-      if (leader === null) throw new ImpossibleEvent(`${partition} has no leader (LEADER_NOT_AVAILABLE)`)
-      if (draft.tryStep("DeleteRecords", { partition, broker: leader })) return
-      const hasBudget = Boolean(draft.state.budgets.recordDeletions)
-      throw new ImpossibleEvent(
-        hasBudget ? `${partition} has no committed record that could be deleted` : draft.whyNot("DeleteRecords", {}),
-      )
-    },
+    apply: deleteRecords,
   },
   {
     usage: "reassign PARTITION BROKER…",
@@ -211,7 +268,7 @@ export const topicWords: readonly KafkaWord[] = [
       const replicas = brokers.map((broker) => resolveBroker(draft, broker))
       if (new Set(replicas).size < replicas.length)
         throw new InvalidEvent(`expected different brokers, found ${replicas.join(" ")}`)
-      reassign(draft, findStoredPartition(draft, partition), replicas)
+      reassign(draft, findReassigned(draft, partition, replicas), replicas)
     },
   },
   {

@@ -2,11 +2,20 @@
 
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import { brokerProcess, type CommittedPartition, clientProcess, noBroker, topicOf } from "../../model/broker/index.ts"
-import { areConnected, majorityOf, votersOf } from "../../model/kraft/quorum/voters.ts"
+import {
+  brokerProcess,
+  type CommittedPartition,
+  clientProcess,
+  noBroker,
+  replicaName,
+  topicOf,
+} from "../../model/broker/index.ts"
 import { connected } from "../../model/network/channels.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
-import { formatList, isMap } from "../../support/text.ts"
+import { isMap } from "../../support/text.ts"
+import { controllerRequests, explainAdminRefusal, hasController } from "./admin-refusals.ts"
+
+export { hasController }
 
 /** A reason ends with the error that a client would get, if there is one: `(TOPIC_ALREADY_EXISTS)`, `(NodeExists)`. */
 export const findErrorName = (reason: string): string | undefined => /\(([A-Z][A-Za-z_]+)\)$/.exec(reason)?.[1]
@@ -19,7 +28,6 @@ interface Choice {
   readonly client?: number | string
   readonly topic?: string
   readonly partition?: string
-  readonly to?: number
 }
 
 /** Undefined if the state is of another model, or if the reason is none of the usual ones. */
@@ -29,6 +37,7 @@ export function explainImpossible(state: object, { action, choice }: Step): stri
   if (ofEnsemble !== undefined || !("replicas" in state && "clientChannels" in state)) return ofEnsemble
   const cluster = state as KafkaClusterState
   if (action === "Produce") return explainWrite(cluster, choice)
+  if (controllerRequests.includes(action)) return explainAdminRefusal(cluster, action, choice)
   return explainProcess(cluster, action, choice) ?? explainRequest(cluster, action, choice)
 }
 
@@ -77,53 +86,19 @@ function explainWrite(state: KafkaClusterState, { client = 1, partition }: Choic
   if (state.brokers[leader]?.status !== "up") return `broker ${leader}, the leader of ${partition}, is down`
   if (!connected(state.links, producer, brokerProcess(leader)))
     return `the producer cannot reach broker ${leader}, the leader of ${partition}`
+  if (state.replicas[replicaName(leader, partition ?? "")]?.isOffline)
+    return `the disk of broker ${leader}, the leader of ${partition}, has failed (KAFKA_STORAGE_ERROR)`
   const known = state.clients[producer]?.metadata?.partitions[partition ?? ""]?.leader
   return known === leader ? undefined : `the producer has not learned that broker ${leader} leads ${partition}`
 }
 
-/** Whether a controller can change the metadata. Before Kafka 3.7 (KAFKA-15489), KRaft's leader stays without a majority. */
-export function hasController(state: KafkaClusterState): boolean {
-  if (!isKraft(state)) return leaderServer(state) !== null && storedMetadata(state).controller != null
-  const leader = state.controller.voter
-  if (leader == null || state.quorum[leader] === undefined) return leader !== null
-  const voters = votersOf(state, leader)
-  return voters.filter((voter) => areConnected(state, leader, voter)).length >= majorityOf(voters)
-}
-
+/** Any other step that names a topic or a partition. */
 function explainRequest(state: KafkaClusterState, action: string, choice: Choice): string | undefined {
   const topic = choice.topic ?? (choice.partition && topicOf(choice.partition))
   if (!topic) return undefined
   if (!hasController(state) && !/^Delete.*Record|^FailDisk|^LookUp|^ShrinkIsr|^Consume/.test(action))
     return `the cluster has no active controller${isKraft(state) || leaderServer(state) ? "" : ", because ZooKeeper has no quorum"}`
-  const { topics, brokers } = storedMetadata(state)
-  if (topics[topic]?.isBeingDeleted) return `topic ${topic} is marked for deletion, which is not complete`
-  if (action === "CreateTopic")
-    return topics[topic]
-      ? `topic ${topic} already exists (TOPIC_ALREADY_EXISTS)`
-      : `only ${Object.keys(brokers).length} of the brokers are registered, too few for its replicas (INVALID_REPLICATION_FACTOR)`
-  if (topics[topic] === undefined) return `topic ${topic} does not exist (UNKNOWN_TOPIC_OR_PARTITION)`
-  if (action === "ExpandTopic") return `topic ${topic} already has the partitions of kafka.topics.${topic}.expandsTo`
-  if (
-    /^(ReassignReplica|WriteReassignment)$/.test(action) &&
-    !isKraft(state) &&
-    brokers[choice.to ?? noBroker] === undefined
-  )
-    return `broker ${choice.to} is not registered in ZooKeeper (INVALID_REPLICA_ASSIGNMENT)`
-  const stored = findPartition(state, choice.partition)
-  return stored && explainForPartition(action, stored, Object.keys(brokers).map(Number))
-}
-
-function explainForPartition(action: string, stored: CommittedPartition, live: readonly number[]): string | undefined {
-  const { partition, leader, isr, replicas, target } = stored
-  const [preferred = noBroker] = replicas
-  const isLed = `broker ${leader} already leads ${partition} (ELECTION_NOT_NEEDED)`
-  if (action === "ElectPreferredLeader" && leader === preferred) return isLed
-  if (action === "ElectPreferredLeader" && !(isr.includes(preferred) && live.includes(preferred)))
-    return `broker ${preferred}, the preferred replica of ${partition}, is down or not in the ISR (PREFERRED_LEADER_NOT_AVAILABLE)`
-  if (action === "ElectUncleanLeader" && leader !== null) return isLed
-  if (action === "ElectUncleanLeader" && !replicas.some((one) => live.includes(one)))
-    return `all replicas of ${partition} are offline: ${formatList(replicas.map(String))} (ELIGIBLE_LEADERS_NOT_AVAILABLE)`
-  if (action === "CancelReassignment" && String(replicas) === String(target))
-    return `${partition} is not being reassigned (NO_REASSIGNMENT_IN_PROGRESS)`
-  return undefined
+  const stored = storedMetadata(state).topics[topic]
+  if (stored?.isBeingDeleted) return `topic ${topic} is marked for deletion, which is not complete`
+  return stored === undefined ? `topic ${topic} does not exist (UNKNOWN_TOPIC_OR_PARTITION)` : undefined
 }

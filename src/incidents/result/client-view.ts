@@ -1,10 +1,12 @@
 // What the client or the administrator of an event has seen.
 
 import type { KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
+import { replicaName } from "../../model/broker/index.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { findErrorName } from "../events/reasons.ts"
 import type { WantedChoice } from "../events/vocabulary.ts"
 import type { AppliedEvent } from "../run/simulation.ts"
+import { findAdminError } from "./admin-response.ts"
 import { isKafkaState } from "./loss-watch.ts"
 import { viewTransactionEvent } from "./transaction-view.ts"
 
@@ -13,8 +15,8 @@ export interface EventOutcome {
   readonly event: string
   /**
    * - `acknowledged`: a write has its acknowledgement, or a client of ZooKeeper its response;
-   * - `failed`: it has an error, or no response. The write may still take effect;
-   * - `done`: any other event has happened;
+   * - `failed`: a write or an admin request has an error, or no response. It may still take effect;
+   * - `done`: an admin request has its response, or any other event has happened;
    * - `needless`: its aim was reached already;
    * - `impossible`: it cannot happen now, so the cluster is unchanged.
    */
@@ -52,6 +54,9 @@ export function viewEvent(
     ({ action, definition }) => definition.kind === "workload" && /^(Produce|Client)/.test(action),
   )
   if (request === undefined) {
+    const ofAdmin = isKafkaState(before) ? findAdminError(steps, states.slice(1) as KafkaClusterState[]) : null
+    if (ofAdmin !== null)
+      return { ...plain, outcome: "failed", error: ofAdmin, notes: [...notes, describeAdminError(ofAdmin)] }
     const records = isKafkaState(before) ? listNewReads(before, after.state as unknown as KafkaClusterState) : []
     return { ...plain, outcome: "done", records }
   }
@@ -67,6 +72,11 @@ export function viewEvent(
   )
   return { ...plain, ...judgeError(found && (error ?? found)), records: [record] }
 }
+
+const describeAdminError = (error: string): string =>
+  error === "REQUEST_TIMED_OUT"
+    ? "the request has no response, but it may still take effect"
+    : `the response to the request is ${error}`
 
 const noResponse = (state: object): string => (isKafkaState(state) ? "REQUEST_TIMED_OUT" : "ConnectionLoss")
 
@@ -86,16 +96,22 @@ function findProduceError(
   steps: AppliedEvent["steps"],
   record: number,
 ): string | null {
-  const responses = steps.flatMap(({ action, choice }, index) => {
+  const responses = steps.flatMap(({ action, choice }, index): readonly { readonly error: string | null }[] => {
     if (action !== "HandleProduceResponse") return []
     const { broker, client } = choice as WantedChoice
     const channel = `broker${broker}>client${client}`
     const left = states[index + 1]?.clientChannels[channel] ?? []
-    return (states[index]?.clientChannels[channel] ?? []).filter((message) => !left.includes(message))
+    return (states[index]?.clientChannels[channel] ?? []).flatMap((message): { readonly error: string | null } | [] => {
+      if (left.includes(message) || message.kind !== "ProduceResponse" || message.value !== record) return []
+      if (message.error !== "NOT_LEADER") return { error: message.error }
+      // The model has one error for both, because a producer treats them alike.
+      const sent = states.find((state) => state.clientChannels[channel]?.includes(message))
+      const isOffline = sent?.replicas[replicaName(Number(broker), message.partition)]?.isOffline
+      return { error: isOffline ? "KAFKA_STORAGE_ERROR" : "NOT_LEADER_OR_FOLLOWER" }
+    })
   })
-  const last = responses.findLast((message) => message.kind === "ProduceResponse" && message.value === record)
-  if (last?.kind !== "ProduceResponse") return "REQUEST_TIMED_OUT"
-  return last.error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : last.error
+  const last = responses.at(-1)
+  return last === undefined ? "REQUEST_TIMED_OUT" : last.error
 }
 
 /** The client's request is its last one, so it has ended when none is pending. It has a response if it is still connected then. */

@@ -80,6 +80,13 @@ export const adminApis = {
       }),
     },
   },
+  UnregisterBroker: {
+    key: 64,
+    versions: [0, 0],
+    flexibleSince: 0,
+    request: { brokerId: int32 },
+    response: { throttleTimeMs: int32, ...error },
+  },
   AddRaftVoter: {
     key: 80,
     versions: [0, 1],

@@ -1,14 +1,17 @@
-import type { StoredMetadata } from "../../src/model/broker/index.ts"
+import type { Replica, StoredMetadata } from "../../src/model/broker/index.ts"
 import { replicaName } from "../../src/model/broker/names.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import {
   type ClusterView,
   type CommittedPartition,
+  replicaOf as findReplica,
   type KafkaClusterState,
-  replicaOf,
   storedMetadata,
   storedPartitions,
 } from "../kafka/stored-partitions.ts"
+import { type StateOrSimulation, unwrapState } from "./given-state.ts"
+
+type Cluster = StateOrSimulation<ClusterView>
 
 /** A record at its offset. Producers number their records from 1, so `value` identifies one. */
 export interface RecordView {
@@ -26,32 +29,48 @@ export interface LogView {
 }
 
 /** All brokers, also those that are not added yet or have been removed. */
-export const brokersOf = ({ brokers }: ClusterView): readonly { readonly id: number; readonly isUp: boolean }[] =>
-  Object.entries(brokers).map(([id, { status }]) => ({ id: Number(id), isUp: status === "up" }))
+export const brokersOf = (state: Cluster): readonly { readonly id: number; readonly isUp: boolean }[] =>
+  Object.entries(readCluster("brokersOf", state, "brokers").brokers).map(([id, { status }]) => ({
+    id: Number(id),
+    isUp: status === "up",
+  }))
 
 /** The epoch of a running broker's registration, which is new after each restart. Null until that process has registered. */
-export const brokerEpochOf = ({ brokers }: ClusterView, broker: number): number | null =>
-  brokers[broker]?.status === "up" ? brokers[broker].brokerEpoch : null
+export function brokerEpochOf(state: Cluster, broker: number): number | null {
+  const { brokers } = readCluster("brokerEpochOf", state, "brokers")
+  return brokers[broker]?.status === "up" ? brokers[broker].brokerEpoch : null
+}
 
 /** The brokers that may lead, the topics, and each partition's leader, epoch, replicas and ISR. */
-export const committedMetadata = (state: ClusterView): StoredMetadata => storedMetadata(state as KafkaClusterState)
+export const committedMetadata = (state: Cluster): StoredMetadata =>
+  storedMetadata(readCluster("committedMetadata", state))
+
+/** All that a broker knows of a partition of `committedMetadata`. Null if it has no replica, or one from a deleted topic of the same name. */
+export const replicaOf = (
+  state: Cluster,
+  stored: Pick<CommittedPartition, "partition" | "topicId">,
+  broker: number,
+): Replica | null => findReplica(readCluster("replicaOf", state), stored, broker)
 
 /** The names of the partitions that exist, such as `orders-0`. Topics that are being deleted are left out. */
-export const partitionsOf = (state: ClusterView): readonly string[] =>
-  readPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))
+export const partitionsOf = (state: Cluster): readonly string[] =>
+  storedPartitions(readCluster("partitionsOf", state)).flatMap(({ partition, isBeingDeleted }) =>
+    isBeingDeleted ? [] : partition,
+  )
 
 /** The leader in the committed metadata, or null. That broker may be down, or may not know yet. */
-export const leaderOf = (state: ClusterView, partition: string): number | null =>
-  findPartition(state, partition)?.leader ?? null
+export const leaderOf = (state: Cluster, partition: string): number | null =>
+  findPartition(readCluster("leaderOf", state), partition)?.leader ?? null
 
 /** The ISR in the committed metadata. */
-export const isrOf = (state: ClusterView, partition: string): readonly number[] =>
-  findPartition(state, partition)?.isr ?? []
+export const isrOf = (state: Cluster, partition: string): readonly number[] =>
+  findPartition(readCluster("isrOf", state), partition)?.isr ?? []
 
 /** A broker's log, also while the broker is down. It is empty if the broker has no replica. */
-export function logOf(state: ClusterView, partition: string, broker: number): LogView {
+export function logOf(cluster: Cluster, partition: string, broker: number): LogView {
+  const state = readCluster("logOf", cluster)
   const stored = findPartition(state, partition)
-  const replica = stored && replicaOf(state, stored, broker)
+  const replica = stored && findReplica(state, stored, broker)
   if (!replica && state.brokers[broker] === undefined)
     throw new QuorateError(
       "USAGE",
@@ -65,7 +84,8 @@ export function logOf(state: ClusterView, partition: string, broker: number): Lo
 }
 
 /** The records below the high watermark of a partition's leader, which consumers can read. Empty while no broker leads it. */
-export function committedRecords(state: ClusterView, partition: string): readonly RecordView[] {
+export function committedRecords(cluster: Cluster, partition: string): readonly RecordView[] {
+  const state = readCluster("committedRecords", cluster)
   const leader = leaderOf(state, partition)
   if (leader === null) return []
   const { records, highWatermark } = logOf(state, partition, leader)
@@ -77,10 +97,11 @@ export function committedRecords(state: ClusterView, partition: string): readonl
  * A scenario has those with acks=1 only with `kafka.remembersAcks1`.
  */
 export function acknowledgedRecords(
-  state: KafkaClusterState,
+  cluster: StateOrSimulation<KafkaClusterState>,
   partition: string,
   options: { readonly acks?: "all" | "1" | 1 } = {},
 ): readonly RecordView[] {
+  const state = readCluster("acknowledgedRecords", cluster)
   const stored = findPartition(state, partition)
   const unknown = Object.keys(options).find((key) => key !== "acks")
   if (unknown !== undefined)
@@ -103,17 +124,18 @@ function selectAcknowledged(
 }
 
 /** Throws for a model without Kafka, because a property about its partitions would always hold. */
-function readPartitions(state: ClusterView): readonly CommittedPartition[] {
-  if ("replicas" in state) return storedPartitions(state as KafkaClusterState)
+function readCluster(caller: string, given: Cluster, needs: "brokers" | "replicas" = "replicas"): KafkaClusterState {
+  const state = unwrapState<ClusterView>(caller, given)
+  if (needs in state) return state as KafkaClusterState
   throw new QuorateError(
     "USAGE",
-    "this model has no Kafka partitions. Check the property on the model kraft or cluster",
+    `${caller}: this model has no Kafka partitions. Check the property on the model kraft or cluster`,
   )
 }
 
 /** Throws for a partition that can never exist, because a property about it would always hold. */
-function findPartition(state: ClusterView, name: string): CommittedPartition | undefined {
-  const stored = readPartitions(state).find(({ partition }) => partition === name)
+function findPartition(state: KafkaClusterState, name: string): CommittedPartition | undefined {
+  const stored = storedPartitions(state).find(({ partition }) => partition === name)
   const anyBroker = Number(Object.keys(state.brokers)[0])
   if (
     stored !== undefined ||

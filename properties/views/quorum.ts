@@ -1,4 +1,5 @@
 import type { Visible } from "../../src/engine/index.ts"
+import { committedVersion } from "../../src/model/kraft/metadata-log.ts"
 import { isSameVersion, logOf } from "../../src/model/kraft/quorum/voters.ts"
 import type { KraftCluster } from "../../src/model/kraft/state.ts"
 import {
@@ -9,8 +10,11 @@ import {
   type ZooKeeperState,
 } from "../../src/model/zookeeper/index.ts"
 import { QuorateError } from "../../src/support/errors.ts"
+import { type StateOrSimulation, unwrapState } from "./given-state.ts"
 
 type QuorumView = Visible<KraftCluster> | Visible<ZooKeeperState>
+
+type Quorum = StateOrSimulation<QuorumView>
 
 /** A KRaft controller or a ZooKeeper server, as it sees the election. */
 export interface VoteView {
@@ -21,6 +25,8 @@ export interface VoteView {
   /** Whether it runs and acts as the leader. Another one may lead a later epoch. */
   readonly isLeader: boolean
   readonly votedFor: number | null
+  /** Whether it is one of `votersOf`. */
+  readonly isVoter: boolean
 }
 
 /** An entry of the metadata log at its offset, or a ZooKeeper transaction at its zxid. */
@@ -40,12 +46,48 @@ export interface SessionView {
 }
 
 /** Each controller or server with its vote. Throws with `kraft.grain: log`, where the quorum is one process and has no elections. */
-export function votesOf(state: QuorumView): readonly VoteView[] {
+export function votesOf(quorum: Quorum): readonly VoteView[] {
+  const state = readQuorum("votesOf", quorum)
+  const votes = listVotes("votesOf", state)
+  const voters = findVoters(state, votes)
+  return votes.map((vote) => ({ ...vote, isVoter: voters.includes(vote.id) }))
+}
+
+/**
+ * The ids of the controllers or servers whose votes count, also while they are down: no observers, spare or removed controllers, or
+ * servers of weight 0. A change of KRaft's voters counts once it is committed. Throws as `votesOf` does.
+ */
+export function votersOf(quorum: Quorum): readonly number[] {
+  const state = readQuorum("votersOf", quorum)
+  return findVoters(state, listVotes("votersOf", state))
+}
+
+type Vote = Omit<VoteView, "isVoter">
+
+/** While an operator rolls out a new list of voters, the list of the newest leader counts, or else that of a member of its epoch. */
+function findVoters(state: QuorumView, votes: readonly Vote[]): readonly number[] {
+  const ids = votes.map(({ id }) => id)
+  const [newest] = votes.toSorted(
+    (a, b) => b.epoch - a.epoch || Number(b.isLeader) - Number(a.isLeader) || Number(b.isUp) - Number(a.isUp),
+  )
+  const { id: member = 0 } = newest ?? {}
+  if ("metadataLog" in state) return [...(state.quorum[member]?.staticVoters ?? committedVersion(state).voters ?? ids)]
+  const listed = state.servers[member]?.members ?? ids
+  return listed.filter((id) => !state.servers[id]?.observer && state.servers[id]?.seat?.weight !== 0)
+}
+
+function readQuorum(caller: string, given: Quorum): QuorumView {
+  const state = unwrapState<QuorumView>(caller, given)
+  if ("metadataLog" in state || "servers" in state) return state
+  throw new QuorateError("USAGE", `${caller}: this model has no quorum. Use the model kraft, cluster or zookeeper`)
+}
+
+function listVotes(caller: string, state: QuorumView): readonly Vote[] {
   if ("metadataLog" in state && Object.keys(state.quorum).length === 0)
     throw Object.assign(
       new QuorateError(
         "USAGE",
-        "votesOf has nothing to read, because this cluster has no elections. Set kraft.grain to raft or voters",
+        `${caller} has nothing to read, because this cluster has no elections. Set kraft.grain to raft or voters`,
       ),
       { needsQuorum: true },
     )
@@ -67,7 +109,8 @@ export function votesOf(state: QuorumView): readonly VoteView[] {
 }
 
 /** The log of a controller or server, oldest first, as far as no snapshot has replaced it. */
-export function quorumLogOf(state: QuorumView, id: number): readonly QuorumEntryView[] {
+export function quorumLogOf(quorum: Quorum, id: number): readonly QuorumEntryView[] {
+  const state = readQuorum("quorumLogOf", quorum)
   const entries =
     "metadataLog" in state
       ? state.quorum[id] && logOf(state, id).map(({ offset, epoch = 0 }) => ({ position: offset, epoch }))
@@ -81,9 +124,10 @@ export function quorumLogOf(state: QuorumView, id: number): readonly QuorumEntry
  * have in a snapshot is left out. Throws as `votesOf` does.
  */
 export function committedEntries(
-  state: QuorumView,
+  quorum: Quorum,
 ): readonly (QuorumEntryView & { readonly storedOn: readonly number[] })[] {
-  const ids = votesOf(state).map(({ id }) => id)
+  const state = readQuorum("committedEntries", quorum)
+  const ids = listVotes("committedEntries", state).map(({ id }) => id)
   if (!("metadataLog" in state))
     return (state as ZooKeeperState).history.zkCommitted.map((zxid) => ({
       position: zxid,
@@ -104,7 +148,8 @@ export function committedEntries(
 }
 
 /** ZooKeeper's committed sessions, or the brokers' sessions at the active KRaft controller. */
-export function sessionsOf(state: QuorumView): readonly SessionView[] {
+export function sessionsOf(quorum: Quorum): readonly SessionView[] {
+  const state = readQuorum("sessionsOf", quorum)
   if ("metadataLog" in state)
     return state.controller.sessions.map((id) => ({ id, owner: `broker${id}`, ephemerals: [] }))
   const { sessions, nodes } = authoritativeTree(state as ZooKeeperState)

@@ -48,6 +48,11 @@ export function modelRun<S extends object>(
   second?: readonly Property<S>[] | RunOptions,
   third?: RunOptions,
 ): unknown {
+  if (typeof (given as Partial<RunScenario<S>> | undefined)?.model === "string")
+    throw new QuorateError(
+      "USAGE",
+      "modelRun: expected a scenario or a model, found a setup. Pass it to assertScenario or clusterRuns, or build a scenario with defineScenario",
+    )
   if (isScenario(given)) return runsOfScenario("modelRun", given, second as RunOptions | undefined, true)
   const properties = second as readonly Property<S>[] | undefined
   const runs = createRuns("modelRun", given, properties ?? [], third)

@@ -6,67 +6,70 @@ import { checkOptionNames } from "../../support/known-options.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SimulatedModel } from "./events.ts"
 import { noExtras, prepare, type SimulationSetup } from "./setup.ts"
+import {
+  findConflict,
+  findKafkaLimits,
+  fitSizes,
+  type Range,
+  type Size,
+  type SizeRanges,
+  type Sizes,
+} from "./setup-sizes.ts"
+import { readWrittenSetup } from "./written-setup.ts"
 
-type Range = readonly [min: number, max: number]
+export type { SizeRanges }
 
-/** The least and the greatest value of each size that varies. */
-export interface SizeRanges {
-  readonly brokers?: Range
-  /** The default of topics without their own. It is never more than the brokers. */
-  readonly replicationFactor?: Range
-  /** Likewise. It is never more than the replication factor. */
-  readonly minInsyncReplicas?: Range
-  /** KRaft's controllers, or ZooKeeper's servers. */
-  readonly voters?: Range
-}
-
-type Sizes = Partial<Record<keyof SizeRanges, number>>
+type Varying = readonly (readonly [Size, Range])[]
 
 const defaultRanges = (model: SimulatedModel): SizeRanges =>
   model === "zookeeper" ? { voters: [3, 5] } : { brokers: [2, 4], replicationFactor: [2, 3], minInsyncReplicas: [1, 2] }
 
-const pathsOf = (model: SimulatedModel): Record<keyof SizeRanges, readonly string[]> => ({
+const pathsOf = (model: SimulatedModel): Record<Size, readonly string[]> => ({
   brokers: ["kafka", "brokers"],
   replicationFactor: ["kafka", "default.replication.factor"],
   minInsyncReplicas: ["kafka", "min.insync.replicas"],
-  voters: { kraft: ["kraft", "controllers"], cluster: ["zookeeper", "servers"], zookeeper: ["servers"] }[model],
+  voters: { kraft: ["kraft", "controllers"], cluster: ["zookeeper", "servers"], zookeeper: ["servers"] }[model] ?? [],
 })
+
+const refusal = (message: string): QuorateError => new QuorateError("USAGE", `clusterSetups: ${message}`)
 
 /**
  * A fast-check arbitrary of setups of several sizes, which shrinks to the smallest. By default a cluster has 2 to 4 brokers, 2 or 3
- * replicas and min.insync.replicas 1 or 2, and an ensemble 3 to 5 servers. A size that `setup` has does not vary.
+ * replicas and min.insync.replicas 1 or 2, and an ensemble 3 to 5 servers. A size that `setup` has does not vary. The defaults
+ * give way to your ranges and values. It throws at once if some value of your ranges could not occur.
  * @example clusterSetups({ model: "kraft" }, { brokers: [2, 5], voters: [1, 3] })
  */
 export function clusterSetups<Name extends SimulatedModel>(
   setup: SimulationSetup<Name>,
   ranges: SizeRanges = {},
 ): PortableArbitrary<SimulationSetup<Name>> {
-  const given = checkOptionNames("clusterSetups", ranges, {
-    brokers: true,
-    replicationFactor: true,
-    minInsyncReplicas: true,
-    voters: true,
-  })
+  const names = { brokers: true, replicationFactor: true, minInsyncReplicas: true, voters: true } as const
+  const given: SizeRanges = Object.fromEntries(
+    Object.entries(checkOptionNames("clusterSetups", ranges, names)).filter(([, range]) => range !== undefined),
+  )
   const paths = pathsOf(setup.model)
-  const fixed = (size: string): unknown => partAt(setup.config, paths[size as keyof SizeRanges])
-  for (const [size, range] of Object.entries(given)) checkRange(size, range, fixed(size))
-  const varying = Object.entries({ ...defaultRanges(setup.model), ...given }).filter(
-    ([size]) => fixed(size) === undefined,
-  ) as [keyof SizeRanges, Range][]
+  const written = partAt(readWrittenSetup(setup as SimulationSetup).data, ["config"])
+  const limits = findKafkaLimits(partAt(written, ["kafka"]))
+  const fixed = { ...limits.fixed, voters: describeFixedVoters(written, paths.voters) }
+  for (const [size, range] of Object.entries(given)) checkRange(setup.model, size as Size, range, fixed[size as Size])
+  const conflict = findConflict(given, limits)
+  if (conflict !== undefined) throw refusal(conflict)
   function withSizes(drawn: Sizes): Drawn<SimulationSetup<Name>, Sizes> {
-    const sizes = fitSizes(drawn, (size) => Number(fixed(size) ?? Number.NaN))
-    const config = varying.reduce<unknown>(
-      (all, [size]) => withValue(all, paths[size], sizes[size]),
+    const sizes = fitSizes(drawn, given, limits)
+    const config = Object.entries(sizes).reduce<unknown>(
+      (all, [size, value]) => withValue(all, paths[size as Size], value),
       setup.config ?? {},
     )
     return { value: { ...setup, config } as SimulationSetup<Name>, context: sizes }
   }
-  const sizesFrom = (pick: (range: Range) => number): Sizes =>
-    Object.fromEntries(varying.map(([size, range]) => [size, pick(range)]))
-  // So a size past a limit is refused at once, and not in some later run.
-  prepare(withSizes(sizesFrom(([, max]) => max)).value as SimulationSetup, noExtras)
+  const wanted = Object.entries({ ...defaultRanges(setup.model), ...given }) as [Size, Range][]
+  const varying = narrowRanges(
+    wanted.filter(([size]) => fixed[size] === undefined),
+    given,
+    (sizes) => checkSetup(withSizes(sizes) as Drawn<SimulationSetup, Sizes>),
+  )
   return createArbitrary(
-    (random: RandomSource) => withSizes(sizesFrom(([min, max]) => random.nextInt(min, max))),
+    (random: RandomSource) => withSizes(pickSizes(varying, ([min, max]) => random.nextInt(min, max))),
     function* ({ context: sizes }) {
       for (const [size, [min]] of varying)
         for (let less = min; less < (sizes[size] ?? min); less += 1) {
@@ -77,32 +80,60 @@ export function clusterSetups<Name extends SimulatedModel>(
   )
 }
 
-function checkRange(size: string, range: Range, fixed: unknown): void {
-  const [min = 0, max = 0] = Array.isArray(range) ? range : []
-  if (!(Number.isInteger(min) && Number.isInteger(max) && min >= 1 && min <= max))
-    throw new QuorateError(
-      "USAGE",
-      `clusterSetups: ${size}: expected a range such as [2, 4], found ${JSON.stringify(range)}`,
-    )
-  if (fixed !== undefined)
-    throw new QuorateError(
-      "USAGE",
-      `clusterSetups: ${size} has a range, and the value ${fixed} in config. Remove one of them`,
-    )
+const pickSizes = (varying: Varying, pick: (range: Range) => number): Sizes =>
+  Object.fromEntries(varying.map(([size, range]) => [size, pick(range)]))
+
+function describeFixedVoters(written: unknown, path: readonly string[]): string | undefined {
+  if (partAt(written, ["kraft", "grain"]) === "log") return "kraft.grain log, whose controllers are one process"
+  const voters = partAt(written, path)
+  return voters === undefined ? undefined : `${path.join(".")} ${voters}`
 }
 
-/** Keeps min.insync.replicas ≤ replicas ≤ brokers. A size that is fixed pushes the others. */
-function fitSizes(sizes: Sizes, fixed: (size: keyof SizeRanges) => number): Sizes {
-  const bound = (pick: typeof Math.min, ...values: readonly (number | undefined)[]): number =>
-    pick(...values.filter((one): one is number => one !== undefined && !Number.isNaN(one)))
-  if (sizes.voters !== undefined && Object.keys(sizes).length === 1) return sizes
-  const [ownBrokers, ownReplicas, ownLeast] = [fixed("brokers"), fixed("replicationFactor"), fixed("minInsyncReplicas")]
-  const brokers = ownBrokers || bound(Math.max, sizes.brokers, ownReplicas, ownLeast)
-  const replicationFactor = ownReplicas || bound(Math.min, brokers, bound(Math.max, sizes.replicationFactor, ownLeast))
-  return {
-    ...sizes,
-    brokers,
-    replicationFactor,
-    minInsyncReplicas: bound(Math.min, sizes.minInsyncReplicas, replicationFactor),
+function checkRange(model: SimulatedModel, size: Size, range: Range, fixed: string | undefined): void {
+  const [min = 0, max = 0] = Array.isArray(range) ? range : []
+  if (!(Number.isInteger(min) && Number.isInteger(max) && min >= 1 && min <= max))
+    throw refusal(`${size}: expected a range such as [2, 4], found ${JSON.stringify(range)}`)
+  if (model === "zookeeper" && size !== "voters") throw refusal(`${size} has a range, but an ensemble has only voters`)
+  if (fixed !== undefined) throw refusal(`${size} has a range, and config has ${fixed}. Remove one of them`)
+}
+
+/**
+ * Builds the setups at the ends of the ranges, so that none fails in a later run. Keys such as `leader`, `sites` and `groups` name
+ * brokers or servers. A default range loses the values that do not fit them, and a given one is refused.
+ */
+function narrowRanges(wanted: Varying, given: SizeRanges, check: (sizes: Sizes) => void): Varying {
+  const [smallest, largest] = [pickSizes(wanted, ([min]) => min), pickSizes(wanted, ([, max]) => max)]
+  function findFirst(size: Size, [value = 0, ...rest]: readonly number[], others: Sizes): number {
+    try {
+      check({ ...others, [size]: value })
+      return value
+    } catch (error) {
+      if (!(error instanceof QuorateError) || given[size] !== undefined || rest.length === 0) throw error
+      return findFirst(size, rest, others)
+    }
+  }
+  const narrowed = wanted.map(([size, [min, max]]): Varying[number] => {
+    if (size !== "brokers" && size !== "voters") return [size, [min, max]]
+    const values = given[size] ? [min, max] : Array.from({ length: max - min + 1 }, (_, at) => min + at)
+    const most = findFirst(size, values.toReversed(), largest)
+    const least = findFirst(size, values, smallest)
+    largest[size] = most
+    smallest[size] = least
+    return [size, [least, most]]
+  })
+  check(largest)
+  return narrowed
+}
+
+function checkSetup({ value, context }: Drawn<SimulationSetup, Sizes>): void {
+  try {
+    prepare(value, noExtras)
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    const sizes = Object.entries(context).map((pair) => pair.join(" "))
+    const where = sizes.length === 0 ? "" : ` with ${sizes.join(", ")}`
+    throw new QuorateError(error.code, `clusterSetups${where}: ${error.message.replace(/^simulate: /, "")}`, {
+      cause: error,
+    })
   }
 }

@@ -49,7 +49,10 @@ const misplacedKeys = [
 
 function checkKeys(caller: string, scenario: Scenario): void {
   if (scenario?.system === undefined)
-    throw new QuorateError("USAGE", `${caller}: expected a scenario. Build one with defineScenario or readScenario`)
+    throw new QuorateError(
+      "USAGE",
+      `${caller}: expected a scenario. Build one with defineScenario or readScenario, or pass a setup such as { model: "kraft" }`,
+    )
   for (const key of Object.keys(scenario)) {
     const field = findIntendedName(key, ["model", "properties", "config", "knownDefects", "allowedLosses"])
     if (field !== undefined && field !== key && key !== "allProperties")

@@ -1,6 +1,7 @@
 import { check } from "../commands/check/check.ts"
 import type { CheckResult } from "../commands/check/outcome.ts"
 import type { Property, Step } from "../engine/index.ts"
+import { type AnyArbitrary, isArbitrary } from "../engine/random/portable-arbitrary.ts"
 import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import { describeShortfall } from "../search/changed-rules.ts"
@@ -10,15 +11,34 @@ import type { SearchReport } from "../search/report.ts"
 import { omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
+import { formatCount } from "../support/text.ts"
 import { applyChanges, foreignProperties } from "./changed-scenario.ts"
 import { searchOptions } from "./option-names.ts"
+import { formatSetup, isSetup, sampleSetups, toScenario } from "./setup-scenario.ts"
+import type { SimulatedModel } from "./simulation/events.ts"
+import type { SimulationSetup } from "./simulation/setup.ts"
 import { saveFailure, type TraceDirOption, traceOf } from "./traces.ts"
 import { assertTrusted } from "./trust.ts"
-import type { TypedScenario, WithSteps } from "./types.ts"
+import type { StepOf, TypedScenario, WithSteps } from "./types.ts"
 
 /** A scenario from `defineScenario` or `readScenario`, possibly with replaced fields. */
 type GivenScenario<S extends object, T extends Step> = Omit<TypedScenario<S, T>, "properties" | "allProperties"> &
   Readonly<Record<"properties" | "allProperties", readonly Property<never>[]>>
+
+/** The setup of a simulation, or an arbitrary of setups, as `clusterRuns` takes them. */
+type GivenSetups<Name extends SimulatedModel> = SimulationSetup<Name> | AnyArbitrary<SimulationSetup<Name>>
+
+interface ScenarioOptions extends SearchOptions {
+  /** Another name for `runs`, as in fast-check and `assertRuns`. */
+  readonly numRuns?: number | undefined
+  /** For an arbitrary of setups: how many distinct ones are searched, each with all `runs`. By default 3. */
+  readonly setups?: number | undefined
+}
+
+const scenarioOptions = { ...searchOptions, numRuns: true, setups: true } as const
+
+/** Each search takes seconds to minutes. */
+const usualSetups = 3
 
 type ScenarioReport = SearchReport & {
   /** The replaced rules that never changed an outcome. The verdict is then `undecided`. */
@@ -27,48 +47,74 @@ type ScenarioReport = SearchReport & {
   readonly doubts?: readonly Doubt[]
   /** The notes that `check` prints about the scenario, such as settings that have no effect, and how many runs exercised a named property. */
   readonly notes?: readonly string[]
+  /** For an arbitrary: the setups that were searched. The other fields are about the one that has failed, or else about the last. */
+  readonly setups?: readonly (Pick<SearchReport, "verdict" | "runs"> & { readonly setup: SimulationSetup })[]
+}
+
+interface Searched {
+  readonly scenario: Scenario
+  readonly report: ScenarioReport
+  /** Only if it is one of several. */
+  readonly setup?: SimulationSetup
 }
 
 /**
  * Searches a scenario for a property violation, as `quorate check` does. It generates random clusters, faults and requests within
  * the scenario's limits, continues after each known bug, and shrinks the first new violation. The same scenario and options
- * return the same report.
+ * return the same report. A setup is searched as `assertScenario` says.
  *
  * @example
  * const { verdict, counterexample } = search(defineScenario({ extends: "kraft" }), { runs: 200, seed: 1 })
  */
+export function search<Name extends SimulatedModel>(
+  setups: GivenSetups<Name>,
+  options?: ScenarioOptions,
+): WithSteps<ScenarioReport, StepOf<Name>>
 export function search<S extends object, T extends Step = Step>(
   scenario: GivenScenario<S, T>,
-  options?: SearchOptions,
+  options?: ScenarioOptions,
 ): WithSteps<ScenarioReport, T>
-export function search(scenario: object, options: SearchOptions = {}): ScenarioReport {
-  return runSearch("search", scenario as Scenario, checkOptionNames("search", options, searchOptions))
+export function search(given: object, options: ScenarioOptions = {}): ScenarioReport {
+  checkOptionNames("search", options, scenarioOptions)
+  return searchGiven("search", given, options, ({ report }) => report.verdict === "undecided").report
 }
 
 /**
  * Runs `search` as a test assertion. Throws with the timeline of a violation that is not a known bug. It also throws if the search
  * is undecided, never used one of your properties or rules, or never exercised a property that you named. Only the goals that you gave to `defineScenario` must be reached.
  *
+ * It also takes a setup of `simulate`, or an arbitrary of them. It then searches exactly that cluster, with the budgets, known bugs and
+ * allowed losses of the model's general scenario.
+ *
  * @example
  * test("our cluster keeps acknowledged records", () => {
  *   assertScenario(scenario, { runs: 200, traceDir: "traces" })
  * })
  */
+export function assertScenario<Name extends SimulatedModel>(
+  setups: GivenSetups<Name>,
+  options?: ScenarioOptions & TraceDirOption,
+): ScenarioReport
 export function assertScenario<S extends object>(
   given: GivenScenario<S, Step>,
-  options: SearchOptions & TraceDirOption = {},
-): ScenarioReport {
-  const scenario = given as unknown as Scenario
-  checkOptionNames("assertScenario", options, { ...searchOptions, traceDir: true })
-  const report = runSearch("assertScenario", scenario, options)
+  options?: ScenarioOptions & TraceDirOption,
+): ScenarioReport
+export function assertScenario(given: object, options: ScenarioOptions & TraceDirOption = {}): ScenarioReport {
+  checkOptionNames("assertScenario", options, { ...scenarioOptions, traceDir: true })
+  const isDoubtful = (one: Searched): boolean => listDoubts(one.scenario, one.report, options).length > 0
+  const { scenario, report, setup } = searchGiven("assertScenario", given, options, isDoubtful)
   if (report.counterexample === undefined) {
-    assertTrusted("assertScenario", listDoubts(scenario, report, options))
+    assertTrusted(
+      setup ? `assertScenario of ${formatSetup(setup)}` : "assertScenario",
+      listDoubts(scenario, report, options),
+    )
     return report
   }
   const { model, properties, settings, violation } = report.counterexample
   const message = properties.find(({ name }) => name === violation.property)?.says
   const lines = [
     `Property ${violation.property} is violated: ${message}`,
+    ...(setup === undefined ? [] : [`In the setup ${formatSetup(setup)}`]),
     ...(settings.length === 0 ? [] : [`With these settings: ${settings.join(" ")}`]),
     storyText(model, violation),
     ...saveFailure(options.traceDir, () => traceOf(scenario, report, violation)),
@@ -76,6 +122,40 @@ export function assertScenario<S extends object>(
   ]
   throw new Error(lines.join("\n"))
 }
+
+/** The search that decides: one with a violation, or else with a doubt, or else the last. */
+function searchGiven(
+  caller: string,
+  given: object,
+  { numRuns, setups: count, ...rest }: ScenarioOptions,
+  isDoubtful: (searched: Searched) => boolean,
+): Searched {
+  if (numRuns !== undefined && (rest.runs ?? numRuns) !== numRuns)
+    throw new QuorateError("USAGE", `${caller}: runs and numRuns are the same option. Remove one of them`)
+  const options = { ...rest, runs: rest.runs ?? numRuns }
+  const searchIn = (scenario: Scenario): Searched => ({ scenario, report: runSearch(caller, scenario, options) })
+  if (!isArbitrary(given)) {
+    if (count !== undefined)
+      throw new QuorateError("USAGE", `${caller}: the option setups needs an arbitrary of setups`)
+    return searchIn(isSetup(given) ? toScenario(caller, given) : (given as Scenario))
+  }
+  if (options.isEndless)
+    throw new QuorateError("USAGE", `${caller}: isEndless needs one setup, because the first search would never end`)
+  // A small cluster is quicker to search, and has the shorter counterexample.
+  const sample = sampleSetups(caller, given, { count: count ?? usualSetups, seed: options.seed ?? 1 })
+    .map((setup) => ({ setup, scenario: toScenario(caller, setup) }))
+    .toSorted((a, b) => countLinks(a.scenario) - countLinks(b.scenario))
+  const all: Required<Searched>[] = []
+  for (const { setup, scenario } of sample)
+    if (all.at(-1)?.report.violation === undefined) all.push({ ...searchIn(scenario), setup })
+  const last = all.at(-1) as Required<Searched>
+  const decisive = last.report.violation === undefined ? (all.find(isDoubtful) ?? last) : last
+  const setups = all.map(({ setup, report: { verdict, runs } }) => ({ setup, verdict, runs }))
+  const searched = setups.map(({ setup, runs }) => `Searched ${formatSetup(setup)} with ${formatCount(runs, "run")}`)
+  return { ...decisive, report: { ...decisive.report, setups, notes: [...searched, ...(decisive.report.notes ?? [])] } }
+}
+
+const countLinks = ({ model }: Scenario): number => Object.keys((model.initial as { links: object }).links).length
 
 function runSearch(caller: string, given: Scenario, options: SearchOptions): ScenarioReport {
   const { isEndless = false, properties = [] } = options

@@ -1,5 +1,5 @@
-// What exercises the main safety properties, and those about one kind of request. A run without its situation cannot violate such a property in the usual way, so a pass
-// gives the share of the runs that had it.
+// The situations that every check counts, because a pass gives the share of the runs that had them. A run without its situation cannot violate a main
+// property in the usual way. The situations of the other properties are in the `situations.ts` of their folders.
 
 import { type Sometimes, sometimes } from "../src/engine/index.ts"
 import type { KraftCluster } from "../src/model/kraft/index.ts"

@@ -2,12 +2,14 @@ import { afterHealing } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
+import { reassignment } from "../kafka/situations.ts"
 import { storedPartitions } from "../kafka/stored-partitions.ts"
 import { findOpenReassignment } from "../kafka/unhealed-brokers.ts"
 
 /** Kafka violates this property if a tool adds a request to an existing /admin/reassign_partitions (KAFKA-9478). */
 export const controllersKnowReassignments = afterHealing<ClusterState>({
   name: "controllers-know-reassignments",
+  exercisedBy: reassignment,
   says: "Once faults stop, the controller knows every unfinished reassignment that ZooKeeper stores",
   cites: ["kafka.reassignment-node", "kafka.failed-reassignment"],
   broken(state) {

@@ -1,11 +1,13 @@
 import { afterHealing } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { settingsChange } from "../kafka/situations.ts"
 import { replicaOf, storedMetadata, upBrokers } from "../kafka/stored-partitions.ts"
 
 /** A leader whose log has an old min.insync.replicas can acknowledge records that too few replicas hold. */
 export const newLogsGetChangedSettings = afterHealing<ClusterState>({
   name: "new-logs-get-changed-settings",
+  exercisedBy: settingsChange,
   says: "Once faults stop, a log keeps its initial min.insync.replicas only if its topic still has that value",
   cites: ["kafka.config-in-log-creation"],
   broken(state) {

@@ -12,6 +12,13 @@ import {
   stableEnd,
   type WrongKey,
 } from "./facts.ts"
+import {
+  committedTombstone,
+  committedValue,
+  replicatedRecord,
+  stableOffset,
+  transactionalRecord,
+} from "./situations.ts"
 
 const locateWrongKey = (wrong: WrongKey | undefined): Where | null =>
   wrong
@@ -33,18 +40,21 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
   return [
     always<State>({
       name: "aborted-values-stay-hidden",
+      exercisedBy: transactionalRecord,
       says: "A read_committed consumer receives no record of an aborted or open transaction",
       cites: ["compaction.markers", "compaction.full-offset-map"],
       broken: (state) => readers(state).flatMap((one) => findExposedRecords(state, one))[0] ?? null,
     }),
     always<State>({
       name: "latest-values-survive",
+      exercisedBy: committedValue,
       says: "A consumer ends up with the latest acknowledged value of each key, unless retention has deleted it",
       cites: ["compaction.latest-value", "compaction.cleanable-range"],
       broken: (state) => locateWrongKey(findAllWrongKeys(state).find(({ latest }) => latest.value !== null)),
     }),
     always<State>({
       name: "deleted-keys-stay-deleted",
+      exercisedBy: committedTombstone,
       says: "A consumer ends up without a deleted key, if it reaches the tombstone within delete.retention.ms",
       cites: ["compaction.tombstones", "compaction.independent-replicas"],
       broken: (state) =>
@@ -56,6 +66,7 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
     }),
     always<State>({
       name: "readers-reach-the-end",
+      exercisedBy: stableOffset,
       says: "On each in-sync replica, a read_committed consumer gets past all finished transactions and all gaps",
       cites: ["compaction.markers", "compaction.last-batch", "compaction.next-offset"],
       broken(state) {
@@ -66,6 +77,7 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
     }),
     always<State>({
       name: "replicas-agree-on-keys",
+      exercisedBy: replicatedRecord,
       says: "A read_committed consumer ends up with the same keys and values on each in-sync replica",
       cites: ["compaction.independent-replicas", "compaction.epoch-starts"],
       broken(state) {

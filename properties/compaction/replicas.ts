@@ -5,6 +5,7 @@ import { type CompactedLog, producersOf } from "../../src/model/compaction/log.t
 import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { brokersOf, logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import { findMarker, listRecordsByOutcome } from "./facts.ts"
+import { cleaningOfMarker, cleaningPass, numberedBatch } from "./situations.ts"
 
 /** The log that a step has compacted in a whole pass. */
 export function findCleaningPass(
@@ -20,6 +21,7 @@ export function findCleaningPass(
 export const replicaProperties: readonly Property<State>[] = [
   always<State>({
     name: "producers-are-remembered",
+    exercisedBy: numberedBatch,
     says: "Each in-sync replica recognises a retry of a producer's last batch, until the producer's id expires",
     cites: ["compaction.producer-batch", "kafka.producer-state"],
     broken(state) {
@@ -48,6 +50,7 @@ export const replicaProperties: readonly Property<State>[] = [
   }),
   alwaysNext<State>({
     name: "markers-outlive-their-records",
+    exercisedBy: cleaningOfMarker,
     says: "A cleaning pass removes a transaction marker only if the log has no batch of that transaction",
     cites: ["compaction.markers", "compaction.marker-keys"],
     broken(before, after, step) {
@@ -65,6 +68,7 @@ export const replicaProperties: readonly Property<State>[] = [
   }),
   alwaysNext<State>({
     name: "compaction-frees-space",
+    exercisedBy: cleaningPass,
     says: "A cleaning pass leaves at most one record per key, no aborted record, and no tombstone whose time is up",
     cites: ["compaction.latest-value", "compaction.tombstones"],
     broken(before, after, step) {

@@ -14,6 +14,7 @@ import type { TxnLogRecord, TxnResult } from "../../src/model/transactions/entri
 import type { LeaderLog } from "../../src/model/transactions/logs.ts"
 import { listWrites } from "../../src/model/transactions/partition/stable-offset.ts"
 import { upTo } from "../../src/model/up-to.ts"
+import { inState } from "../define-situation.ts"
 
 interface Output {
   /** Its input. */
@@ -51,6 +52,7 @@ const findInputWithoutOutput = (records: readonly string[], outputs: readonly Ou
 export const exactlyOnceProperties = (setup: ExactlyOnceSetup): readonly Property<ExactlyOnceState>[] => [
   always({
     name: "one-output-per-input",
+    exercisedBy: inState<ExactlyOnceState>("a committed output", (state) => listCommittedOutputs(state).length > 0),
     says: "No input record has two committed outputs, however its partition moves between the members",
     cites: ["offsets.member-check", "offsets.stable-fetch", "offsets.group-metadata"],
     broken(state) {
@@ -61,6 +63,10 @@ export const exactlyOnceProperties = (setup: ExactlyOnceSetup): readonly Propert
   }),
   always({
     name: "offsets-follow-outputs",
+    exercisedBy: inState<ExactlyOnceState>(
+      "a committed offset",
+      (state) => listRecordsBelow(groupAt(state, 0).offsets).length > 0,
+    ),
     says: "Each input record below the group's committed offset has an output that is not aborted",
     cites: ["offsets.in-transaction", "offsets.rewind"],
     broken(state) {
@@ -71,14 +77,14 @@ export const exactlyOnceProperties = (setup: ExactlyOnceSetup): readonly Propert
   }),
   afterHealing({
     name: "every-input-gets-an-output",
+    exercisedBy: inState<ExactlyOnceState>(
+      "an input record for a running instance",
+      (state) => listSubscribedInputs(setup, state).length > 0,
+    ),
     says: "Once faults stop, each input record that a running instance subscribes to has a readable output and a committed offset",
     cites: ["offsets.application", "offsets.rewind"],
     broken(state) {
-      const topics = setup.names.flatMap((name) => state.consumers[name]?.topics ?? [])
-      const inputs = listRecordsBelow(
-        state.ends,
-        partitionsIn(state.ends).filter((one) => topics.includes(topicOf(one))),
-      )
+      const inputs = listSubscribedInputs(setup, state)
       const record = findInputWithoutOutput(inputs, listReadableOutputs(state))
       if (record !== undefined) return { record, what: "an output that consumers can read" }
       const uncommitted = inputs.find((one) => !listRecordsBelow(groupAt(state, 0).offsets).includes(one))
@@ -87,6 +93,14 @@ export const exactlyOnceProperties = (setup: ExactlyOnceSetup): readonly Propert
   }),
   ...goals(setup),
 ]
+
+function listSubscribedInputs(setup: ExactlyOnceSetup, state: ExactlyOnceState): readonly string[] {
+  const topics = setup.names.flatMap((name) => state.consumers[name]?.topics ?? [])
+  return listRecordsBelow(
+    state.ends,
+    partitionsIn(state.ends).filter((one) => topics.includes(topicOf(one))),
+  )
+}
 
 /** An open transaction hides all later outputs from read_committed consumers. */
 function listReadableOutputs(state: ExactlyOnceState): readonly Output[] {

@@ -41,7 +41,7 @@ export function findSkippedRecord({ names }: GroupSetup, { consumers, history }:
 /** A property that an incident never happens. The model does not note one that has a cause (model/groups/causes.ts). */
 export const forbid = (
   incident: GroupIncident,
-  about: Pick<Always<GroupModelState>, "name" | "says" | "cites">,
+  about: Pick<Always<GroupModelState>, "name" | "exercisedBy" | "says" | "cites">,
 ): Always<GroupModelState> =>
   always({
     ...about,

@@ -4,22 +4,26 @@ import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { describeUnowned } from "../../src/model/groups/descriptions/reasons.ts"
 import { type GroupConsumer, type GroupModelState, type GroupSetup, latestGroup } from "../../src/model/groups/state.ts"
 import { forbid, isMember } from "./facts.ts"
+import { ownedPartition, recordToRead, startedConsumer, staticMember } from "./situations.ts"
 
 /** Who stays in a group, and whether it comes to rest. */
 export function membershipProperties(setup: GroupSetup): readonly Property<GroupModelState>[] {
   return [
     forbid("dropped", {
       name: "members-are-kept",
+      exercisedBy: ownedPartition,
       says: "A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership",
       cites: ["groups.old-errors", "groups.commit-epoch"],
     }),
     forbid("fatal", {
       name: "consumers-fail-for-a-reason",
+      exercisedBy: startedConsumer,
       says: "A consumer fails only if another process used its instance id, the group is full, or the members share no assignor",
       cites: ["groups.predecessor"],
     }),
     always({
       name: "coordinators-load",
+      exercisedBy: staticMember(setup),
       says: "A group never has two members with one instance id, which would keep a new coordinator from loading it",
       cites: ["groups.load"],
       broken(state) {
@@ -30,16 +34,19 @@ export function membershipProperties(setup: GroupSetup): readonly Property<Group
     }),
     forbid("timeout", {
       name: "no-needless-wait",
+      exercisedBy: startedConsumer,
       says: "A group times out only unused member ids, consumers that are stalled, and members that could not leave",
       cites: ["groups.newcomer", "groups.timeouts"],
     }),
     forbid("secondOverrun", {
       name: "evictions-end",
+      exercisedBy: recordToRead,
       says: "No record repeatedly makes its consumer exceed max.poll.interval.ms",
       cites: ["groups.poll-interval"],
     }),
     afterHealing({
       name: "groups-settle",
+      exercisedBy: startedConsumer,
       says: "Once faults stop, the members are the running consumers, and each subscribed partition has one owner that reads it to its end",
       cites: ["groups.rejoin", "groups.target"],
       broken(state) {

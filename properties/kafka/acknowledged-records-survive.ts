@@ -1,6 +1,7 @@
 import { always } from "../../src/engine/index.ts"
 import type { BrokerId } from "../../src/model/broker/index.ts"
 import { failoverAfterAcknowledgement } from "../situations.ts"
+import { acknowledgement } from "./situations.ts"
 import {
   awaitsRegistration,
   type CommittedPartition,
@@ -59,6 +60,7 @@ export const acknowledgedRecordsSurvive = always<KafkaClusterState>({
  */
 export const inSyncReplicasHoldAcknowledgedRecords = always<KafkaClusterState>({
   name: "in-sync-replicas-hold-acknowledged-records",
+  exercisedBy: acknowledgement,
   says: "Every in-sync replica has all records acknowledged with acks=all, unless it lost them on disk",
   cites: ["kafka.truncation", "kafka.high-watermark", "kafka.isr-expansion"],
   broken(state) {

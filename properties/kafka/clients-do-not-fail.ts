@@ -1,9 +1,11 @@
 import { type Always, always } from "../../src/engine/index.ts"
+import { clientRequest } from "./situations.ts"
 import { hasLostMetadata, type KafkaClusterState } from "./stored-partitions.ts"
 
 /** Kafka allows a client to report errors to its application, so this property is checked only on request. */
 export const clientsDoNotFail: Always<KafkaClusterState> = always({
   name: "clients-do-not-fail",
+  exercisedBy: clientRequest,
   says: "No response makes a client throw an exception, fail a send because of its sequence number, or move to a negative offset",
   cites: ["kafka.unlisted-leader", "kafka.unknown-producer", "kafka.producer-sequence", "kafka.undefined-epoch-end"],
   broken({ clients }) {

@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/index.ts"
 import type { UnnoticedRead } from "../../src/model/broker/history.ts"
+import { readAcrossEpochs } from "./situations.ts"
 import {
   type CommittedPartition,
   type KafkaClusterState,
@@ -14,6 +15,7 @@ import {
  */
 export const consumersNoticeTruncation = always<KafkaClusterState>({
   name: "consumers-notice-truncation",
+  exercisedBy: readAcrossEpochs,
   says: "A consumer continues right after the last record it read, or detects that record's truncation, unless the topic was recreated or an in-sync replica lost data on disk",
   cites: ["kafka.consumer-validation", "kafka.consumer-read"],
   broken(state) {

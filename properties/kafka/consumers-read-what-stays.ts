@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/index.ts"
 import type { ReadRecord } from "../../src/model/broker/history.ts"
+import { consumedRecord } from "./situations.ts"
 import {
   awaitsRegistration,
   deletedBelow,
@@ -13,6 +14,7 @@ import {
 /** Compares with all earlier reads, and with the log of the current leader. */
 export const consumersReadWhatStays = always<KafkaClusterState>({
   name: "consumers-read-what-stays",
+  exercisedBy: consumedRecord,
   says: "After a consumer has read a record, every later read at the same offset returns the same record, unless the topic was recreated or an in-sync replica lost data on disk",
   cites: ["kafka.consumer-read", "kafka.high-watermark"],
   broken(state) {

@@ -1,9 +1,11 @@
 import { always } from "../../src/engine/index.ts"
+import { topicDeletion } from "./situations.ts"
 import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /** A topic is identified by its id. Another topic of the same name has none of its records. */
 export const deletedTopicsStayDeleted = always<KafkaClusterState>({
   name: "deleted-topics-stay-deleted",
+  exercisedBy: topicDeletion,
   says: "A deleted topic stays deleted, and a new topic of the same name has none of its records",
   cites: ["kafka.topic-deletion", "kafka.topic-id-check", "kafka.stop-replica"],
   broken(state) {

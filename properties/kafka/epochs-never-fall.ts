@@ -1,5 +1,6 @@
 import { alwaysNext, type Step, type Where } from "../../src/engine/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/index.ts"
+import { epochChange } from "./situations.ts"
 import { hasSameMetadata, type KafkaClusterState, storedMetadata } from "./stored-partitions.ts"
 
 /**
@@ -8,6 +9,7 @@ import { hasSameMetadata, type KafkaClusterState, storedMetadata } from "./store
  */
 export const epochsNeverFall = alwaysNext<KafkaClusterState>({
   name: "epochs-never-fall",
+  exercisedBy: epochChange,
   says: "Every leader change bumps the leader epoch, and no epoch ever decreases in the metadata or in a running process",
   cites: [
     "kafka.leader-election",

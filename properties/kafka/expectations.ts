@@ -8,6 +8,7 @@ import { leadersKnowMinInsyncReplicas } from "./leaders-know-min-insync-replicas
 import { orderlyStopsHandOver } from "./orderly-stops-hand-over.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
 import { sequencesHaveNoGaps } from "./sequences-have-no-gaps.ts"
+import { chanceToReorder } from "./situations.ts"
 import type { KafkaClusterState } from "./stored-partitions.ts"
 import { propertiesWhileFaultsStay } from "./while-faults-stay.ts"
 
@@ -30,7 +31,10 @@ export const createConditionalProperties = <C extends AnyClusterConfig, S extend
     ? [majoritiesElectALeader as Property<KafkaClusterState>]
     : []),
   consumersSkipNothing,
-  recordsKeepTheirOrder,
+  {
+    ...recordsKeepTheirOrder,
+    exercisedBy: chanceToReorder(config.kafka.pipelining === true && config.kafka.produceRequests > 1),
+  },
   clientsDoNotFail,
   sequencesHaveNoGaps,
   orderlyStopsHandOver(config.budgets),

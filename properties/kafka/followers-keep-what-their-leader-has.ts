@@ -1,6 +1,7 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
 import { type Replica, replicaName } from "../../src/model/broker/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/replaced-process.ts"
+import { followerWithRecord } from "./situations.ts"
 import { isSameEntry, type KafkaClusterState, mayBeRewritten } from "./stored-partitions.ts"
 
 /**
@@ -14,6 +15,7 @@ import { isSameEntry, type KafkaClusterState, mayBeRewritten } from "./stored-pa
  */
 export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaClusterState>({
   name: "followers-keep-what-their-leader-has",
+  exercisedBy: followerWithRecord,
   says: "A follower never truncates a record that the leader of its epoch has, unless the leader lost data on disk",
   cites: ["kafka.offset-out-of-range", "kafka.truncation", "kafka.diverging-response"],
   broken(before, after, step) {

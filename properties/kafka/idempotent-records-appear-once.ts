@@ -1,5 +1,6 @@
 import { always, type Where } from "../../src/engine/index.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
+import { retryOrOverlap } from "./situations.ts"
 import {
   type CommittedPartition,
   guaranteedBelow,
@@ -15,6 +16,7 @@ import {
  */
 export const idempotentRecordsAppearOnce = always<KafkaClusterState>({
   name: "idempotent-records-appear-once",
+  exercisedBy: retryOrOverlap,
   says: "Below a leader's high watermark, every record is stored once, and an idempotent producer's records are in send order, unless an in-sync replica lost data on disk",
   cites: ["kafka.producer-sequence", "kafka.produce-retry"],
   broken(state) {

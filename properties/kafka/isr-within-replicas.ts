@@ -1,4 +1,5 @@
 import { always } from "../../src/engine/index.ts"
+import { partitionChange } from "./situations.ts"
 import { isKraft, type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /**
@@ -9,6 +10,7 @@ import { isKraft, type KafkaClusterState, storedPartitions } from "./stored-part
  */
 export const isrWithinReplicas = always<KafkaClusterState>({
   name: "isr-within-replicas",
+  exercisedBy: partitionChange,
   says: "A partition's replicas are on different brokers, its ISR contains only replicas, and its leader is in the ISR. With ZooKeeper, the ISR always contains a replica, and may include a broker from a just-withdrawn reassignment",
   cites: [
     "kafka.replica-assignment",

@@ -1,9 +1,11 @@
 import { alwaysNext } from "../../src/engine/index.ts"
+import { secondOffsetLookup } from "./situations.ts"
 import { guaranteedBelow, type KafkaClusterState, mustStayAtLeader, storedPartitions } from "./stored-partitions.ts"
 
 /** A consumer may start at the latest offset, or measure its lag by it. A change of leader must not send it back. */
 export const latestOffsetsNeverFall = alwaysNext<KafkaClusterState>({
   name: "latest-offsets-never-fall",
+  exercisedBy: secondOffsetLookup,
   says: "The latest offset that clients get for a partition never decreases, unless the topic was recreated or an in-sync replica lost data on disk",
   cites: ["kafka.latest-offset", "kafka.metadata-epoch"],
   broken(before, after) {

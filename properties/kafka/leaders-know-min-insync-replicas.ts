@@ -1,5 +1,6 @@
 import { type AfterHealing, afterHealing } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
+import { settingsChange } from "./situations.ts"
 import { type KafkaClusterState, replicaOf, storedMetadata } from "./stored-partitions.ts"
 
 type Topics = Readonly<Record<string, { readonly minInsyncReplicas: number }>>
@@ -11,6 +12,7 @@ type Topics = Readonly<Record<string, { readonly minInsyncReplicas: number }>>
 export const leadersKnowMinInsyncReplicas = (ofScenario: Topics): AfterHealing<KafkaClusterState> =>
   afterHealing<KafkaClusterState>({
     name: "leaders-know-min-insync-replicas",
+    exercisedBy: settingsChange,
     says: "Once faults stop, every leader uses its topic's stored min.insync.replicas",
     cites: ["kafka.topic-config"],
     broken(state) {

@@ -2,6 +2,7 @@ import { alwaysNext } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree, includesQuorum, leaderServer } from "../../src/model/zookeeper/index.ts"
 import { type CommittedTxn, listNewlyCommitted } from "../zookeeper/committed.ts"
+import { zooKeeperOutage } from "./situations.ts"
 
 /**
  * Without a leader that a majority follows, no node is written: no topic, no configuration, no partition state. There
@@ -11,6 +12,7 @@ import { type CommittedTxn, listNewlyCommitted } from "../zookeeper/committed.ts
  */
 export const nothingChangesWithoutZooKeeper = alwaysNext<ClusterState>({
   name: "nothing-changes-without-zookeeper",
+  exercisedBy: zooKeeperOutage,
   says: "Without a ZooKeeper majority no topic is created or deleted, and no configuration changes",
   cites: ["zookeeper.write-majority", "kafka.topic-creation", "kafka.topic-deletion", "quorum.majority"],
   broken(before, after) {

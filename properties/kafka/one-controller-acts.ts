@@ -2,6 +2,7 @@ import { alwaysNext, type Where } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { metadataIn, paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
+import { secondController } from "./situations.ts"
 
 /**
  * Several brokers may believe to be the controller, but in different epochs. ZooKeeper accepts only the writes of the
@@ -9,6 +10,7 @@ import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
  */
 export const oneControllerActs = alwaysNext<ClusterState>({
   name: "one-controller-acts",
+  exercisedBy: secondController,
   says: "In each controller epoch the writes of at most one controller take effect, and a replaced controller changes nothing",
   cites: ["kafka.controller-election", "kafka.controller-write-fencing"],
   broken: (before, after) => findSecondController(after) ?? findZombieWrite(before, after),

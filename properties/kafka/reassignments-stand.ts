@@ -1,4 +1,5 @@
 import { always } from "../../src/engine/index.ts"
+import { reassignment } from "./situations.ts"
 import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /**
@@ -7,6 +8,7 @@ import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts
  */
 export const reassignmentsStand = always<KafkaClusterState>({
   name: "reassignments-stand",
+  exercisedBy: reassignment,
   says: "Once a reassignment is accepted, only a later request can replace it",
   cites: ["kafka.reassignment", "kafka.reassignment-replacement", "kafka.controller-resignation"],
   broken(state) {

@@ -1,5 +1,6 @@
 import { always, alwaysNext } from "../../src/engine/index.ts"
 import { type BrokerId, type Replica, startsSecondProcess } from "../../src/model/broker/index.ts"
+import { leaderWithRecord, twoHighWatermarks } from "./situations.ts"
 import {
   type CommittedPartition,
   guaranteedBelow,
@@ -18,6 +19,7 @@ import {
  */
 export const replicasAgree = always<KafkaClusterState>({
   name: "replicas-agree",
+  exercisedBy: twoHighWatermarks,
   says: "Replicas of a partition agree on every record below their high watermarks, unless an in-sync replica lost data on disk",
   cites: ["kafka.truncation", "kafka.fetch-response", "kafka.end-offset-for-epoch", "kafka.restart"],
   broken(state) {
@@ -81,6 +83,7 @@ function findDisagreement(
 /** The high watermark of a follower can fall, when its leader sends a lower one. That of a leader never does. */
 export const highWatermarkNeverFalls = alwaysNext<KafkaClusterState>({
   name: "high-watermark-never-falls",
+  exercisedBy: leaderWithRecord,
   says: "A leader's high watermark never decreases while it leads, and never exceeds its log end offset",
   cites: ["kafka.high-watermark"],
   broken(before, after, step) {

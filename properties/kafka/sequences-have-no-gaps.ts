@@ -1,10 +1,12 @@
 import { always, type Where } from "../../src/engine/index.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
+import { secondSequenceNumber } from "./situations.ts"
 import { type KafkaClusterState, replicaOf, storedPartitions } from "./stored-partitions.ts"
 
 /** This holds even after records were lost: the refusal of the next batch is how a producer learns of that. */
 export const sequencesHaveNoGaps = always<KafkaClusterState>({
   name: "sequences-have-no-gaps",
+  exercisedBy: secondSequenceNumber,
   says: "In a leader's log, no batch of an idempotent producer skips a sequence number",
   cites: ["kafka.sequence-gap"],
   broken(state) {

@@ -2,6 +2,7 @@ import { alwaysNext } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { metadataIn, paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
+import { controlledShutdown } from "./situations.ts"
 
 const stoppingIn = ({ controllers }: ClusterState, epoch: number): readonly number[] | undefined =>
   Object.values(controllers).find((controller) => controller?.epoch === epoch)?.shuttingDown
@@ -12,6 +13,7 @@ const stoppingIn = ({ controllers }: ClusterState, epoch: number): readonly numb
  */
 export const stoppingBrokersStayOutOfIsrs = alwaysNext<ClusterState>({
   name: "stopping-brokers-stay-out-of-isrs",
+  exercisedBy: controlledShutdown,
   says: "No broker joins an ISR while the last elected controller is shutting it down",
   cites: ["kafka.controlled-shutdown", "kafka.isr-eligibility"],
   broken(before, after) {

@@ -2,10 +2,12 @@ import { always, type Where } from "../../src/engine/index.ts"
 import { replicaName } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { storedPartitions, upBrokers } from "../kafka/stored-partitions.ts"
+import { uncommittedMetadata } from "./situations.ts"
 
 /** A controller that is replaced can lose records that are not committed. Nobody may have acted on them. */
 export const answeredIsCommitted = always<KraftCluster>({
   name: "answered-is-committed",
+  exercisedBy: uncommittedMetadata,
   says: "A change acknowledged by a controller stays in the metadata log. No broker has an uncommitted registration or ISR",
   cites: ["kraft.commit", "kraft.failover"],
   broken: (state) => checkRegistrations(state) ?? checkPartitions(state),

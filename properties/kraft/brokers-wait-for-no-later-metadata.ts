@@ -1,9 +1,11 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
+import { inactiveBroker } from "./situations.ts"
 
 /** The metadata log of a busy cluster never ends. A broker that waits for its end may wait forever. */
 export const brokersWaitForNoLaterMetadata = alwaysNext<KraftCluster>({
   name: "brokers-wait-for-no-later-metadata",
+  exercisedBy: inactiveBroker,
   says: "A heartbeat unfences a broker that has read its own registration. A controlled shutdown waits only until the other brokers have read of it, not for later metadata",
   cites: ["kraft.unfencing", "kraft.controlled-shutdown"],
   broken: (before, after, { action, choice }) =>

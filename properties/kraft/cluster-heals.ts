@@ -1,5 +1,6 @@
 import { type AfterHealing, afterHealing, type Where } from "../../src/engine/index.ts"
 import { committedVersion, type KraftCluster } from "../../src/model/kraft/index.ts"
+import { reassignment } from "../kafka/situations.ts"
 import { brokersWithDisk, upBrokers } from "../kafka/stored-partitions.ts"
 import { brokersHeal, partOfClusterHeals } from "../kafka/unhealed-brokers.ts"
 
@@ -22,6 +23,7 @@ const metadataSpreads = afterHealing<KraftCluster>({
 
 const reassignmentsWaitOnlyForNewReplicas = afterHealing<KraftCluster>({
   name: "reassignments-wait-only-for-new-replicas",
+  exercisedBy: reassignment,
   ...partOfClusterHeals,
   says: "Once faults stop, a reassignment completes if the partition has a leader and the new replicas run. Only one that lowers the replication factor may wait for the others",
   cites: ["kraft.reassignment"],

@@ -3,12 +3,15 @@ import { always, alwaysNext } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { findMissingRecord } from "../kafka/acknowledged-records-survive.ts"
+import { partitionChange } from "../kafka/situations.ts"
 import { storedMetadata, storedPartitions } from "../kafka/stored-partitions.ts"
 import { findMetadataChange } from "./metadata-change.ts"
+import { eligibleReplica } from "./situations.ts"
 
 /** The controller elects an eligible replica without looking at its log, so that log must be complete. */
 export const eligibleReplicasAreComplete = always<KraftCluster>({
   name: "eligible-replicas-are-complete",
+  exercisedBy: eligibleReplica,
   says: "Every eligible leader replica holds all records acknowledged with acks=all. A broker that has lost some in a restart stays eligible only until it registers",
   cites: ["kraft.eligible-replicas", "kraft.unclean-stop", "kraft.min-isr-change"],
   broken(state) {
@@ -24,6 +27,7 @@ export const eligibleReplicasAreComplete = always<KraftCluster>({
 /** Otherwise two sets of replicas could be complete without each other. */
 export const eligibleReplicasAreApart = always<KraftCluster>({
   name: "eligible-replicas-are-apart",
+  exercisedBy: partitionChange,
   says: "Only replicas outside the ISR are eligible, and only while the ISR is smaller than min.insync.replicas",
   cites: ["kraft.eligible-replicas", "kraft.eligible-replicas-removed"],
   broken(state) {
@@ -42,6 +46,7 @@ export const eligibleReplicasAreApart = always<KraftCluster>({
 /** An eligible replica can hold the last copy of an acknowledged record. */
 export const eligibleReplicasStay = alwaysNext<KraftCluster>({
   name: "eligible-replicas-stay",
+  exercisedBy: eligibleReplica,
   says: "While a partition has no ISR, a replica stays eligible until its own broker registers again, or the topic's settings change",
   cites: ["kraft.eligible-replicas", "kraft.elr-on-new-disk"],
   broken(earlier, later) {

@@ -2,6 +2,7 @@ import { type AlwaysNext, alwaysNext, type Step } from "../../src/engine/index.t
 import { noBroker, topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { findMetadataChange, type MetadataChange } from "./metadata-change.ts"
+import { inactiveBroker } from "./situations.ts"
 
 /**
  * A fenced broker, and one that is shutting down, cannot lead. If it joined an ISR, nobody might be left who can. It may remain in
@@ -10,6 +11,7 @@ import { findMetadataChange, type MetadataChange } from "./metadata-change.ts"
 export const isrMembersAreLive = (isUncleanByDefault: boolean): AlwaysNext<KraftCluster> =>
   alwaysNext<KraftCluster>({
     name: "isr-members-are-live",
+    exercisedBy: inactiveBroker,
     says: "No broker joins an ISR, or is made a leader, while it is fenced or shutting down, unless a cancelled reassignment would leave the ISR empty",
     cites: [
       "kraft.alter-partition",

@@ -2,6 +2,7 @@ import { always } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import { maximalIsr } from "../../src/model/broker/replica/leader-input.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
+import { partitionChange } from "../kafka/situations.ts"
 import { replicaOf, storedPartitions } from "../kafka/stored-partitions.ts"
 
 /**
@@ -10,6 +11,7 @@ import { replicaOf, storedPartitions } from "../kafka/stored-partitions.ts"
  */
 export const leadersWaitForEligibleReplicas = always<KraftCluster>({
   name: "leaders-wait-for-eligible-replicas",
+  exercisedBy: partitionChange,
   says: "A leader commits no record without all members of the controller's ISR, and all eligible leader replicas",
   cites: [
     "kraft.eligible-replicas",

@@ -2,10 +2,12 @@ import { alwaysNext } from "../../src/engine/index.ts"
 import { isBeingReassigned, topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { findMetadataChange } from "./metadata-change.ts"
+import { replicaRemoval } from "./situations.ts"
 
 /** Replicas that are to be removed still protect the records. They may go once others do so in their place. */
 export const reassignmentsKeepTheIsr = alwaysNext<KraftCluster>({
   name: "reassignments-keep-the-isr",
+  exercisedBy: replicaRemoval,
   says: "When a reassignment ends, all replicas are in sync, or at least as many as before, not counting the replicas that it added",
   cites: ["kraft.reassignment"],
   broken(earlier, later) {

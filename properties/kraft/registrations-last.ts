@@ -2,6 +2,7 @@ import { alwaysNext, type Step } from "../../src/engine/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { findMetadataChange } from "./metadata-change.ts"
+import { registrationChange } from "./situations.ts"
 
 /** Heartbeats were missing before this step. With `prompt`, the next one can begin a new session within it. */
 const expiresSession = ({ action, choice }: Step, broker: number): boolean =>
@@ -10,6 +11,7 @@ const expiresSession = ({ action, choice }: Step, broker: number): boolean =>
 /** Requests of a broker carry its epoch. If that changed while it runs, the controller would reject those on their way. */
 export const registrationsLast = alwaysNext<KraftCluster>({
   name: "registrations-last",
+  exercisedBy: registrationChange,
   says: "A running broker keeps its broker epoch, and is not fenced while the controller receives its heartbeats",
   cites: ["kraft.registration", "kraft.repeated-registration"],
   broken(state, next, step) {

@@ -12,6 +12,7 @@ import { type LoggedWrite, listWrites } from "../../src/model/transactions/parti
 import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { groupStatesById, latestLog, leaderLogs, listMarkers } from "./leaders.ts"
+import { laterCoordinatorMarker, transactionalProducer, transactionalWrite, transactionMarker } from "./situations.ts"
 
 /** Whether the states of an id hold the decision of a marker. A decision that failed to commit can be followed by another. */
 const holdsDecision = (states: readonly TransactionMetadata[], marker: TxnMarker): boolean =>
@@ -30,6 +31,7 @@ function findLastDecision(states: readonly TransactionMetadata[], producerId: nu
 export const decisionsStand = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "decisions-stand",
+    exercisedBy: transactionMarker(transactions),
     says: "Once a leader has a transaction's marker, no coordinator decides the opposite outcome",
     cites: ["transactions.state-writes", "transactions.load"],
     each: () => transactions.partitions,
@@ -49,6 +51,7 @@ export const decisionsStand = (transactions: TransactionSetup): Property<Transac
 export const replacedCoordinatorsAreFenced = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "replaced-coordinators-are-fenced",
+    exercisedBy: laterCoordinatorMarker(transactions),
     says: "Once a partition has a coordinator's marker for a producer id, it gets none from an earlier coordinator",
     cites: ["transactions.coordinator-fencing"],
     each: () => transactions.partitions,
@@ -84,6 +87,7 @@ export function findUnlistedWrite(
 export const openTransactionsAreListed = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "open-transactions-are-listed",
+    exercisedBy: transactionalWrite(transactions),
     says: "The coordinator's log lists each partition in which a transaction is open",
     cites: ["transactions.add-partitions", "transactions.verification", "transactions.verification-guard"],
     each: () => transactions.partitions,
@@ -95,6 +99,7 @@ export const openTransactionsAreListed = (transactions: TransactionSetup): Prope
 
 export const noIllegalTransition = always<TransactionalState>({
   name: "no-illegal-transition",
+  exercisedBy: transactionalProducer,
   says: "A coordinator changes a transactional id only as Kafka's state machine allows, and no epoch overflows",
   cites: ["transactions.end-txn", "transactions.init-producer-id"],
   broken: ({ history }) => history.illegalTransition && { ...history.illegalTransition },

@@ -7,6 +7,7 @@ import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { hasCause } from "./error-causes.ts"
 import { leaderLogs } from "./leaders.ts"
+import { secondProducer, successor, transactionalProducer } from "./situations.ts"
 
 /** The first of these writes that is committed. A deposed coordinator may accept a request, but it cannot commit the write. */
 function findCommittedWrite(
@@ -25,6 +26,7 @@ function findCommittedWrite(
 export const successorsFence = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "successors-fence",
+    exercisedBy: successor,
     says: "Once a later producer of a transactional id is initialised, the coordinator accepts no commit of an earlier one",
     cites: ["transactions.init-producer-id", "transactions.end-txn"],
     broken(state) {
@@ -36,6 +38,7 @@ export const successorsFence = (transactions: TransactionSetup): Property<Transa
 export const theFencedDoNoHarm = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "the-fenced-do-no-harm",
+    exercisedBy: successor,
     says: "Once a later producer of a transactional id is initialised, no request of an earlier one changes the state of that id",
     cites: ["transactions.init-producer-id", "transactions.add-partitions", "transactions.end-txn"],
     broken: (state) => findCommittedWrite(transactions, state, state.history.fencedWrites),
@@ -44,6 +47,7 @@ export const theFencedDoNoHarm = (transactions: TransactionSetup): Property<Tran
 export const oneInstancePerEpoch = ({ producers }: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "one-instance-per-epoch",
+    exercisedBy: secondProducer,
     says: "No two producers are given the same producer id and epoch",
     cites: ["transactions.init-producer-id", "transactions.end-txn"],
     broken({ history: { identities } }) {
@@ -61,6 +65,7 @@ export const oneInstancePerEpoch = ({ producers }: TransactionSetup): Property<T
 export const producersFailForAReason = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, ProducerNumber>({
     name: "producers-fail-for-a-reason",
+    exercisedBy: transactionalProducer,
     says: "A producer gets an error only after a fault or if another producer has its transactional id, and leaders reject a stale epoch as INVALID_PRODUCER_EPOCH. A failed send alone causes no fatal error or sequence gap",
     cites: ["transactions.verification-guard", "transactions.end-txn"],
     each: () => transactions.producers,

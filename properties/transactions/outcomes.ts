@@ -6,6 +6,7 @@ import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { committedWrites, latestLog, listVisibleWrites } from "./leaders.ts"
 import { isAvailable, staysOpen } from "./outages.ts"
+import { successfulCommit, transactionalWrite, transactionMarker } from "./situations.ts"
 
 /** The transactions that have a write with a committed abort marker in a partition. */
 export const listAborted = (
@@ -20,6 +21,7 @@ export const listAborted = (
 export const oneOutcome = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "one-outcome",
+    exercisedBy: transactionMarker(transactions),
     says: "No transaction has both a readable record and an aborted one",
     cites: ["transactions.markers"],
     each: () => transactions.partitions,
@@ -37,6 +39,7 @@ export const oneOutcome = (transactions: TransactionSetup): Property<Transaction
 export const onlyCommittedIsVisible = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "only-committed-is-visible",
+    exercisedBy: transactionalWrite(transactions),
     says: "Consumers can read a record only if its application asked to commit that record's transaction",
     cites: ["transactions.read-committed", "transactions.last-stable-offset"],
     each: () => transactions.partitions,
@@ -74,6 +77,7 @@ const valuesOf = (writes: readonly LoggedWrite[], transaction: number): readonly
 export const commitsSurvive = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysForEach<TransactionalState, PartitionName>({
     name: "commits-survive",
+    exercisedBy: successfulCommit,
     says: "If a commit has succeeded, each record of its transaction is in the log, and is never aborted",
     cites: ["transactions.end-txn", "transactions.markers", "transactions.failed-send"],
     each: () => transactions.partitions,
@@ -95,6 +99,7 @@ export const commitsSurvive = (transactions: TransactionSetup): Property<Transac
 export const commitsBecomeVisible = (transactions: TransactionSetup): Property<TransactionalState> =>
   afterHealing<TransactionalState>({
     name: "commits-become-visible",
+    exercisedBy: successfulCommit,
     says: "Once faults stop, consumers read each record of a successful commit exactly once, in the order sent",
     cites: ["transactions.markers", "transactions.producer-state"],
     broken(state) {

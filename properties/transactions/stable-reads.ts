@@ -4,10 +4,12 @@ import { lastStableOffset, listWrites } from "../../src/model/transactions/parti
 import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { latestLog, listVisibleWrites } from "./leaders.ts"
+import { transactionalWrite } from "./situations.ts"
 
 export const stableReads = (transactions: TransactionSetup): Property<TransactionalState> =>
   alwaysNext<TransactionalState>({
     name: "stable-reads",
+    exercisedBy: transactionalWrite(transactions),
     says: "A leader's last stable offset never decreases or exceeds its high watermark, and a record that consumers could read stays committed",
     cites: ["transactions.last-stable-offset", "transactions.read-committed"],
     broken(before, after) {

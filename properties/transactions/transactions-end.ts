@@ -7,10 +7,12 @@ import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { latestLeader, latestLog } from "./leaders.ts"
 import { hasBlockedMarker, isAvailable, isBlocked, isWaiting, staysOngoing, staysOpen } from "./outages.ts"
+import { transactionalProducer } from "./situations.ts"
 
 export const transactionsEnd = (transactions: TransactionSetup): Property<TransactionalState> =>
   afterHealing<TransactionalState>({
     name: "transactions-end",
+    exercisedBy: transactionalProducer,
     says: "Once faults stop, every transaction ends, every producer gets its response, and each last stable offset reaches the high watermark",
     cites: ["transactions.markers", "transactions.timeout", "transactions.load"],
     broken: (state) =>

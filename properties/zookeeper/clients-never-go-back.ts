@@ -1,5 +1,6 @@
 import { alwaysNext } from "../../src/engine/property.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { reconnection } from "./situations.ts"
 
 /**
  * ZooKeeper calls this a single system image: many servers look like one to each client. Two clients may still see
@@ -7,6 +8,7 @@ import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
  */
 export const clientsNeverGoBack = alwaysNext<ZooKeeperState>({
   name: "clients-never-go-back",
+  exercisedBy: reconnection,
   says: "Within a session, a client never sees an older state than before, whichever server it uses",
   cites: ["zookeeper.monotonic-client", "zookeeper.session-order", "zookeeper.session-reattach"],
   broken: (before, after) => {

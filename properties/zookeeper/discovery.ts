@@ -1,6 +1,7 @@
 import { always, alwaysNext, type Where } from "../../src/engine/property.ts"
 import { linkName } from "../../src/model/network/state.ts"
 import { includesQuorum, serverProcess, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { proposedEpoch, synchronisation } from "./situations.ts"
 
 const packetsOn = ({ quorumChannels }: ZooKeeperState, from: number, to: number) =>
   quorumChannels[linkName(serverProcess(from), serverProcess(to))] ?? []
@@ -8,6 +9,7 @@ const packetsOn = ({ quorumChannels }: ZooKeeperState, from: number, to: number)
 /** A promise shuts out the leaders of all earlier epochs, and every other leader of this one. */
 export const epochsArePromisedOnce = alwaysNext<ZooKeeperState>({
   name: "epochs-are-promised-once",
+  exercisedBy: proposedEpoch,
   says: "A running server never returns to an earlier epoch, and promises to follow each epoch only once",
   cites: ["zookeeper.epoch-promise", "zookeeper.earlier-epoch"],
   broken(before, after) {
@@ -30,6 +32,7 @@ export const epochsArePromisedOnce = alwaysNext<ZooKeeperState>({
 /** Every committed transaction is in the history of one server of that majority, and so in that of the leader. */
 export const epochsBeginWithAMajority = alwaysNext<ZooKeeperState>({
   name: "epochs-begin-with-a-majority",
+  exercisedBy: proposedEpoch,
   says: "A leader proposes an epoch only to a majority. It begins that epoch only with the promises of a majority, none of which has a longer history",
   cites: ["zookeeper.epoch-promise", "zookeeper.history-check"],
   broken(before, after) {
@@ -53,6 +56,7 @@ export const epochsBeginWithAMajority = alwaysNext<ZooKeeperState>({
 /** The next election compares current epochs first. With its old one, the server could lose to a history that its leader has replaced. */
 export const acknowledgedEpochsAreStored = always<ZooKeeperState>({
   name: "acknowledged-epochs-are-stored",
+  exercisedBy: synchronisation,
   says: "A server acknowledges a new leader only after it has stored that epoch as its current one",
   cites: ["zookeeper.epoch-durable"],
   broken({ peers, servers }) {

@@ -1,6 +1,7 @@
 import { always } from "../../src/engine/property.ts"
 import { epochOf, holds, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 import { hasOrWrites } from "./committed.ts"
+import { synchronisation } from "./situations.ts"
 
 /**
  * A serving follower is compared with the committed transactions, which include the leader's history from the start of
@@ -8,6 +9,7 @@ import { hasOrWrites } from "./committed.ts"
  */
 export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
   name: "followers-have-their-leaders-history",
+  exercisedBy: synchronisation,
   says: "After a server has synchronised with its leader, it has skipped no committed transaction of the leader's history, and its log has none of an earlier epoch that this history lacks",
   cites: [
     "zookeeper.synchronisation-plan",

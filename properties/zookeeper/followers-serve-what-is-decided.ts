@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/property.ts"
 import { epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { synchronisation } from "./situations.ts"
 
 /**
  * An observer applies the transactions received during synchronisation after it has begun to serve, so they may still
@@ -7,6 +8,7 @@ import { epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts
  */
 export const followersServeWhatIsDecided = always<ZooKeeperState>({
   name: "followers-serve-what-is-decided",
+  exercisedBy: synchronisation,
   says: "A serving follower has applied everything that was committed in earlier epochs",
   cites: ["zookeeper.new-leader", "zookeeper.leader-activation", "zookeeper.synchronisation"],
   broken: ({ servers, peers, history }) => {

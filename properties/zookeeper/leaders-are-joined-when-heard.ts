@@ -2,6 +2,7 @@ import { sameData } from "../../src/engine/data.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
 import { includesQuorum, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 import { findReceivedNotification } from "./received-notification.ts"
+import { leaderAnnouncement } from "./situations.ts"
 
 /**
  * If an election continues although all votes are in, the server stays out of its ensemble until another message
@@ -11,6 +12,7 @@ import { findReceivedNotification } from "./received-notification.ts"
  */
 export const leadersAreJoinedWhenHeard = alwaysNext<ZooKeeperState>({
   name: "leaders-are-joined-when-heard",
+  exercisedBy: leaderAnnouncement,
   says: "A LOOKING server joins a leader that announces itself, if a majority votes for that leader in the same round",
   cites: ["zookeeper.established-leader", "zookeeper.election-end"],
   broken: (before, after, step) => {

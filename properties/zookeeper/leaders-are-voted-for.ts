@@ -3,6 +3,7 @@ import { alwaysNext } from "../../src/engine/property.ts"
 import { includesQuorum, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 import { nameElectors } from "./no-split-brain-in-zookeeper.ts"
 import { findReceivedNotification } from "./received-notification.ts"
+import { electionByVotes } from "./situations.ts"
 
 /**
  * This covers elections by notifications. Synchronisation is safe whoever leads, so this property is not about data: a
@@ -11,6 +12,7 @@ import { findReceivedNotification } from "./received-notification.ts"
  */
 export const leadersAreVotedFor = alwaysNext<ZooKeeperState>({
   name: "leaders-are-voted-for",
+  exercisedBy: electionByVotes,
   says: "A new leader has received the votes of a majority, and never returns to an earlier round",
   cites: [
     "zookeeper.election-majority",

@@ -9,6 +9,7 @@ import {
   type ZooKeeperState,
 } from "../../src/model/zookeeper/index.ts"
 import { lockRequest } from "../situations.ts"
+import { clientSession, syncRequest } from "./situations.ts"
 
 /**
  * A leader answers a sync without asking a quorum, so a deposed leader that has not noticed still answers
@@ -16,6 +17,7 @@ import { lockRequest } from "../situations.ts"
  */
 const syncsAreFresh = always<ZooKeeperState>({
   name: "syncs-are-fresh",
+  exercisedBy: syncRequest,
   says: "After a sync, a client reads everything that was committed when it sent the sync",
   cites: ["zookeeper.sync"],
   broken: ({ history }) => {
@@ -27,6 +29,7 @@ const syncsAreFresh = always<ZooKeeperState>({
 /** A client of a new leader may have seen (epoch, 0), which no follower reaches before the next transaction. */
 const upToDateServersTakeEveryClient = always<ZooKeeperState>({
   name: "up-to-date-servers-take-every-client",
+  exercisedBy: clientSession,
   says: "A server that has applied every committed transaction is recent enough for every client",
   cites: ["zookeeper.new-leader-zxid", "zookeeper.monotonic-client"],
   broken: ({ servers, zkClients, history }) => {

@@ -1,9 +1,11 @@
 import { always } from "../../src/engine/property.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { cachedTransaction } from "./situations.ts"
 
 /** A leader sends these transactions to learners that are slightly behind, and assumes that none is missing. */
 export const rememberedTransactionsHaveNoGaps = always<ZooKeeperState>({
   name: "remembered-transactions-have-no-gaps",
+  exercisedBy: cachedTransaction,
   says: "The committed transactions that a server caches for synchronisation have no gaps",
   cites: ["zookeeper.synchronised-transactions", "zookeeper.synchronisation-plan"],
   broken: ({ servers, peers, history }) => {

@@ -1,6 +1,7 @@
 import { sameData } from "../../src/engine/data.ts"
 import { always, type Where } from "../../src/engine/property.ts"
 import { isServing, type ZkServer, type ZkTxn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { appliedTransaction } from "./situations.ts"
 
 /**
  * Two servers may be at different positions of the same history, but never have different histories. This includes
@@ -9,6 +10,7 @@ import { isServing, type ZkServer, type ZkTxn, type ZooKeeperState } from "../..
  */
 export const serversAgree = always<ZooKeeperState>({
   name: "servers-agree",
+  exercisedBy: appliedTransaction,
   says: "All serving servers apply the same transactions in the same order, though some may be behind",
   cites: [
     "zookeeper.commit-order",

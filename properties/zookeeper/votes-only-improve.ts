@@ -1,5 +1,6 @@
 import { alwaysNext } from "../../src/engine/property.ts"
 import type { Vote, ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { changedVote } from "./situations.ts"
 
 /**
  * This is why a round ends: there are only as many votes as servers, and no server returns to an earlier one. Votes are
@@ -7,6 +8,7 @@ import type { Vote, ZooKeeperState } from "../../src/model/zookeeper/index.ts"
  */
 export const votesOnlyImprove = alwaysNext<ZooKeeperState>({
   name: "votes-only-improve",
+  exercisedBy: changedVote,
   says: "Within a round, a server changes its vote only to a later epoch, a later transaction or a larger server id",
   cites: ["zookeeper.election-order", "zookeeper.election-rounds"],
   broken: (before, after) => {

@@ -5,10 +5,12 @@ import {
   type ZkServer,
   type ZooKeeperState,
 } from "../../src/model/zookeeper/index.ts"
+import { secondWrite } from "./situations.ts"
 
 /** The documentation of ZooKeeper calls this sequential consistency. It holds even if the client changes servers. */
 export const writesKeepTheirOrder = always<ZooKeeperState>({
   name: "writes-keep-their-order",
+  exercisedBy: secondWrite,
   says: "A client's writes are applied in the order sent",
   cites: ["zookeeper.session-order", "zookeeper.session-moved", "zookeeper.zxid", "zookeeper.commit-order"],
   broken: ({ servers }) => {

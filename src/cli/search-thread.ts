@@ -8,6 +8,7 @@ import { extendSystems } from "../formats/spec/extension.ts"
 import { withConditionalForms } from "../formats/spec/property-names.ts"
 import type { System } from "../formats/spec/system.ts"
 import { newSearchContext } from "../search/context.ts"
+import { withDemandedSituations } from "../search/doubts.ts"
 import { type Job, runJob } from "../search/job.ts"
 import type { SearchPlan } from "../search/plan.ts"
 import { invariant, QuorateError } from "../support/errors.ts"
@@ -43,7 +44,10 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
   const named = task.properties.flatMap((wanted) => allProperties.filter(({ name }) => name === wanted))
   const properties = withAllowedLosses(system, model, named, task.allowedLosses ?? {})
   if ("runs" in task) {
-    const judged = task.goal === undefined ? properties : [negateGoal({ system, allProperties }, task.goal)]
+    const judged =
+      task.goal === undefined
+        ? withDemandedSituations(system, properties, task.named ?? [])
+        : [negateGoal({ system, allProperties }, task.goal)]
     joinRuns(model, judged, task.runs, (tally) => task.tallies.postMessage(tally))
   } else joinSearch(model, properties, { symmetry: task.symmetry, verify: task.verify, heap }, task.memory, task.thread)
 }

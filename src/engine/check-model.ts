@@ -26,6 +26,7 @@ const keysOfProperties = [
   "faultsStay",
   "isExempt",
   "isNotice",
+  "isOnDemand",
   "partOf",
   "whenever",
   "eventually",

@@ -18,7 +18,7 @@ interface Common {
   isSkipped?(state: never): boolean
   /** For a main guarantee: its name in a few plain words, such as "no split brain". A pass lists these first. */
   readonly title?: string
-  /** The situation without which a run cannot violate it, such as a second election. Random runs count how often it occurs. */
+  /** The situation without which it says nothing, such as a second election. A check that never has that situation does not pass. */
   readonly exercisedBy?: Sometimes<never>
 }
 
@@ -46,6 +46,8 @@ export interface Sometimes<S> extends Common {
   readonly kind: "sometimes"
   /** Marks an allowed outcome, such as a lost acks=1 record. It is reported if it happens, but no run has to reach it. */
   readonly isNotice?: true
+  /** For an `exercisedBy`: it is evaluated only where its property is named, which saves time in a check of many properties. */
+  readonly isOnDemand?: true
   reached(before: S, after: S, step: Step): boolean
 }
 
@@ -98,7 +100,7 @@ type Given<P extends { kind: string }> = Omit<P, "kind">
  * @example always<State>({ name: "bounded", says: "At most 3", broken: ({ count }) => (count > 3 ? { count } : null) })
  */
 export const always = <S>(given: Given<Always<S>>): Always<S> => ({ ...given, kind: "always" })
-/** Defines an invariant that is checked for each item that `each` lists in a state, such as each broker. */
+/** Defines an invariant that is checked for each item that `each` lists in a state, such as each broker. By default, any item exercises it. */
 export const alwaysForEach = <S, B>({
   each,
   broken,
@@ -119,8 +121,20 @@ export const alwaysForEach = <S, B>({
     const last = Math.max(0, each(initial).length - 1)
     return [...Array.from({ length: last }, (_, at) => brokenAmong(at, at + 1)), brokenAmong(last)]
   }
-  return { ...common, kind: "always", broken: brokenAmong(0), parts }
+  const anItem = sometimes<S>({
+    name: `${itemPrefix}${common.name}`,
+    says: "an item in its each",
+    reached: (before, after) => each(after).length > 0 || each(before).length > 0,
+  })
+  return { exercisedBy: anItem, ...common, kind: "always", broken: brokenAmong(0), parts }
 }
+
+const itemPrefix = "an-item-of-"
+
+/** Whether a property has the default situation of `alwaysForEach`. */
+export const needsAnItem = ({ exercisedBy }: Pick<Common, "exercisedBy">): boolean =>
+  exercisedBy?.name.startsWith(itemPrefix) === true
+
 /**
  * Defines a safety property of every step. `broken` receives the states before and after the step.
  * @example alwaysNext<State>({ name: "grows", says: "Never decreases", broken: (a, b) => (b.count < a.count ? {} : null) })
@@ -150,10 +164,20 @@ export function leadsTo<S>(given: Given<LeadsTo<S>> | LeadsToForEach<S, never>):
 }
 
 /** The situations that exercise some properties, each once. */
-export const listSituations = <S>(properties: readonly Property<S>[]): readonly Sometimes<S>[] =>
-  [...new Set(properties.flatMap(({ exercisedBy }) => (exercisedBy as Sometimes<S> | undefined) ?? []))].filter(
-    ({ name }) => properties.every((one) => one.name !== name),
-  )
+export function listSituations<S>(properties: readonly Property<S>[]): readonly Sometimes<S>[] {
+  const all = properties.flatMap(({ exercisedBy }) => (exercisedBy as Sometimes<S> | undefined) ?? [])
+  const byName = new Map(all.map((situation) => [situation.name, situation]))
+  for (const { name } of properties) byName.delete(name)
+  return [...byName.values()]
+}
+
+/** Whether random runs count the situation of a property. */
+export const isCounted = ({ exercisedBy }: Pick<Common, "exercisedBy">): boolean =>
+  exercisedBy !== undefined && exercisedBy.isOnDemand !== true
+
+/** The situations that random runs count. */
+export const listCountedSituations = <S>(properties: readonly Property<S>[]): readonly Sometimes<S>[] =>
+  listSituations(properties.filter((one) => one.kind === "sometimes" || isCounted(one)))
 
 /** The property that a model never deadlocks. It is checked only if you list it among the properties. */
 export const noDeadlockIn = <S extends object>({ isEnd = () => false }: Pick<Model<S>, "isEnd">): NoDeadlock<S> => ({

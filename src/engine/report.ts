@@ -24,7 +24,7 @@ export interface PropertyReport {
   readonly where?: Where
   /** Random only: how many runs reached the goal, or checked the property. A run in which it is exempt does not count. */
   readonly runs?: number
-  /** Random only, for a property with `exercisedBy`: how many runs had that situation. */
+  /** Random only, for a property with `exercisedBy`: how many runs had that situation. Most built-in properties have it only if they are named. */
   readonly exercisedRuns?: number
 }
 

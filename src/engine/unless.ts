@@ -1,4 +1,4 @@
-import type { Property, Where } from "./property.ts"
+import { needsAnItem, type Property, type Sometimes, type Where } from "./property.ts"
 
 /** The same property, but it is not checked in some states. Such a state also ends the wait of a `leadsTo`. Goals stay as they are. */
 export function unless<S>(given: Property<S>, isExempt: (state: S) => boolean): Property<S> {
@@ -7,7 +7,14 @@ export function unless<S>(given: Property<S>, isExempt: (state: S) => boolean): 
   switch (property.kind) {
     case "always": {
       const { broken, parts } = property
-      return { ...property, broken: guarded(broken), ...(parts && { parts: (initial) => parts(initial).map(guarded) }) }
+      return {
+        ...property,
+        broken: guarded(broken),
+        ...(parts && { parts: (initial) => parts(initial).map(guarded) }),
+        ...(needsAnItem(property) && {
+          exercisedBy: withoutExemptItems(property.exercisedBy as Sometimes<S>, isExempt),
+        }),
+      }
     }
     case "alwaysNext":
       return {
@@ -28,3 +35,10 @@ export function unless<S>(given: Property<S>, isExempt: (state: S) => boolean): 
       return given
   }
 }
+
+/** The items of an exempt state are not checked, and `each` need not work there. */
+const withoutExemptItems = <S>(anItem: Sometimes<S>, isExempt: (state: S) => boolean): Sometimes<S> => ({
+  ...anItem,
+  reached: (before, after, step) =>
+    [after, before].some((state) => !isExempt(state) && anItem.reached(state, state, step)),
+})

@@ -1,4 +1,4 @@
-import { isNotice, type Property, type Where } from "./property.ts"
+import { isCounted, isNotice, type Property, type Where } from "./property.ts"
 import type { BoundHit, PropertyReport, PropertyVerdict, Verdict, Violation } from "./report.ts"
 
 /** The verdict of a `leadsTo` property that is not violated: `unreached` if its `whenever` is true in no state. */
@@ -58,7 +58,9 @@ export function reportProperties<S>(
     const broken = where === undefined ? {} : { where }
     if (countRuns === undefined) return { name, kind, verdict, ...broken }
     const runs = kind === "sometimes" ? (outcome.reached.get(name) ?? 0) : countRuns(property)
-    const exercised = property.exercisedBy && { exercisedRuns: outcome.reached.get(property.exercisedBy.name) ?? 0 }
+    const exercised = isCounted(property) && {
+      exercisedRuns: outcome.reached.get(property.exercisedBy?.name ?? "") ?? 0,
+    }
     const judged = runs === 0 && verdict === "passed" ? "not-judged" : verdict
     return { name, kind, verdict: judged, ...broken, runs, ...exercised }
   })

@@ -16,13 +16,21 @@ import type {
 import * as engine from "../engine/index.ts"
 import { parentNameOf } from "../engine/named-properties.ts"
 import { checkChoicesOf } from "../engine/sampling/choice-identity.ts"
-import { customOrigin, type ModelOrigin, originOf } from "../formats/spec/model-origin.ts"
+import { customOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { storyText } from "../formats/trace/story-text.ts"
-import { type Doubt, decideVerdict, findIdleSettings, findUnexercised } from "../search/doubts.ts"
+import {
+  type Doubt,
+  decideVerdict,
+  doubtUnexercised,
+  exerciseAdvice,
+  findIdleSettings,
+  findUnexercised,
+} from "../search/doubts.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { formatSuggestion } from "../support/nearest.ts"
 import { formatCount } from "../support/text.ts"
+import { selectNamed } from "./named-properties.ts"
 import { assertModelOptions, exhaustiveOptions, exploreOptions } from "./option-names.ts"
 import { warnOfOtherFastCheck } from "./other-fast-check.ts"
 import { createRunTrace, saveFailure, type TraceDirOption } from "./traces.ts"
@@ -38,12 +46,16 @@ export function explore<S extends object, T extends Step = Step>(
   model: TypedModel<S, T>,
   properties: readonly Property<S>[],
   options: ExploreOptions = {},
-): WithSteps<RandomReport, T> {
-  const report = engine.explore(model, properties, checkOptionNames("explore", options, exploreOptions))
+): WithSteps<Doubted<RandomReport>, T> {
+  checkOptionNames("explore", options, exploreOptions)
+  checkProperties(properties)
   const isShared = options.crew ?? options.shard ?? options.tallies
-  const judged = isShared ? report : undecidedIfIdle(model, report)
+  const named = isShared ? [] : selectNamed(model, properties).map(({ name }) => name)
+  const report = engine.explore(model, engine.demandSituations(properties, named), options)
+  const unexercised = findUnexercised(properties, report.properties, report.verdict === "passed" ? named : [])
+  const judged = isShared ? report : applyDoubts(report, [...unexercised, ...findModelDoubts(model)])
   engine.compareSampleOfRuns(model, properties, report)
-  return judged as WithSteps<RandomReport, T>
+  return judged as WithSteps<Doubted<RandomReport>, T>
 }
 
 /**
@@ -55,10 +67,16 @@ export function exhaustive<S extends object, T extends Step = Step>(
   model: TypedModel<S, T>,
   properties: readonly Property<S>[],
   options: ExhaustiveOptions = {},
-): WithSteps<ExhaustiveReport, T> {
+): WithSteps<Doubted<ExhaustiveReport>, T> {
   const { sample = true } = checkOptionNames("exhaustive", options, exhaustiveOptions)
   const report = engine.exhaustive(model, properties, { ...options, sample })
-  return (options.crew ? report : undecidedIfIdle(model, report)) as WithSteps<ExhaustiveReport, T>
+  const named = report.verdict === "holds" || report.verdict === "holds-to-bound" ? selectNamed(model, properties) : []
+  const unexercised = new engine.SituationWatch(named).search(model, options).listUnexercised()
+  const doubts = doubtUnexercised(named, unexercised, exerciseAdvice.states)
+  return applyDoubts(report, [...doubts, ...(options.crew ? [] : findModelDoubts(model))]) as WithSteps<
+    Doubted<ExhaustiveReport>,
+    T
+  >
 }
 
 /** Runs a further thread of `exhaustive` until the search ends. If this thread fails, the first one throws its error. */
@@ -89,7 +107,7 @@ export function assertModel<S extends object>(
   const origin = { ...(originOf(model) ?? customOrigin(model)), model, properties }
   checkProperties(properties)
   if (properties.every(({ kind }) => kind === "sometimes")) assertTrusted("assertModel", [{ kind: "noProperty" }])
-  const { watched, listDoubts } = watchProperties(properties, listNamed(origin, properties))
+  const { watched, listDoubts } = watchProperties(properties, selectNamed(model, properties))
   const counts = engine.assertModel(model, watched, parameters, (violation, seed) => {
     checkChoicesOf(model, violation)
     return [
@@ -104,43 +122,30 @@ export function assertModel<S extends object>(
   engine.compareSampleOfRuns(model, properties, counts)
 }
 
-/** Nobody has named the single properties of a system's whole list. */
-function listNamed<S>({ system, config }: ModelOrigin, properties: readonly Property<S>[]): readonly string[] {
-  const names = properties.map(({ name }) => name)
-  const builtIn = (system.extension?.base ?? system).properties(config)
-  const isWhole =
-    properties.some(({ kind }) => kind === "sometimes") ||
-    (builtIn.length > 0 && builtIn.every(({ name }) => names.includes(name)))
-  return isWhole ? [] : names
-}
-
-/** Copies of some properties that note whether they were evaluated and exercised. Only some runs check liveness. */
-function watchProperties<S>(
+/** Copies of some properties that note whether they were evaluated, and the `named` ones whether they were exercised. Only some runs check liveness. */
+function watchProperties<S extends object>(
   properties: readonly Property<S>[],
-  named: readonly string[],
+  named: readonly Property<S>[],
 ): { readonly watched: readonly Property<S>[]; listDoubts(): readonly Doubt[] } {
   const seen = new Set<string>()
-  const situations = engine.listSituations(properties).map(
-    (situation): Sometimes<S> => ({
-      ...situation,
-      reached: (...step) => situation.reached(...step) && Boolean(seen.add(situation.name)),
-    }),
-  )
-  const watched = properties.map((one): Property<S> => {
-    const exercisedBy = situations.find(({ name }) => name === one.exercisedBy?.name)
-    const copy = exercisedBy === undefined ? one : { ...one, exercisedBy }
-    if (copy.kind !== "afterHealing") return copy
-    return { ...copy, broken: (settled: S) => seen.add(copy.name) && copy.broken(settled) }
+  const situations = new engine.SituationWatch(named)
+  const observe = <P extends Property<S>>(one: P): P => {
+    const { exercisedBy, ...rest } = one
+    if (exercisedBy === undefined) return one
+    return (named.includes(one) ? { ...rest, exercisedBy: situations.observe(exercisedBy as Sometimes<S>) } : rest) as P
+  }
+  // A goal of the list can be the situation of another property too.
+  const isSituation = ({ name }: Property<S>): boolean => named.some((one) => one.exercisedBy?.name === name)
+  const watched = properties.map(observe).map((one): Property<S> => {
+    if (one.kind === "sometimes" && isSituation(one)) return situations.observe(one)
+    if (one.kind !== "afterHealing") return one
+    return { ...one, broken: (settled: S) => seen.add(one.name) && one.broken(settled) }
   })
   function listDoubts(): readonly Doubt[] {
     const unread = properties.filter(({ kind, name }) => kind === "afterHealing" && !seen.has(name))
-    const reports = properties.map(({ name, exercisedBy }) => ({
-      name,
-      exercisedRuns: Number(seen.has(exercisedBy?.name ?? "")),
-    }))
     return [
       ...unread.map(({ name }): Doubt => ({ kind: "unreadProperty", name })),
-      ...findUnexercised(properties, reports, named),
+      ...doubtUnexercised(named, situations.listUnexercised(), exerciseAdvice.runs),
     ]
   }
   return { watched, listDoubts }
@@ -157,10 +162,13 @@ export function findModelDoubts(model: object): readonly Doubt[] {
   ]
 }
 
-const undecidedIfIdle = <R extends Report>(model: object, report: R): R => ({
-  ...report,
-  verdict: decideVerdict(report.verdict, findModelDoubts(model)),
-})
+/** A report without a violation is `undecided` if it has doubts. */
+type Doubted<R> = R & { readonly doubts?: readonly Doubt[] }
+
+const applyDoubts = <R extends Report>(report: R, doubts: readonly Doubt[]): R =>
+  doubts.length === 0 || report.verdict === "violated"
+    ? report
+    : { ...report, verdict: decideVerdict(report.verdict, doubts), doubts }
 
 /**
  * Selects properties by name, as `--property` does. The name of a parent property selects all its parts.

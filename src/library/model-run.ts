@@ -12,10 +12,11 @@ import {
 import { takeEnabledSteps } from "../engine/walk.ts"
 import { originOf } from "../formats/spec/model-origin.ts"
 import { runText, storyText } from "../formats/trace/story-text.ts"
-import { type Doubt, describeDoubt } from "../search/doubts.ts"
+import { type Doubt, describeDoubt, doubtUnexercised, exerciseAdvice } from "../search/doubts.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { findModelDoubts } from "./checks.ts"
+import { selectNamed } from "./named-properties.ts"
 import { runOptions } from "./option-names.ts"
 import { assertTrusted } from "./trust.ts"
 import type { TypedModel, TypedScenario, WithSteps } from "./types.ts"
@@ -56,6 +57,7 @@ export function modelRun<S extends object>(
   if (isScenario(given)) return runsOfScenario("modelRun", given, second as RunOptions | undefined, true)
   const properties = second as readonly Property<S>[] | undefined
   const runs = createRuns("modelRun", given, properties ?? [], third)
+  assertTrusted("modelRun", probeSituations(given, properties ?? [], third))
   // These suites passed in 0.5.0, and may drive an implementation with the steps alone.
   const own = properties === undefined ? (originOf(given)?.system.extension?.properties ?? []) : []
   const warnings = [
@@ -73,7 +75,7 @@ function runsOfScenario<S extends object>(
   caller: string,
   { model, properties }: RunScenario<S>,
   options: RunOptions | undefined,
-  probesRules: boolean,
+  probes: boolean,
 ): ModelRuns<Run> {
   const goal = originOf(model)?.system.extension?.properties.find(({ kind }) => kind === "sometimes")
   if (goal !== undefined)
@@ -83,7 +85,7 @@ function runsOfScenario<S extends object>(
     )
   if (properties.length === 0) assertTrusted(caller, [{ kind: "noProperty" }])
   const runs = createRuns(caller, model, properties, options)
-  if (probesRules) assertTrusted(caller, findEarlyDoubts(model))
+  if (probes) assertTrusted(caller, [...findEarlyDoubts(model), ...probeSituations(model, properties, options)])
   return runs
 }
 
@@ -114,6 +116,20 @@ function findEarlyDoubts<S extends object>(model: Model<S>): readonly Doubt[] {
   const shouldStop = (): boolean => !Object.keys(usage).some(isUncalled)
   if (!shouldStop()) engine.explore(model, [], { runs: probeRuns, seed: 1, shouldStop })
   return findModelDoubts(model).filter((doubt) => doubt.kind !== "idleRule" || isUncalled(doubt.name))
+}
+
+/** A situation that so many runs have not had needs another scenario. That is ten times the default of fast-check. */
+const situationRuns = 1_000
+
+/** The named properties that runs with these options do not exercise. */
+function probeSituations<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  options: RunOptions | undefined,
+): readonly Doubt[] {
+  const named = selectNamed(model, properties)
+  const watch = new engine.SituationWatch(named).probe(model, { ...options, runs: situationRuns })
+  return doubtUnexercised(named, watch.listUnexercised(), exerciseAdvice.states)
 }
 
 /** The timeline, and the steps as they can be saved. */

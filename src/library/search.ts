@@ -201,8 +201,8 @@ function describeShares({ scenario, properties, report }: CheckResult): readonly
   if (report.engine !== "random" || report.violation !== undefined) return []
   return report.properties.flatMap(({ name, exercisedRuns }) => {
     const situation = properties.find((one) => one.name === name)?.exercisedBy
-    if (situation === undefined || !scenario.propertyNames?.includes(name)) return []
-    return `${name}: ${formatShare((exercisedRuns ?? 0) / report.runs)} of the runs had ${situation.says}`
+    if (situation === undefined || exercisedRuns === undefined || !scenario.propertyNames?.includes(name)) return []
+    return `${name}: ${formatShare(exercisedRuns / report.runs)} of the runs had ${situation.says}`
   })
 }
 

@@ -3,12 +3,16 @@
 import * as fc from "fast-check"
 import {
   always,
+  alwaysForEach,
   assertModel,
   assertRuns,
   assertScenario,
   clusterRuns,
   defineScenario,
+  exhaustive,
+  explore,
   modelRun,
+  search,
   sometimes,
   traceOf,
 } from "quorate"
@@ -17,7 +21,7 @@ import { systems } from "../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { type Doubt, decideVerdict } from "./doubts.ts"
+import { type Doubt, decideVerdict, describeDoubt } from "./doubts.ts"
 
 const durability = "acknowledged-records-survive"
 const kafka = { brokers: 2, topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } } }
@@ -163,6 +167,109 @@ test.each(Object.entries(entryPoints))("%s passes without a doubt", (_, run) => 
 describe.each(doubts)("%s (%#)", (_, input, cells) => {
   test.each(Object.entries(cells))("%s does not pass", (name, says) => {
     expect(() => entryPoints[name as EntryPoint]({ ...sound, ...input })).toThrow(says)
+  })
+})
+
+describe("a named property that nothing has exercised", () => {
+  const named = "acknowledgements-need-min-insync-replicas"
+  const config = (acks: string) => ({ kafka: { ...kafka, acks, consumer: "idle" }, prompt: ["fetches", "control"] })
+  const inputWith = (acks: string): Input => ({ config: config(acks), budgets: { records: 1 }, properties: [named] })
+  const fileWith = (acks: string) => ({ ...toDefinition(inputWith(acks)), about: "A test" })
+  const incidentWith = (acks: string) => ({
+    model: "kraft",
+    config: { kafka },
+    property: named,
+    events: [`write acks=${acks}`],
+  })
+  const check =
+    (...options: readonly string[]) =>
+    (acks: string) =>
+      runCommand(["check", "--workers", "1", ...options], fileWith(acks), {})
+  function expectDecided({
+    verdict,
+    doubts = [],
+  }: {
+    readonly verdict: string
+    readonly doubts?: readonly Doubt[]
+  }): void {
+    if (verdict === "undecided") throw new Error(doubts.map(describeDoubt).join())
+  }
+
+  const ways: Readonly<Record<string, (acks: string) => unknown>> = {
+    check: check("--runs", "20"),
+    "check --strategy swarm": check("--runs", "20", "--strategy", "swarm"),
+    "check --engine exhaustive": check("--engine", "exhaustive"),
+    "check of an incident": (acks) => runCommand(["check", "--runs", "3"], incidentWith(acks), {}),
+    "replay of an incident": (acks) => runCommand(["replay"], incidentWith(acks), {}),
+    merge(acks) {
+      const root = toyRoot()
+      const path = fileIn(root, "input.yaml", JSON.stringify(fileWith(acks)))
+      const shards = [1, 2].map((index) => {
+        const { code, out } = quorate(
+          packageRoot,
+          ["check", path, "--runs", "20", "--shard", `${index}/2`, "--json"],
+          {},
+          undefined,
+          systems,
+        )
+        expect(code).toBe(0)
+        return fileIn(root, `${index}.json`, out)
+      })
+      const { code, out } = quorate(packageRoot, ["merge", ...shards], { width: 1_000 }, undefined, systems)
+      if (code !== 0) throw new Error(out)
+    },
+    assertScenario: (acks) => entryPoints.assertScenario(inputWith(acks)),
+    assertModel: (acks) => entryPoints.assertModel(inputWith(acks)),
+    modelRun: (acks) => entryPoints.modelRun(inputWith(acks)),
+    search: (acks) => expectDecided(search(scenarioOf(inputWith(acks)), { runs: 20 })),
+    explore(acks) {
+      const { model, properties } = scenarioOf(inputWith(acks))
+      expectDecided(explore(model, properties, { runs: 20 }))
+    },
+    exhaustive(acks) {
+      const { model, properties } = scenarioOf(inputWith(acks))
+      expectDecided(exhaustive(model, properties))
+    },
+  }
+
+  test.each(Object.entries(ways))("is a doubt in %s", (_, run) => {
+    expect(() => run("1")).toThrow(`no run exercised ${named}, because none had an acknowledgement with acks=all`)
+    expect(() => run("all")).not.toThrow()
+  })
+
+  test("is no doubt, and its situation is not counted, where nobody has named it", () => {
+    const report = search(scenarioOf({ ...inputWith("1"), properties: undefined as never }), { runs: 20 })
+    expect(report.doubts).toBeUndefined()
+    expect(report.properties.find(({ name }) => name === named)).toEqual({
+      name: named,
+      kind: "always",
+      verdict: "passed",
+      runs: 20,
+    })
+  })
+})
+
+describe("an alwaysForEach without an item", () => {
+  const inputWith = (items: readonly number[]): Input => ({
+    ...sound,
+    config: {
+      kafka: { brokers: 1, topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 } }, consumer: "idle" },
+    },
+    budgets: { records: 1 },
+    properties: [alwaysForEach({ name: "each-is-fine", says: "Holds", each: () => items, broken: () => null })],
+  })
+  const ways = {
+    assertScenario: entryPoints.assertScenario,
+    assertModel: entryPoints.assertModel,
+    modelRun: entryPoints.modelRun,
+    assertRuns: entryPoints.assertRuns,
+    "an exhaustive assertScenario": (input: Input) =>
+      assertScenario({ ...scenarioOf(input), run: { engine: "exhaustive" } }),
+  }
+
+  test.each(Object.entries(ways))("is a doubt in %s", (_, run) => {
+    expect(() => run(inputWith([]))).toThrow("no run exercised each-is-fine, because none had an item")
+    expect(() => run(inputWith([1]))).not.toThrow()
   })
 })
 

@@ -1,6 +1,6 @@
 // Decides whether a pass can be trusted. `check`, `replay` and the assertions of the library each list their doubts, and all ask here.
 
-import type { Property, PropertyReport } from "../engine/index.ts"
+import { demandSituations, needsAnItem, type Property, type PropertyReport } from "../engine/index.ts"
 import { ruleChoicesLabelled } from "../formats/spec/choices.ts"
 import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import type { System } from "../formats/spec/system.ts"
@@ -75,15 +75,57 @@ export const findIdleSettings = (system: System, config: unknown): readonly (Dou
     return why === undefined ? [] : { kind: "idleSetting", name: `${id}=${partAt(config, path)}`, why }
   })
 
-/** Those of the `named` properties whose situation no run has had. `advice` says what a user can change. */
-export const findUnexercised = (
+/** The doubts about some properties whose situation has not occurred. `advice` says what a user can change. */
+export const doubtUnexercised = (
+  properties: readonly Pick<Property<never>, "name" | "exercisedBy">[],
+  unexercised: readonly string[],
+  advice: string,
+): readonly Doubt[] =>
+  properties.flatMap(({ name, exercisedBy }) =>
+    exercisedBy && unexercised.includes(name)
+      ? { kind: "unexercisedProperty", name, why: `${exercisedBy.says}. ${advice}` }
+      : [],
+  )
+
+/** What can give a check the situation that it lacks. */
+export const exerciseAdvice = {
+  runs: "Make more runs, or allow the faults and requests that it needs",
+  states: "Allow the faults and requests that it needs, or do not name that property",
+  events: "Add the events that it needs, or do not name that property",
+} as const
+
+/** Those of the `named` properties whose situation no run has had. */
+export function findUnexercised(
   properties: readonly Pick<Property<never>, "name" | "exercisedBy">[],
   reports: readonly Pick<PropertyReport, "name" | "exercisedRuns">[],
   named: readonly string[],
-  advice = "Make more runs, or allow what that needs, such as crashes, budgets.records and kafka.acks all",
-): readonly Doubt[] =>
-  properties.flatMap(({ name, exercisedBy }) =>
-    exercisedBy && named.includes(name) && reports.some((one) => one.name === name && one.exercisedRuns === 0)
-      ? { kind: "unexercisedProperty", name, why: `${exercisedBy.says}. ${advice}` }
-      : [],
+  advice: string = exerciseAdvice.runs,
+): readonly Doubt[] {
+  const unexercised = reports.filter(({ name, exercisedRuns }) => exercisedRuns === 0 && named.includes(name))
+  return doubtUnexercised(
+    properties,
+    unexercised.map(({ name }) => name),
+    advice,
+  )
+}
+
+/** The properties that a pass must have exercised: the `named` ones, the user's own, and each `alwaysForEach`. */
+export function selectDemanded<S>(
+  { extension }: System,
+  properties: readonly Property<S>[],
+  named: readonly string[],
+): readonly Property<S>[] {
+  const names = [...named, ...(extension?.properties.map(({ name }) => name) ?? [])]
+  return properties.filter((one) => one.exercisedBy !== undefined && (names.includes(one.name) || needsAnItem(one)))
+}
+
+/** The same properties, with which random runs count the situations of those of `selectDemanded`. */
+export const withDemandedSituations = <S>(
+  system: System,
+  properties: readonly Property<S>[],
+  named: readonly string[],
+): readonly Property<S>[] =>
+  demandSituations(
+    properties,
+    selectDemanded(system, properties, named).map(({ name }) => name),
   )

@@ -6,6 +6,7 @@ import { goalToProperty } from "../formats/spec/goal.ts"
 import { selectByNames, withNotices, withOwnNames } from "../formats/spec/property-names.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
+import { withDemandedSituations } from "./doubts.ts"
 import type { StrategyName } from "./strategies.ts"
 
 /** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
@@ -97,7 +98,8 @@ export function selectPlanProperties(plan: SearchPlan, config: unknown): readonl
       one.kind === "sometimes" && one.name === goal ? [goalToProperty(one)] : [],
     )
   const bugs = [...knownDefects, ...unexcusedDefects]
-  const selected = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
+  const chosen = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
+  const selected = withDemandedSituations(system, chosen, propertyNames ?? [])
   return plan.isSafetyOnly ? selected.filter(({ kind }) => kind !== "afterHealing") : selected
 }
 

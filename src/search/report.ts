@@ -2,7 +2,7 @@ import { sameData } from "../engine/data.ts"
 import {
   type Coverage,
   isOutOfBudget,
-  listSituations,
+  listCountedSituations,
   type Model,
   type Property,
   type RandomReport,
@@ -166,7 +166,7 @@ function reportRandomRuns(
   const goals = properties
     .filter(({ kind }) => kind === "sometimes")
     .map(({ name }) => [name, checked[name] ?? 0] as const)
-  const situations = listSituations(properties).map(({ name }) => [name, checked[name] ?? 0] as const)
+  const situations = listCountedSituations(properties).map(({ name }) => [name, checked[name] ?? 0] as const)
   return buildRandomReport(properties, { seed, statesSeenMax }, violation, {
     ...tally,
     isStopped,

@@ -3,6 +3,7 @@ import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { isSameVersion, lastVersionOf, logOf, voterIn } from "../../../src/model/kraft/quorum/voters.ts"
 import type { VersionedMetadata } from "../../../src/model/kraft/state.ts"
+import { restartOrElection } from "./situations.ts"
 
 const listControllers = ({ quorum }: KraftCluster): readonly number[] => Object.keys(quorum).map(Number)
 
@@ -28,6 +29,7 @@ export function hasLostMajority(state: KraftCluster): boolean {
 /** `committed-metadata-stays` waits for the next leader, and there may never be one. */
 export const committedMetadataIsDurable = alwaysNext<KraftCluster>({
   name: "committed-metadata-is-durable",
+  exercisedBy: restartOrElection,
   says: "Some controller has the committed metadata, also while nobody leads, unless half of the voters or more have lost their disks",
   cites: ["kraft.quorum-commit", "kraft.quorum-flush", "kraft.directory-ids"],
   broken(before, after) {

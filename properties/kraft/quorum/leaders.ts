@@ -4,6 +4,7 @@ import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { reachesVoter } from "../../../src/model/kraft/quorum/directories.ts"
 import { isAsUpToDate, lastVersionOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
 import { secondQuorumElection } from "../../situations.ts"
+import { announcedResignation, quorumLeader, roleChange } from "./situations.ts"
 
 /** Two leaders of one epoch could give two different records the same offset and epoch. */
 export const votersAgreeOnLeaders = always<KraftCluster>({
@@ -25,6 +26,7 @@ export const votersAgreeOnLeaders = always<KraftCluster>({
 
 export const quorumEpochsNeverFall = alwaysNext<KraftCluster>({
   name: "quorum-epochs-never-fall",
+  exercisedBy: roleChange,
   says: "No controller goes back to an earlier quorum epoch",
   cites: ["kraft.election-state"],
   broken({ quorum: before }, { quorum: after }) {
@@ -42,6 +44,7 @@ export const quorumEpochsNeverFall = alwaysNext<KraftCluster>({
 
 export const activeControllersLead = always<KraftCluster>({
   name: "active-controllers-lead",
+  exercisedBy: roleChange,
   says: "The active controller leads the quorum, and has committed a record of its epoch",
   cites: ["kraft.controller-claim", "kraft.restarted-controller"],
   broken(state) {
@@ -55,6 +58,7 @@ export const activeControllersLead = always<KraftCluster>({
 
 export const leadersStayWhileHeard = alwaysNext<KraftCluster>({
   name: "quorum-leaders-stay",
+  exercisedBy: quorumLeader,
   says: "A quorum leader that reaches a majority of the voters does not resign, unless it was removed from them",
   cites: ["kraft.check-quorum", "kraft.add-voter"],
   broken(before, after, { action }) {
@@ -74,6 +78,7 @@ export const leadersStayWhileHeard = alwaysNext<KraftCluster>({
 
 export const resignedLeadersAreForgotten = alwaysNext<KraftCluster>({
   name: "resigned-leaders-are-forgotten",
+  exercisedBy: announcedResignation,
   says: "If a controller knows that its leader has resigned, it does not reject a pre-vote because of that leader",
   cites: ["kraft.resignation", "kraft.pre-vote"],
   broken(before, after, { action, choice }) {

@@ -11,6 +11,7 @@ import {
   logOf,
 } from "../../../src/model/kraft/quorum/voters.ts"
 import { metadataWithoutMajority, secondQuorumElection } from "../../situations.ts"
+import { controllerCrash, damagedMetadata, quorumCommit, restartOrElection, roleChange } from "./situations.ts"
 
 /** The properties count votes independently. With the model's arithmetic they would share its bugs. */
 const isMajority = (some: readonly number[], voters: readonly number[]): boolean => 2 * some.length > voters.length
@@ -56,6 +57,7 @@ export const commitsReachAMajority = alwaysNext<KraftCluster>({
 /** It is not enough that a majority has a record (figure 8 of the Raft paper). This fails an election before the record is lost. */
 export const commitsBindElections = alwaysNext<KraftCluster>({
   name: "commits-bind-elections",
+  exercisedBy: quorumCommit,
   says: "Metadata is committed only when no voter that lacks it can win an election",
   cites: ["kraft.quorum-commit", "kraft.vote"],
   broken(before, after) {
@@ -79,6 +81,7 @@ export const commitsBindElections = alwaysNext<KraftCluster>({
 
 export const logsMatch = always<KraftCluster>({
   name: "metadata-logs-match",
+  exercisedBy: restartOrElection,
   says: "If two controllers have a record with the same offset and epoch, they also have the same records before it",
   cites: ["kraft.quorum-fetch", "kraft.later-records"],
   broken(state) {
@@ -98,6 +101,7 @@ export const logsMatch = always<KraftCluster>({
 
 export const noRecordOfALaterEpoch = always<KraftCluster>({
   name: "metadata-has-no-later-epoch",
+  exercisedBy: roleChange,
   says: "No controller has metadata from a later quorum epoch than its own",
   cites: ["kraft.later-records"],
   broken(state) {
@@ -112,6 +116,7 @@ export const noRecordOfALaterEpoch = always<KraftCluster>({
 
 export const snapshotsCoverTheStart = always<KraftCluster>({
   name: "snapshots-cover-the-start",
+  exercisedBy: controllerCrash,
   says: "A controller whose log lacks its first records has a snapshot of them",
   cites: ["kraft.snapshot-at-log-start"],
   broken({ quorum }) {
@@ -122,6 +127,7 @@ export const snapshotsCoverTheStart = always<KraftCluster>({
 
 export const leadersHaveAllMetadata = always<KraftCluster>({
   name: "quorum-leaders-have-all-metadata",
+  exercisedBy: damagedMetadata,
   says: "The quorum leader has the snapshot at the start of its log, and has skipped no record after it",
   cites: ["kraft.failed-replay", "kraft.missing-snapshot"],
   broken({ controller: { voter = null }, quorum }) {

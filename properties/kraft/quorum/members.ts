@@ -2,9 +2,11 @@ import { afterHealing, always } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { loggedVotersOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { voterChange, voterRemoval } from "./situations.ts"
 
 export const votersOverlap = always<KraftCluster>({
   name: "majorities-of-voters-overlap",
+  exercisedBy: voterChange,
   says: "Every majority of the voters shares a controller with every majority of the last committed voters",
   cites: ["kraft.voter-change"],
   broken(state) {
@@ -22,6 +24,7 @@ export const votersOverlap = always<KraftCluster>({
 /** With other voters, a controller counts a majority that need not overlap the true one. This fails long before a split brain. */
 export const controllersKnowTheirVoters = always<KraftCluster>({
   name: "controllers-know-their-voters",
+  exercisedBy: voterChange,
   says: "Every running controller acts on the voters that its own log lists",
   cites: ["kraft.voter-records"],
   broken(state) {
@@ -36,6 +39,7 @@ export const controllersKnowTheirVoters = always<KraftCluster>({
 
 export const removedLeadersLeave = afterHealing<KraftCluster>({
   name: "removed-leaders-leave",
+  exercisedBy: voterRemoval,
   says: "Once the cluster settles, the quorum leader is one of the voters",
   cites: ["kraft.late-removal", "kraft.remove-voter"],
   broken(state) {

@@ -2,10 +2,12 @@ import { alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { isCampaigning, type VoterId, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { roleChange, staleVoteRequest } from "./situations.ts"
 
 /** Kafka stops a controller that is to change in any other way (QuorumState). */
 export const rolesChangeAsAllowed = alwaysNext<KraftCluster>({
   name: "roles-change-as-allowed",
+  exercisedBy: roleChange,
   says: "Within a quorum epoch, a controller votes for at most one candidate and knows at most one leader. After it has led, it can only resign",
   cites: ["kraft.vote", "kraft.election-state", "kraft.quorum-restart"],
   broken({ quorum: before }, { quorum: after }, step) {
@@ -32,6 +34,7 @@ export const rolesChangeAsAllowed = alwaysNext<KraftCluster>({
 /** A controller remembers only the vote of its present epoch. In an earlier one, it could vote a second time. */
 export const votesStayInTheirEpoch = alwaysNext<KraftCluster>({
   name: "votes-stay-in-their-epoch",
+  exercisedBy: staleVoteRequest,
   says: "A controller grants no vote and no pre-vote to a candidate of an earlier epoch",
   cites: ["kraft.vote"],
   broken({ quorum: before }, { quorum: after }, { action, choice }) {
@@ -50,6 +53,7 @@ export const votesStayInTheirEpoch = alwaysNext<KraftCluster>({
 
 export const onlyVotersStand = alwaysNext<KraftCluster>({
   name: "only-voters-stand",
+  exercisedBy: roleChange,
   says: "Only a voter runs for election, and it holds votes only while doing so",
   cites: ["kraft.observer-election", "kraft.removed-voter"],
   broken(before, after) {
@@ -73,6 +77,7 @@ const isVoter = (state: KraftCluster, id: VoterId): boolean =>
 
 export const controllersDoNotFail = alwaysNext<KraftCluster>({
   name: "controllers-do-not-fail",
+  exercisedBy: roleChange,
   says: "No message and no restart ends a controller with an exception",
   cites: [
     "kraft.defeated-candidate",

@@ -1,6 +1,7 @@
 import { always } from "../../../src/engine/index.ts"
 import { brokerIn, type Kip966BrokerId, type Kip966State, leoOf } from "../../../src/model/published/kip-966/index.ts"
 import { brokersOf } from "./brokers.ts"
+import { committedRecord } from "./situations.ts"
 
 const hasValue = (state: Kip966State, id: Kip966BrokerId, value: string): boolean =>
   brokerIn(state, id).log.some((record) => record.value === value)
@@ -13,6 +14,7 @@ function isIncomplete(state: Kip966State, id: Kip966BrokerId): boolean {
 
 export const leaderCompleteness = always<Kip966State>({
   name: "LeaderCompletenessProperty",
+  exercisedBy: committedRecord,
   says: "The controller's chosen leader, if running, has all committed and acknowledged records",
   cites: ["published.kip-966-leader-completeness"],
   broken(state) {
@@ -27,6 +29,7 @@ export const leaderCompleteness = always<Kip966State>({
 
 export const leaderCandidateCompleteness = always<Kip966State>({
   name: "LeaderCandidateCompletenessProperty",
+  exercisedBy: committedRecord,
   says: "All running ISR and ELR members have all committed records",
   cites: ["published.kip-966-leader-candidate-completeness"],
   broken(state) {
@@ -39,6 +42,7 @@ export const leaderCandidateCompleteness = always<Kip966State>({
 
 export const noCommittedRecordLost = always<Kip966State>({
   name: "NoCommittedRecordLostGlobally",
+  exercisedBy: committedRecord,
   says: "Every acknowledged record is on some broker, as long as fewer brokers than the minimum ISR lose their logs",
   cites: ["published.kip-966-no-committed-record-lost"],
   broken(state) {

@@ -3,10 +3,12 @@ import { alwaysForEach } from "../../../src/engine/index.ts"
 import { brokerIn, type Kip966BrokerId, type Kip966State } from "../../../src/model/published/kip-966/index.ts"
 import { type IdPair, unorderedPairs } from "../pairs.ts"
 import { brokersOf, isCurrentLeader } from "./brokers.ts"
+import { committedRecord, consumedRecord, metadataChange } from "./situations.ts"
 
 /** With one value there is nothing to compare, because all records have it. */
 export const logMatching = alwaysForEach<Kip966State, IdPair>({
   name: "LogMatchingProperty",
+  exercisedBy: committedRecord,
   says: "Two brokers have the same values up to the last record that both know to be committed",
   cites: ["published.kip-966-log-matching"],
   each: (state) => unorderedPairs(brokersOf(state)),
@@ -24,6 +26,7 @@ export const logMatching = alwaysForEach<Kip966State, IdPair>({
 
 export const metadataLogMatching = alwaysForEach<Kip966State, Kip966BrokerId>({
   name: "MetadataLogMatchingProperty",
+  exercisedBy: metadataChange,
   says: "Every broker's metadata log is a prefix of the controller's",
   cites: ["published.kip-966-metadata-log-matching"],
   each: brokersOf,
@@ -39,6 +42,7 @@ export const metadataLogMatching = alwaysForEach<Kip966State, Kip966BrokerId>({
 
 export const consistentRead = alwaysForEach<Kip966State, Kip966BrokerId>({
   name: "ConsistentReadProperty",
+  exercisedBy: consumedRecord,
   says: "The current leader has every record that a consumer has read, at the same offset",
   cites: ["published.kip-966-consistent-read"],
   each: brokersOf,

@@ -8,10 +8,12 @@ import {
 import { majority } from "../../../src/model/quorum/index.ts"
 import type { IdPair } from "../pairs.ts"
 import { hasValue, leadersOf, pairsOf, serversOf } from "./servers.ts"
+import { committedRecord } from "./situations.ts"
 
 /** A leader may lack a value if some server is in a later epoch: then it has been replaced. */
 export const leaderHasAllAckedValues = alwaysForEach<KraftState, string>({
   name: "LeaderHasAllAckedValues",
+  exercisedBy: committedRecord,
   says: "A leader in the latest epoch has every value that was acknowledged",
   cites: ["published.kraft-leader-has-all-acked-values"],
   each: ({ acked }) => Object.keys(acked),
@@ -28,6 +30,7 @@ export const leaderHasAllAckedValues = alwaysForEach<KraftState, string>({
 
 export const noLogDivergence = alwaysForEach<KraftState, IdPair>({
   name: "NoLogDivergence",
+  exercisedBy: committedRecord,
   says: "Two servers have the same records up to the last one that both know to be committed",
   cites: ["published.kraft-no-log-divergence"],
   each: pairsOf,
@@ -45,6 +48,7 @@ export const noLogDivergence = alwaysForEach<KraftState, IdPair>({
 /** As published, one such leader is enough. Its last committed record stands for all before it. */
 export const committedEntriesReachMajority = always<KraftState>({
   name: "CommittedEntriesReachMajority",
+  exercisedBy: committedRecord,
   says: "If any leader has committed records, a majority has all committed records of at least one leader",
   cites: ["published.kraft-committed-entries-reach-majority"],
   broken(state) {

@@ -2,6 +2,7 @@ import { alwaysForEach } from "../../../src/engine/index.ts"
 import { isSameTxn, serverIn, type ZabServerId, type ZabState } from "../../../src/model/published/zab/index.ts"
 import type { IdPair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf, unorderedPairsOf } from "./delivered.ts"
+import { deliveredTransaction, secondTransaction } from "./situations.ts"
 
 /**
  * A server that counts more transactions as committed than its history has is wrong too, so each server is also
@@ -9,6 +10,7 @@ import { deliveredBy, isBefore, pairsOf, positionOf, serversOf, unorderedPairsOf
  */
 export const prefixConsistency = alwaysForEach<ZabState, IdPair>({
   name: "PrefixConsistency",
+  exercisedBy: deliveredTransaction,
   says: "Two servers have the same transactions up to the last one that both have committed",
   cites: ["published.zab-prefix-consistency"],
   each: (state) => [...serversOf(state).map((one) => ({ one, other: one })), ...unorderedPairsOf(state)],
@@ -30,6 +32,7 @@ export const prefixConsistency = alwaysForEach<ZabState, IdPair>({
 /** This covers followers only. */
 export const integrity = alwaysForEach<ZabState, ZabServerId>({
   name: "Integrity",
+  exercisedBy: deliveredTransaction,
   says: "A follower delivers only transactions that some leader has broadcast",
   cites: ["published.zab-integrity"],
   each: serversOf,
@@ -46,6 +49,7 @@ export const integrity = alwaysForEach<ZabState, ZabServerId>({
 /** One of two followers may be behind the other, but not both at once. */
 export const agreement = alwaysForEach<ZabState, IdPair>({
   name: "Agreement",
+  exercisedBy: deliveredTransaction,
   says: "Of two followers, at least one has delivered every transaction that the other has delivered",
   cites: ["published.zab-agreement"],
   each: unorderedPairsOf,
@@ -62,6 +66,7 @@ export const agreement = alwaysForEach<ZabState, IdPair>({
 /** As published, this covers only servers that have delivered two transactions or more. */
 export const totalOrder = alwaysForEach<ZabState, IdPair>({
   name: "TotalOrder",
+  exercisedBy: secondTransaction,
   says: "If a server delivers one transaction before another, every server that delivers the second has delivered the first before it",
   cites: ["published.zab-total-order"],
   each: pairsOf,

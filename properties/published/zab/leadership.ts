@@ -2,6 +2,7 @@ import { always, alwaysForEach } from "../../../src/engine/index.ts"
 import { serverIn, type ZabServerId, type ZabState } from "../../../src/model/published/zab/index.ts"
 import type { IdPair } from "../pairs.ts"
 import { unorderedPairsOf } from "./delivered.ts"
+import { establishedLeader } from "./situations.ts"
 
 /** Whether a server leads and has determined the history of its epoch. */
 function isEstablished(state: ZabState, server: ZabServerId): boolean {
@@ -12,6 +13,7 @@ function isEstablished(state: ZabState, server: ZabServerId): boolean {
 /** Compares leaders at the same time. */
 export const leadership1 = alwaysForEach<ZabState, IdPair>({
   name: "Leadership1",
+  exercisedBy: establishedLeader,
   says: "Two established leaders are never in the same epoch",
   cites: ["published.zab-leadership-1"],
   each: unorderedPairsOf,
@@ -25,6 +27,7 @@ export const leadership1 = alwaysForEach<ZabState, IdPair>({
 /** Compares leaders at any time. */
 export const leadership2 = always<ZabState>({
   name: "Leadership2",
+  exercisedBy: establishedLeader,
   says: "No epoch ever has more than one established leader",
   cites: ["published.zab-leadership-2"],
   broken({ epochLeader }) {

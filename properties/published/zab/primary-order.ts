@@ -9,6 +9,7 @@ import {
 import { epochOf } from "../../../src/model/zookeeper/data/zxid.ts"
 import type { IdPair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf } from "./delivered.ts"
+import { deliveredTransaction, secondTransaction } from "./situations.ts"
 
 /** A proposal as a transaction. */
 const toTxn = ({ zxid, data }: ZabProposal): Pick<ZabTxn, "zxid" | "value"> => ({ zxid, value: data })
@@ -19,6 +20,7 @@ const toTxn = ({ zxid, data }: ZabProposal): Pick<ZabTxn, "zxid" | "value"> => (
  */
 export const localPrimaryOrder = alwaysForEach<ZabState, IdPair>({
   name: "LocalPrimaryOrder",
+  exercisedBy: secondTransaction,
   says: "If a leader broadcasts two transactions in one epoch, every server that delivers the second has delivered the first before it",
   cites: ["published.zab-local-primary-order"],
   each: (state) => serversOf(state).flatMap((one) => serversOf(state).map((other) => ({ one, other }))),
@@ -46,6 +48,7 @@ export const localPrimaryOrder = alwaysForEach<ZabState, IdPair>({
 /** The transactions may come from different leaders. */
 export const globalPrimaryOrder = alwaysForEach<ZabState, ZabServerId>({
   name: "GlobalPrimaryOrder",
+  exercisedBy: secondTransaction,
   says: "A server delivers transactions in the order of their epochs",
   cites: ["published.zab-global-primary-order"],
   each: serversOf,
@@ -61,6 +64,7 @@ export const globalPrimaryOrder = alwaysForEach<ZabState, ZabServerId>({
 /** This covers a leader and a connected follower, both in the broadcast phase. */
 export const primaryIntegrity = alwaysForEach<ZabState, IdPair>({
   name: "PrimaryIntegrity",
+  exercisedBy: deliveredTransaction,
   says: "A broadcasting leader has delivered every transaction of earlier epochs that its followers have delivered",
   cites: ["published.zab-primary-integrity"],
   each: pairsOf,

@@ -1,4 +1,4 @@
-import { afterHealing, always, type Property } from "../../../src/engine/index.ts"
+import { afterHealing, always, type Property, type Sometimes } from "../../../src/engine/index.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
 import { isSubscribed } from "../../../src/model/transactions/group/membership.ts"
 import { committedOffset } from "../../../src/model/transactions/group/offsets-log.ts"
@@ -7,9 +7,11 @@ import { visibleWrites } from "../../../src/model/transactions/partition/stable-
 import type { TransactionalState } from "../../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { upTo } from "../../../src/model/up-to.ts"
+import { inStep } from "../../define-situation.ts"
 import { leaderLogs } from "../leaders.ts"
 import { isAvailable, isBlocked, isWritable } from "../outages.ts"
 import { listAborted } from "../outcomes.ts"
+import { offsetCommit } from "../situations.ts"
 
 const inputsBelow = (offset: number): readonly number[] => upTo(offset).map((number) => number - 1)
 
@@ -21,6 +23,22 @@ function countProcessed(transactions: TransactionSetup, state: TransactionalStat
     visibleWrites(rules, log).filter(({ written }) => written.kind === "record" && written.input === input).length
   return Math.max(0, ...leaderLogs(transactions, state, dataPartitions[0] ?? "").map(outputsIn))
 }
+
+/** An input that was processed before a run began does not count, because no fault of the run can have interrupted that. */
+const processedInput = (transactions: TransactionSetup): Sometimes<TransactionalState> =>
+  inStep("an application that processes an input", (before, after) =>
+    inputsBelow(transactions.rules.inputs).some(
+      (input) => countProcessed(transactions, after, input) > countProcessed(transactions, before, input),
+    ),
+  )
+
+const waitingInput = (transactions: TransactionSetup): Sometimes<TransactionalState> =>
+  inStep(
+    "a running application with an input to process",
+    (before, after) =>
+      transactions.members.some((member) => isSubscribed(after, member)) &&
+      inputsBelow(transactions.rules.inputs).some((input) => countProcessed(transactions, before, input) === 0),
+  )
 
 export const findRepeatedInput = (transactions: TransactionSetup, state: TransactionalState): number | undefined =>
   inputsBelow(transactions.rules.inputs).find((input) => countProcessed(transactions, state, input) > 1)
@@ -64,6 +82,7 @@ export function findSkippedByGroup(
 export const groupsSkipNothing = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "groups-skip-nothing",
+    exercisedBy: offsetCommit(transactions),
     says: "The application has processed every input below the committed offset of its group",
     cites: ["offsets.start", "offsets.auto-commit", "offsets.rewind"],
     broken: (state) => findSkippedByGroup(transactions, state),
@@ -72,6 +91,7 @@ export const groupsSkipNothing = (transactions: TransactionSetup): Property<Tran
 export const processedOnce = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "processed-once",
+    exercisedBy: processedInput(transactions),
     says: "Consumers can read at most one output for each input",
     cites: ["offsets.in-transaction", "offsets.member-check", "offsets.stable-fetch"],
     broken(state) {
@@ -93,6 +113,7 @@ export function groupCanWork(transactions: TransactionSetup, state: Transactiona
 export const everyInputIsProcessed = (transactions: TransactionSetup): Property<TransactionalState> =>
   afterHealing<TransactionalState>({
     name: "every-input-is-processed",
+    exercisedBy: waitingInput(transactions),
     says: "Once faults stop, every input has its output, if an application instance still runs",
     cites: ["offsets.application", "offsets.rewind", "offsets.lost-partition"],
     broken(state) {

@@ -5,11 +5,13 @@ import { findAssignment, hasPendingOffset } from "../../../src/model/transaction
 import type { TransactionalState } from "../../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { latestLog, leaderLogs } from "../leaders.ts"
+import { acknowledgedOffset, rebalance, runningApplication } from "../situations.ts"
 import { groupCanWork } from "./inputs.ts"
 
 export const removedMembersCommitNothing = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "removed-members-commit-nothing",
+    exercisedBy: rebalance,
     says: "The group coordinator appends no offset of a member from an earlier generation",
     cites: ["offsets.commit", "offsets.member-check"],
     broken(state) {
@@ -28,6 +30,7 @@ export const removedMembersCommitNothing = (transactions: TransactionSetup): Pro
 export const acknowledgedOffsetsSurvive = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "acknowledged-offsets-survive",
+    exercisedBy: acknowledgedOffset,
     says: "Every later group coordinator has the record of an acknowledged offset",
     cites: ["offsets.coordinator", "offsets.deposed-coordinator"],
     broken(state) {
@@ -41,6 +44,7 @@ export const acknowledgedOffsetsSurvive = (transactions: TransactionSetup): Prop
 export const groupsGoOn = (transactions: TransactionSetup): Property<TransactionalState> =>
   afterHealing<TransactionalState>({
     name: "groups-go-on",
+    exercisedBy: runningApplication(transactions),
     says: "Once faults stop, no offset stays pending, and only the owner of the input partition reads it",
     cites: ["offsets.in-transaction", "offsets.stable-fetch", "offsets.membership"],
     broken(state) {

@@ -12,7 +12,8 @@ import { formatCount } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
 import { describeEarlyEnd, isKafka, nameEvent } from "../print/incident-timeline.ts"
 import { explainNoViolation } from "./harmless.ts"
-import { describeOutcome, notFixed, type ReplayOutcome } from "./outcome.ts"
+import { describeOutcome, notFixed, type ReplayOutcome, undecidedIfUnexercised } from "./outcome.ts"
+import { findUnexercisedInTrace } from "./unexercised.ts"
 
 /** The run has checked every property already. So only a violation is replayed, with immer, which confirms it. */
 export const judgeIncident = (trace: IncidentTrace): Judgement =>
@@ -72,7 +73,8 @@ function decideOutcome(trace: IncidentTrace, judgement: Judgement, recorded: () 
     const verdict = explainNoViolation(trace, happened < events.length, recorded)
     const more =
       verdict === "not-reproduced" ? ["No other property was checked. Without `property`, all are."] : notFixed[verdict]
-    return { verdict, exitCode: 0, sentences: [`${ran}, and ${property.name} is not violated`, ...more] }
+    const sentences = [`${ran}, and ${property.name} is not violated`, ...more]
+    return undecidedIfUnexercised(trace, { verdict, exitCode: 0, sentences })
   }
   const outage = nameOutage(ending.troubles)
   const holds = `none of ${checked.length} properties is violated${outage === undefined ? "" : `, although ${outage} at the end`}`
@@ -85,13 +87,18 @@ function decideOutcome(trace: IncidentTrace, judgement: Judgement, recorded: () 
   return { verdict: decided, exitCode: decided === "undecided" ? exitCodes.undecided : 0, sentences }
 }
 
-/** A pass says nothing about a changed rule that the events have not used. */
-const findDoubts = ({ system, config }: IncidentTrace): readonly Doubt[] => [
-  ...replacedRules(system).flatMap((name): Doubt | [] =>
-    system.extension?.usage[name]?.differences ? [] : { kind: "idleRule", name },
-  ),
-  ...findIdleSettings(system, config),
-]
+/** A pass says nothing about a changed rule that the events have not used, or a user's property that they have not exercised. */
+function findDoubts(trace: IncidentTrace): readonly Doubt[] {
+  const { system, config, incident } = trace
+  const checked = system.extension?.properties.filter(({ name }) => incident.checked.includes(name)) ?? []
+  return [
+    ...replacedRules(system).flatMap((name): Doubt | [] =>
+      system.extension?.usage[name]?.differences ? [] : { kind: "idleRule", name },
+    ),
+    ...findIdleSettings(system, config),
+    ...findUnexercisedInTrace(trace, checked),
+  ]
+}
 
 /** Real servers must show something. For an incident that violates nothing, that is its allowed loss. */
 export function chooseRealSubject(trace: Trace & { readonly incident?: Incident }): {

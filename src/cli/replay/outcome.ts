@@ -8,6 +8,7 @@ import type { Trace } from "../../formats/trace/read.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { describeLosses } from "../../incidents/result/ending-text.ts"
 import type { EventResult } from "../../incidents/run/run-incident.ts"
+import { describeDoubt } from "../../search/doubts.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { unreachable } from "../../support/errors.ts"
 import { formatCount, formatData, truncateLine } from "../../support/text.ts"
@@ -15,6 +16,7 @@ import { exitCodes } from "../exit.ts"
 import { describeProfile } from "../print/evidence.ts"
 import { knownBugToJson } from "../print/known-bug-text.ts"
 import { explainNoViolation, type NoViolationVerdict } from "./harmless.ts"
+import { doubtNamedProperty } from "./unexercised.ts"
 
 /** What a replay comes to: a word, the exit code, and what to say. */
 export interface ReplayOutcome {
@@ -66,7 +68,7 @@ export function describeReplay(
   { trace, judgement, aftermath }: Pick<ReplayedTrace, "trace" | "judgement" | "aftermath">,
   recorded: () => Trace,
 ): ReplayOutcome {
-  const outcome = describeOutcome(trace, judgement, recorded)
+  const outcome = undecidedIfUnexercised(trace, describeOutcome(trace, judgement, recorded))
   const allowed =
     judgement.kind === "violated" ? [] : aftermath.allowed.filter(({ name }) => name !== trace.property.name)
   const mayNeedSettling =
@@ -81,6 +83,14 @@ export function describeReplay(
     ...(mayNeedSettling && isUnsettled(trace, aftermath.last) ? [settleHint] : []),
   ]
   return { ...outcome, sentences }
+}
+
+/** Steps that never violated their property must at least have exercised it. */
+export function undecidedIfUnexercised(trace: LoadedTrace, outcome: ReplayOutcome): ReplayOutcome {
+  const doubts = outcome.verdict === "not-reproduced" ? doubtNamedProperty(trace) : []
+  if (doubts.length === 0) return outcome
+  const sentences = [...outcome.sentences.slice(0, 1), ...doubts.map((doubt) => `But ${describeDoubt(doubt)}.`)]
+  return { verdict: "undecided", exitCode: exitCodes.undecided, sentences }
 }
 
 /** Puts a judgement into words. `recorded` reads the same trace without `--set`. */

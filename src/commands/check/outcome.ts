@@ -35,6 +35,8 @@ export interface EngineResult {
   readonly met?: readonly MetDefect[]
   /** By property of the user: a known bug that violates it. */
   readonly ownViolations?: Readonly<Record<string, string>>
+  /** The named properties whose situation has not occurred. Only for a proof and for an incident, whose reports have no count of it. */
+  readonly unexercised?: readonly string[]
   /** Set by the strategy `mixed`. */
   readonly searched?: SearchResult
   /** Set by the check of a trace. */

@@ -7,14 +7,16 @@ import {
   noDeadlockIn,
   type Property,
   type Report,
+  SituationWatch,
 } from "../../engine/index.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { listConditional } from "../../formats/spec/property-names.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
+import { selectDemanded, withDemandedSituations } from "../../search/doubts.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { selectProperties, withNoticeTracking } from "./chosen-properties.ts"
+import { listNamedProperties, selectProperties, withNoticeTracking } from "./chosen-properties.ts"
 import { negateGoal, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import {
@@ -36,7 +38,11 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const { goal, shard } = request
   const scenario = withNoticeTracking(given, settings, request)
   const { model, allowedLosses } = scenario
-  const chosen = goal === undefined ? selectProperties(scenario, request.properties) : [negateGoal(scenario, goal)]
+  const named = listNamedProperties(scenario, request)
+  const chosen =
+    goal === undefined
+      ? withDemandedSituations(scenario.system, selectProperties(scenario, request.properties), named)
+      : [negateGoal(scenario, goal)]
   const properties = [
     ...withAllowedLosses(scenario.system, model, chosen, allowedLosses).filter(
       ({ kind }) => !request.isSafetyOnly || kind !== "afterHealing",
@@ -54,6 +60,7 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
     conditional: listConditional(properties),
     allowedLosses,
     goal,
+    named,
   })
   const { runs, depth, seed } = settings
   const strategy = settings.strategy === "mixed" ? undefined : settings.strategy
@@ -71,7 +78,21 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const isWhole = goal === undefined && context.watch.stopped() === undefined
   const report = isWhole ? withUnseenNotices(scenario, properties, proved) : walked
   const workers = report.engine === "random" ? threads : report.workers
-  return { scenario, properties, report, workers, known, checkpoint: saving?.result() }
+  const demanded = selectDemanded(scenario.system, properties, named)
+  const unexercised = isProof(report) ? searchSituations(context, scenario, demanded) : []
+  return { scenario, properties, report, workers, known, unexercised, checkpoint: saving?.result() }
+}
+
+const isProof = ({ verdict }: Report): boolean => verdict === "holds" || verdict === "holds-to-bound"
+
+/** The properties whose situation is in none of the states that the search has covered. */
+function searchSituations(
+  { settings: { depth, maxStates }, request, watch: { shouldStop } }: CheckContext,
+  { model }: Scenario,
+  properties: readonly Property<object>[],
+): readonly string[] {
+  const options = { depth, maxStates, shouldStop, symmetry: request.search.symmetry === "on" }
+  return new SituationWatch(properties).search(model, omitUndefined<ExhaustiveOptions>(options)).listUnexercised()
 }
 
 function searchAll(

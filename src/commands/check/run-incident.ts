@@ -1,6 +1,6 @@
 // Checks other timings of an incident, and reports them like the random runs of any check.
 
-import { isNotice, type Property, type RandomReport } from "../../engine/index.ts"
+import { isNotice, type Property, type RandomReport, SituationWatch } from "../../engine/index.ts"
 import { buildRandomReport } from "../../engine/random/count/random-report.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import { exceptionIn, selectByNames, withNotices } from "../../formats/spec/property-names.ts"
@@ -8,6 +8,7 @@ import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
 import type { Finding, TimingResults } from "../../incidents/timings/search.ts"
+import { selectDemanded } from "../../search/doubts.ts"
 import { deriveChance } from "../../search/plan.ts"
 import { type MetDefect, statesSeenMax } from "../../search/report.ts"
 import { formatCount } from "../../support/text.ts"
@@ -39,6 +40,7 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
   const own = system.extension?.properties.map(({ name }) => name) ?? []
   const named = goal === undefined ? [...names.filter((one) => exceptionIn(one) === undefined), ...own] : [goal]
   const counts = new TimingCounts(settled)
+  const situations = new SituationWatch(selectDemanded(system, selectProperties(settled.config), named))
   const results = given.searchTimings(settled, {
     selectProperties,
     named,
@@ -48,6 +50,7 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
     shouldStop: watch.shouldStop,
     onTiming(run, hashes) {
       counts.add(run, hashes)
+      situations.follow(settled.incident.plan.ample.model, run.steps, run.states)
       const { runs: tried, steps, distinct } = counts.totals()
       watch.onProgress({ runs: tried, steps, distinct, generated: tried + steps, depth: 0, frontier: 0 })
     },
@@ -74,6 +77,7 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
     properties,
     report: withKnownViolations(report, known),
     workers: 1,
+    unexercised: situations.listUnexercised(),
     timings: counts.report(),
     incident: { ...results, settled, shown },
     ...(goal === undefined && { met: known.flatMap((one) => toMetDefect(one, properties) ?? []) }),

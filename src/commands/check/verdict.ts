@@ -4,7 +4,15 @@ import type { Report, Verdict } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { tryOverrides } from "../../formats/spec/variations.ts"
 import { listClusterSettings } from "../../search/clusters/build.ts"
-import { type Doubt, findIdleSettings, findUnexercised } from "../../search/doubts.ts"
+import {
+  type Doubt,
+  doubtUnexercised,
+  exerciseAdvice,
+  findIdleSettings,
+  findUnexercised,
+  selectDemanded,
+} from "../../search/doubts.ts"
+import { listNamedProperties } from "./chosen-properties.ts"
 import { type CheckOptions, isNone } from "./options.ts"
 import type { CheckResult, EngineResult } from "./outcome.ts"
 import type { StopReason } from "./watch.ts"
@@ -33,22 +41,36 @@ export function listUnreadProperties(
   return own.filter((name) => properties.every((one) => one.name !== name) || isUnjudged(name))
 }
 
-type Findings = Pick<CheckResult, "report" | "searched" | "properties" | "idleRules" | "newLosses" | "unreadProperties">
+type Findings = Pick<
+  CheckResult,
+  "report" | "searched" | "properties" | "unexercised" | "idleRules" | "newLosses" | "unreadProperties"
+>
 
-/** A shard is only a part, and the timings of a file have no other events to exercise a property with. */
 export function findDoubts(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
-  const { report, searched, properties, idleRules, newLosses, unreadProperties } = found
-  const isWhole = request.shard === undefined && request.incident === undefined && request.trace === undefined
-  const own = scenario.system.extension?.properties.map(({ name }) => name) ?? []
-  const named =
-    isWhole && report.verdict === "passed" ? [...(request.properties ?? scenario.propertyNames ?? []), ...own] : []
+  const { searched, idleRules, newLosses, unreadProperties } = found
   return [
     ...idleRules.map((name): Doubt => ({ kind: "idleRule", name })),
     ...newLosses.map((name): Doubt => ({ kind: "newLoss", name })),
     ...unreadProperties.map((name): Doubt => ({ kind: "unreadProperty", name })),
     ...findSettingsIdleEverywhere(scenario, searched),
-    ...findUnexercised(properties, report.properties, named),
+    ...findEmptyPasses(scenario, request, found),
   ]
+}
+
+/** A shard is only a part, so `merge` decides for it. */
+function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
+  const { report, properties, unexercised = [] } = found
+  if (report.engine === "exhaustive") return doubtUnexercised(properties, unexercised, exerciseAdvice.states)
+  if (report.verdict !== "passed" || request.shard !== undefined) return []
+  if (request.incident !== undefined) return doubtUnexercised(properties, unexercised, exerciseAdvice.events)
+  const named = selectDemanded(scenario.system, properties, listNamedProperties(scenario, request))
+  const advice = request.trace === undefined ? exerciseAdvice.runs : exerciseAdvice.events
+  return findUnexercised(
+    properties,
+    report.properties,
+    named.map(({ name }) => name),
+    advice,
+  )
 }
 
 /** The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run. */

@@ -4,7 +4,7 @@ import { checkOptions } from "../check-options.ts"
 import { excuseOutside, stopOutside } from "../constraint.ts"
 import { heal } from "../healing.ts"
 import type { Model } from "../model.ts"
-import { listSituations, type Property } from "../property.ts"
+import { listCountedSituations, type Property } from "../property.ts"
 import { newPropertyChecker } from "../property-checker.ts"
 import { hasEvents, type Strategy } from "../strategies.ts"
 import { initialState } from "../walk.ts"
@@ -71,7 +71,7 @@ export function newRunSetup<S extends object>(
   const model = stopOutside(given)
   const resolved = { ...defaults, ...options }
   const checker = newPropertyChecker(properties)
-  const walks = walksOf(withoutUnbudgetedActions(model), [...properties, ...listSituations(properties)])
+  const walks = walksOf(withoutUnbudgetedActions(model), [...properties, ...listCountedSituations(properties)])
   const sortedModel = { ...model, actions: sortByName(model.actions) }
   const isCheap = checker.endings.length === 0 || hasEvents(resolved.strategy)
   const healEvery = options.healEvery ?? (isCheap ? 1 : usualHealEvery(sortedModel, resolved))

@@ -136,13 +136,27 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
 const needsQuorum = (system: System): boolean =>
   replacedRules(system).some((name) => system.replaceableRules?.[name]?.needs?.includes("kraft.grain"))
 
+const mainProperties: readonly string[] = [
+  "acknowledged-records-survive",
+  "acknowledged-records-are-durable",
+  "one-leader-per-epoch",
+  "consumers-skip-nothing",
+  "controllers-agree-on-leaders",
+  "committed-metadata-stays",
+  "commits-reach-a-majority",
+  "no-split-brain-in-zookeeper",
+  "acknowledged-writes-survive",
+  "acknowledged-writes-are-durable",
+  "one-client-holds-the-lock",
+]
+
 function selectBuiltIn(
   { ample: { system, config } }: IncidentPlan,
   names: readonly string[],
 ): readonly Property<object>[] {
   // Known bugs of the latest release violate some internal properties, which would fail a suite now and then.
-  const isUsual = ({ name, kind, exercisedBy }: Property<object>): boolean =>
-    (kind === "always" || kind === "alwaysNext") && (exercisedBy !== undefined || visibleProperties.includes(name))
+  const isUsual = ({ name, kind }: Property<object>): boolean =>
+    (kind === "always" || kind === "alwaysNext") && (mainProperties.includes(name) || visibleProperties.includes(name))
   if (names.length === 0) return listGuaranteedProperties([], system, config).filter(isUsual)
   const all = propertiesByName(system, config).filter((one) => !isNotice(one))
   return names.flatMap((name) => {

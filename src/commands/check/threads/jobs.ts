@@ -44,6 +44,8 @@ export interface RunsJob
   readonly isWatched: boolean
   /** The goal to look for, instead of a violated property. */
   readonly goal: string | undefined
+  /** The properties that the user has named. Runs count their situations. */
+  readonly named?: readonly string[]
   readonly runs: RunJob
 }
 

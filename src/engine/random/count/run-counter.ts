@@ -1,6 +1,6 @@
 import { reportActionCoverage } from "../../budgets.ts"
 import type { EnabledStep, Model } from "../../model.ts"
-import { listSituations, type Property } from "../../property.ts"
+import { listCountedSituations, type Property } from "../../property.ts"
 import { isExemptIn } from "../../property-checker.ts"
 import type { Coverage, Progress, RunRange, RunTally, Watch } from "../../report.ts"
 import type { RunObserver } from "../run-context.ts"
@@ -56,7 +56,7 @@ export function newRunCounter<S extends object>(
 ): RunCounter<S> {
   const states = newDistinctStates(statesSeenMax)
   const goals = properties.filter(({ kind }) => kind === "sometimes")
-  const situations = listSituations(properties)
+  const situations = listCountedSituations(properties)
   const liveness = properties.filter(({ kind }) => kind === "afterHealing")
   const skippable = properties.filter(
     ({ kind, isSkipped }) => isSkipped && (kind === "always" || kind === "alwaysNext"),

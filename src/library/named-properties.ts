@@ -1,0 +1,24 @@
+import { needsAnItem, type Property } from "../engine/index.ts"
+import { originOf } from "../formats/spec/model-origin.ts"
+import { propertiesByName } from "../formats/spec/system.ts"
+import { isSafety } from "../search/plan.ts"
+
+/**
+ * The properties of a caller's list that a pass must have exercised. Nobody has named the single built-in properties of a model's whole
+ * list, which has a goal or all its safety properties.
+ */
+export function selectNamed<S extends object>(
+  model: object,
+  properties: readonly Property<S>[],
+): readonly Property<S>[] {
+  const situated = properties.filter(({ exercisedBy }) => exercisedBy !== undefined)
+  if (situated.length === 0) return []
+  const origin = originOf(model)
+  const system = origin?.system.extension?.base ?? origin?.system
+  const isListed = ({ name }: { readonly name: string }): boolean => properties.some((one) => one.name === name)
+  const safety = system?.properties(origin?.config).filter(isSafety) ?? []
+  const isWhole = properties.some(({ kind }) => kind === "sometimes") || (safety.length > 0 && safety.every(isListed))
+  if (!isWhole) return situated
+  const builtIn = system === undefined ? [] : propertiesByName(system, origin?.config).map(({ name }) => name)
+  return situated.filter((one) => needsAnItem(one) || !(builtIn.includes(one.name) || one.exercisedBy?.isOnDemand))
+}

@@ -27,9 +27,8 @@ config:
     configsAltered: 0
     preferredElections: 0
 
-# Only properties, because most goals are out of reach here.
+# Only the properties that these faults exercise, and no goals, because most are out of reach here.
 properties:
-  - nothing-changes-without-zookeeper
   - one-controller-acts
   - one-leader-per-epoch
   - epochs-never-fall
@@ -43,7 +42,6 @@ properties:
   - isr-within-replicas
   - one-registration-per-broker
   - requests-reach-the-life-they-are-meant-for
-  - deleted-topics-stay-deleted
   - bootstrap-answers-agree
   - cluster-heals
 

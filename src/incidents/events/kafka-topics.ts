@@ -164,6 +164,8 @@ function deleteRecords(draft: KafkaDraft, word: string | undefined): void {
   const stored = findStoredPartition(draft, word)
   const { partition, leader } = stored
   if (leader !== null && draft.tryStep("DeleteRecords", { partition, broker: leader })) return
+  if (draft.has("BeginTransaction"))
+    throw new ImpossibleEvent("the model deletes no records in a cluster with transactions")
   if (leader !== null && !draft.state.budgets.recordDeletions)
     throw new ImpossibleEvent(draft.whyNot("DeleteRecords", {}))
   throw new ImpossibleEvent(explainKeptRecords(draft.state, stored))

@@ -5,7 +5,7 @@ import { packageRoot } from "../../support/package-root.ts"
 import { createDocument } from "../../support/yaml/document.ts"
 import { type IncidentTrace, loadIncident } from "../load.ts"
 
-type Events = readonly (string | readonly string[])[]
+type Events = readonly (string | object)[]
 
 const load = (model: string, events: Events, config: object = {}): IncidentTrace =>
   loadIncident(createDocument({ model, config, events }, "incident"), { systems, overrides: [], root: packageRoot })
@@ -97,7 +97,7 @@ describe.each(["kraft", "cluster"])("with %s", (model) => {
 
     const { incident, model: exact } = load(model, events, { transactions: { ...setup } })
     expect([incident.violations, incident.events.flatMap(({ impossible }) => impossible ?? [])]).toEqual([[], []])
-    expect(incident.checked).toContain(property)
+    expect([incident.checked, incident.ending.lost]).toEqual([expect.arrayContaining([property]), []])
     // The run is an ordinary trace, also with only the budgets that it has spent.
     const end = incident.steps.reduce<object | undefined>(
       (state, step) => state && applyStep(exact, state, step),
@@ -119,6 +119,30 @@ test("a release gives its rules to the transactions that the events add", () => 
     load("cluster", events, { kafka: { profile } }).incident.violations.map(({ property }) => property)
   expect(violatedIn("3.5")).toContain("open-transactions-are-listed")
   expect(violatedIn("3.9")).toEqual([])
+})
+
+test("the records of a committed transaction count as lost, and those of an aborted one do not", () => {
+  const runWith = (end: string) =>
+    load("kraft", ["begin-transaction", end, ["lose-disk 1", "lose-disk 2", "lose-disk 3"]]).incident
+  const { ending, exemptFromLoss } = runWith("commit-transaction")
+  expect(ending.lost).toEqual([
+    { record: "t1", was: "committed in a transaction", partition: "orders-0", offset: 0, leader: null },
+  ])
+  expect(exemptFromLoss).toEqual(["commits-survive"])
+  expect(runWith("abort-transaction").ending.lost).toEqual([])
+})
+
+test("a commit loses its last record although the one before it survives", () => {
+  const events = ["begin-transaction", "send-record", "lose-tail 1", "commit-transaction"]
+  const kafka = { "default.replication.factor": 1, "min.insync.replicas": 1 }
+  expect(load("kraft", events, { kafka }).incident.ending.lost).toMatchObject([{ record: "t1", offset: 1 }])
+})
+
+test("the steps of a run are an incident too, in which settling times out the transaction of a dead producer", () => {
+  const { data, incident } = load("kraft", ["begin-transaction", "crash-producer"])
+  expect(incident.steps.map(({ action }) => action)).toContain("AbortAbandonedTransaction")
+  const again = load("kraft", data.steps, { kafka: { topics: ["orders"] }, transactions: { interactive: true } }).incident
+  expect(again.events.map(({ effect }) => effect)).toEqual(["happened", "happened"])
 })
 
 test("an offset commit that times out stays in the log", () => {

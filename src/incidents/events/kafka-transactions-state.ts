@@ -74,6 +74,13 @@ export function resolveDataPartition(draft: KafkaDraft, word?: string): string {
   throw new InvalidEvent(`expected a partition that transactions can use (${usable.join(", ")}), found ${word}`)
 }
 
+/** The model's transactions know a topic by its first id. */
+export function requireOriginalTopic({ model, state }: KafkaDraft, partition: string): void {
+  const [first, now] = [model.initial, state].map((one) => storedMetadata(one).topics[topicOf(partition)]?.topicId)
+  if (first !== undefined && now !== undefined && first !== now)
+    throw new ImpossibleEvent(`the model's transactions do not use ${partition}, whose topic was created again`)
+}
+
 /** Splits the arguments `[PRODUCER] [PARTITION…]`. */
 export const splitProducer = (words: readonly string[]): readonly [string | undefined, ...string[]] =>
   /^\d+$/.test(words[0] ?? "") ? [words[0], ...words.slice(1)] : [undefined, ...words]

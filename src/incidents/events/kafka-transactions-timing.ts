@@ -64,6 +64,10 @@ function findDestination({ calls }: TransactionalCluster, { action, choice }: St
 /** A consumer's session.timeout.ms is 45 s, and transaction.timeout.ms is 60 s. */
 const forTheDeparted = ["ReplaceOwner", "AbortAbandonedTransaction"]
 
+/** Whether settling takes the steps of this action. Only a model for the events of transactions has CommitTransaction. */
+export const isTransactionTimeout = (actions: readonly { readonly name: string }[], action: string): boolean =>
+  forTheDeparted.includes(action) && actions.some(({ name }) => name === "CommitTransaction")
+
 /** The timeouts that end what a dead producer or consumer has left behind. */
 export const listTransactionTimeouts = (draft: KafkaDraft): readonly Step[] =>
   hasTransactionEvents(draft.config)

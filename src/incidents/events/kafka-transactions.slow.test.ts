@@ -71,6 +71,8 @@ test.each<[Events, EventsOf<Model>, string]>([
   [[], "rebalance", "the group has no other member"],
   [["begin-transaction"], "begin-transaction", "producer 1 has the open transaction t1"],
   [["begin-transaction"], "expire-transactional-id", "the state of app is Ongoing"],
+  [["delete-topic orders", "create-topic orders"], "begin-transaction", "whose topic was created again"],
+  [["write"], "delete-records", "no records in a cluster with transactions"],
   [["crash-producer"], "begin-transaction", "producer 1 has crashed"],
 ])("after %j, %s is impossible", (events, event, reason) => {
   const { outcome, notes } = step(run("kraft", events), event).result

@@ -12,6 +12,7 @@ import {
   findLastWriter,
   findNewestProducer,
   listProducers,
+  requireOriginalTopic,
   requireProcess,
   requireUsable,
   resolveDataPartition,
@@ -48,6 +49,7 @@ export function takeOrExplain(
 export function beginTransaction(draft: KafkaDraft, producer: number, partitions: readonly string[]): void {
   const state = stateOf(draft)
   requireUsable(state, producer)
+  for (const partition of partitions) requireOriginalTopic(draft, partition)
   const { recordsPerTransaction } = rulesOf(draft)
   const first = { producer, partitions: partitions.slice(0, recordsPerTransaction), result: "open" }
   takeOrExplain(draft, "BeginTransaction", first, () => new ImpossibleEvent(explainBusy(state, producer)))
@@ -57,6 +59,7 @@ export function beginTransaction(draft: KafkaDraft, producer: number, partitions
 export function sendRecord(draft: KafkaDraft, producer: number, partition: string): void {
   const state = stateOf(draft)
   requireUsable(state, producer)
+  requireOriginalTopic(draft, partition)
   takeOrExplain(draft, "SendRecord", { producer, partition }, () => explainNotOpen(state, producer, "commit"))
 }
 
@@ -98,6 +101,7 @@ function readCommitted(draft: KafkaDraft, word: string | undefined): void {
   if (rulesOf(draft).isolationLevel !== "read_committed")
     throw new InvalidEvent("expected isolation.level read_committed. The event read works with both levels")
   const partition = resolveDataPartition(draft, word)
+  requireOriginalTopic(draft, partition)
   const broker = findActingLeader(state, partition)
   if (broker === undefined) throw new FailedRequest(`the read fails, because ${explainOutage(state, partition)}`)
   const stored = findPartition(state, partition)
@@ -105,8 +109,7 @@ function readCommitted(draft: KafkaDraft, word: string | undefined): void {
     draft.notes.push(`the consumer reads no record, because ${partition} is empty`)
     return
   }
-  const reason = `transactions do not use ${partition}, because its topic was deleted and created again`
-  takeOrExplain(draft, "ReadPartition", { partition, broker }, () => new ImpossibleEvent(reason))
+  draft.step("ReadPartition", { partition, broker })
   draft.runRequest({ first: ["FinishRead"], until: () => stateOf(draft).slowReads[partition] === undefined })
 }
 

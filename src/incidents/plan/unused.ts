@@ -5,6 +5,7 @@ import { listsEvents } from "../../formats/trace/read.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import { hasTransactionEvents } from "../events/kafka-transactions-state.ts"
+import { isTransactionTimeout } from "../events/kafka-transactions-timing.ts"
 import { needsOf } from "../events/vocabulary.ts"
 import type { IncidentFile, WrittenEvent } from "../read/incident-file.ts"
 import type { WrittenConfig } from "./grain.ts"
@@ -13,7 +14,8 @@ import type { WrittenConfig } from "./grain.ts"
 export const isSettlingStep = ({ actions }: Model<object>, { step }: WrittenEvent): boolean =>
   step !== undefined &&
   step.action !== "Consume" &&
-  actions.some(({ name, kind }) => name === step.action && kind === "protocol")
+  (actions.some(({ name, kind }) => name === step.action && kind === "protocol") ||
+    isTransactionTimeout(actions, step.action))
 
 export function describeUnusedSteps({ events }: IncidentFile, model: Model<object>): readonly string[] {
   const { length } = events.filter((event) => isSettlingStep(model, event))

@@ -30,6 +30,7 @@ const aboutLosses: Readonly<Record<Loss["was"], readonly string[]>> = {
     "in-sync-replicas-hold-acknowledged-records",
   ],
   "acknowledged with acks=1": [],
+  "committed in a transaction": ["commits-survive"],
   "read by a consumer": ["consumers-read-what-stays"],
   "committed by ZooKeeper": ["acknowledged-writes-survive", "acknowledged-writes-are-durable"],
 }

@@ -3,6 +3,7 @@ import type { StoredMetadata } from "../../model/broker/index.ts"
 import { logOf } from "../../model/kraft/quorum/voters.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { type Loss, listLostRecords, listUnacknowledged } from "./losses.ts"
+import { TransactionalRecords } from "./transactional-records.ts"
 import { CommittedTransactions } from "./transactions.ts"
 
 /** What a run has cost a cluster or an ensemble. A cluster with ZooKeeper has the losses of both parts. */
@@ -20,6 +21,7 @@ export const isZooKeeperState = (state: object): state is ZooKeeperState => "zkC
 /** Sees the states of a run one by one, and keeps none but the last. */
 export class LossWatch {
   readonly #transactions = new CommittedTransactions()
+  readonly #records = new TransactionalRecords()
   /** By id: the topics that have existed, and that nobody has begun to delete. */
   readonly #topics = new Map<number, string>()
   #metadata: StoredMetadata | undefined
@@ -28,6 +30,7 @@ export class LossWatch {
   see(state: object): void {
     this.#last = state
     if (isZooKeeperState(state)) this.#transactions.see(state)
+    if (isKafkaState(state)) this.#records.see(state)
     const metadata = isKafkaState(state) ? storedMetadata(state) : undefined
     if (metadata === this.#metadata) return
     this.#metadata = metadata
@@ -44,7 +47,7 @@ export class LossWatch {
       ([id, topic]) => !hasTopic(last, topic, id) && !last.history.deletedTopicIds.includes(id),
     )
     return {
-      lost: [...listLostRecords(last), ...transactions],
+      lost: [...listLostRecords(last, this.#records.listCommitted(last)), ...transactions],
       lostTopics: [...new Set(gone.map(([, topic]) => topic))],
       unacknowledged: listUnacknowledged(last),
     }

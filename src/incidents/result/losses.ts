@@ -8,15 +8,18 @@ import {
 } from "../../../properties/kafka/stored-partitions.ts"
 import type { ReadRecord } from "../../model/broker/history.ts"
 import { type Replica, topicOf } from "../../model/broker/index.ts"
+import type { TxnLogRecord } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
+import type { TransactionalRecord } from "./transactional-records.ts"
 
 /** A record that a client had seen acknowledged or had read, or a transaction that ZooKeeper had committed. */
 export interface Loss {
-  /** As the timeline names it: `r2`, or the zxid `1:3`. */
+  /** As the timeline names it: `r2`, `t1` for a record of a transaction, or the zxid `1:3`. */
   readonly record: string
   readonly was:
     | "acknowledged with acks=all"
     | "acknowledged with acks=1"
+    | "committed in a transaction"
     | "read by a consumer"
     | "committed by ZooKeeper"
   /** Null for a transaction of ZooKeeper. */
@@ -34,12 +37,16 @@ export function listUnacknowledged({ history, counters }: KafkaClusterState): re
   return upTo(counters.records).flatMap((record) => (acknowledged.has(record) ? [] : `r${record}`))
 }
 
-/** In the order of their numbers. */
-export function listLostRecords(state: KafkaClusterState): readonly Loss[] {
+/** In the order of their numbers. `committed` has the records of committed transactions, by partition. */
+export function listLostRecords(
+  state: KafkaClusterState,
+  committed: Readonly<Record<string, readonly TransactionalRecord[]>>,
+): readonly Loss[] {
   const { acknowledged, acknowledgedByLeader = {}, consumed } = state.history
   const sources = [
     [acknowledged, "acknowledged with acks=all"],
     [acknowledgedByLeader, "acknowledged with acks=1"],
+    [committed, "committed in a transaction"],
     [consumed, "read by a consumer"],
   ] as const
   const lost = new Map<number, Loss>()
@@ -48,29 +55,32 @@ export function listLostRecords(state: KafkaClusterState): readonly Loss[] {
       const findLack = newLackFinder(state, partition)
       for (const record of records) {
         const lack = lost.has(record.value) ? undefined : findLack(record)
-        if (lack) lost.set(record.value, { record: `r${record.value}`, was, partition, offset: record.offset, ...lack })
+        if (lack) lost.set(record.value, { record: nameRecord(record), was, partition, offset: record.offset, ...lack })
       }
     }
-  return [...lost].toSorted(([a], [b]) => a - b).map(([, loss]) => loss)
+  return [...lost].toSorted(([a], [b]) => Math.abs(a) - Math.abs(b)).map(([, loss]) => loss)
 }
+
+const nameRecord = ({ value }: ReadRecord): string => (value < 0 ? `t${-value}` : `r${value}`)
 
 /** Returns a function that says who lacks a record. Its result is undefined if the record is safe, or was deleted on purpose. */
 function newLackFinder(
   state: KafkaClusterState,
   partition: string,
-): (record: ReadRecord) => Pick<Loss, "leader" | "isUnserved"> | undefined {
+): (record: ReadRecord & Partial<TransactionalRecord>) => Pick<Loss, "leader" | "isUnserved"> | undefined {
   const { deletedBelow, deletedTopicIds } = state.history
   const topic = storedMetadata(state).topics[topicOf(partition)]
   const disks = [state.replicas, ...(state.replaced ?? []).map(({ replicas }) => replicas)]
   const copies = disks.flatMap((replicas) =>
     Object.entries(replicas).flatMap(([name, replica]) => (name.endsWith(`/${partition}`) && replica) || []),
   )
-  return ({ topicId, offset, value }) => {
+  return ({ topicId, offset, value, ordinal }) => {
     const isDeleted = deletedTopicIds.includes(topicId) || (topic?.topicId === topicId && topic.isBeingDeleted)
     if (isDeleted || offset < (deletedBelow[`${topicId}/${partition}`] ?? 0)) return undefined
+    const isCopy = (entry: Replica["log"][number] | undefined): boolean =>
+      entry?.value === value && (ordinal === undefined || (entry.content as TxnLogRecord).value === ordinal)
     const hasRecord = (replica: Replica): boolean =>
-      replica.topicId === topicId &&
-      (replica.log[offset]?.value === value || replica.log.some((entry) => entry?.value === value))
+      replica.topicId === topicId && (isCopy(replica.log[offset]) || replica.log.some(isCopy))
     if (!copies.some(hasRecord)) return { leader: null }
     const stored = storedPartitions(state).find((one) => one.partition === partition && one.topicId === topicId)
     // A leader that has not learned of the loss still serves its partition.

@@ -141,7 +141,10 @@ test("a commit loses its last record although the one before it survives", () =>
 test("the steps of a run are an incident too, in which settling times out the transaction of a dead producer", () => {
   const { data, incident } = load("kraft", ["begin-transaction", "crash-producer"])
   expect(incident.steps.map(({ action }) => action)).toContain("AbortAbandonedTransaction")
-  const again = load("kraft", data.steps, { kafka: { topics: ["orders"] }, transactions: { interactive: true } }).incident
+  const again = load("kraft", data.steps, {
+    kafka: { topics: ["orders"] },
+    transactions: { interactive: true },
+  }).incident
   expect(again.events.map(({ effect }) => effect)).toEqual(["happened", "happened"])
 })
 

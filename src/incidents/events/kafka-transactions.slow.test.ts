@@ -1,6 +1,5 @@
+import { type EventsOf, simulate, step, violationsOf } from "quorate"
 import { describe, expect, test } from "vitest"
-import type { EventsOf } from "../../library/simulation/events.ts"
-import { simulate, step } from "../../library/simulation/simulate.ts"
 
 type Model = "kraft" | "cluster"
 type Events = readonly EventsOf<Model>[]
@@ -94,6 +93,14 @@ test("a new owner waits for the offset of an open transaction", () => {
     "acknowledged t1",
     "acknowledged t2",
   ])
+})
+
+test("a simulation checks the properties of transactions unasked", () => {
+  const listViolated = (refusedRecord?: string): readonly string[] =>
+    violationsOf(run("kraft", ["begin-transaction", "refuse-record", "commit-transaction"], { refusedRecord })).map(
+      ({ property }) => property,
+    )
+  expect([listViolated("ignored"), listViolated()]).toEqual([["commits-survive"], []])
 })
 
 test("a setup without transactions gets them from an event", () => {

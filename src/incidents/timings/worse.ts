@@ -34,6 +34,14 @@ export const visibleProperties: readonly string[] = [
   "idempotent-records-appear-once",
   "records-keep-their-order",
   "clients-do-not-fail",
+  // Transactions, and the applications on them
+  "one-outcome",
+  "only-committed-is-visible",
+  "commits-survive",
+  "stable-reads",
+  "successors-fence",
+  "processed-once",
+  "groups-skip-nothing",
   // Metadata
   "committed-metadata-stays",
   "committed-metadata-is-durable",
@@ -57,6 +65,9 @@ export const visibleProperties: readonly string[] = [
   "reads-go-on",
   "reassignments-complete",
   "deletions-complete",
+  "transactions-end",
+  "commits-become-visible",
+  "every-input-is-processed",
   "majorities-have-a-leader",
   "ensemble-recovers",
 ]

@@ -1,7 +1,7 @@
 # A Kafka cluster on ZooKeeper with the rules of the latest release, under every fault type.
 # Copy it, change what you like (`quorate check FILE`), or try a change first: `quorate check --set kafka.brokers=4`.
 model: cluster
-about: Up to three ZooKeeper servers, three brokers and two topics, with every type of fault, request and client
+about: Up to three ZooKeeper servers, four brokers and two topics, with every type of fault, request and client
 
 config:
   zookeeper:
@@ -44,6 +44,12 @@ vary:
         payments: { replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 } } }
     - { zookeeper.servers: 1, kafka.brokers: 1, kafka.topics: { orders: { replicationFactor: 1, minInsyncReplicas: 1 },
         payments: { replicationFactor: 1, minInsyncReplicas: 1 } } }
+    # A new topic with three replicas.
+    - { zookeeper.servers: 1, kafka.brokers: 3, kafka.topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 },
+        payments: { replicationFactor: 3, minInsyncReplicas: 1, exists: false } } }
+    # Room for reassignments that overlap, or replace each other.
+    - { zookeeper.servers: 1, kafka.brokers: 4,
+        kafka.topics: { orders: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 } } }
   start:
     - { start: restarted, kafka.topics.orders.startIndex: 0 }
     - { start: settled, kafka.topics.orders.startIndex: 1 }

@@ -37,6 +37,10 @@ vary:
     - { zookeeper.grain: server, servers: 5, clients: 0 }
     - { zookeeper.grain: atomic, servers: 4, clients: 1 }
     - { zookeeper.grain: atomic, servers: 5, clients: 1 }
+    # A network partition isolates a whole server. The others must still have a leader, unless a disk or a single link fails too.
+    - { zookeeper.grain: server, servers: 3, clients: 0, sites: { remote: { processes: [zk3], cuts: 2, failures: 0 } },
+        budgets.cuts: 0, budgets.diskErrors: 0, budgets.truncationErrors: 0, budgets.epochWriteFailures: 0,
+        budgets.stalledCommits: 0, budgets.serverDiskLosses: 0, budgets.serverTailLosses: 0, budgets.serverSnapshotLosses: 0 }
   limits:
     - {}
     - { zookeeper.snapCount: 2, zookeeper.commitLogCount: 1 }

@@ -14,8 +14,8 @@ report:
       verdict: holds
       means: So the third server is added when the second has the data.
     - check: --set zookeeper.emptyDatabase=waits
-      verdict: holds
-      means: With zookeeper.db.autocreate=false, servers without a database have no vote.
+      verdict: undecided
+      means: With zookeeper.db.autocreate=false, servers without a database have no vote. No data is lost, but only because no new leader is elected.
     - check: --set zookeeper.emptyDatabase=waits --property trees-converge
       verdict: violated
       means: Then the old server is not a majority, and there is no leader. Grow by one server at a time anyway.

@@ -91,6 +91,7 @@ export const doubtUnexercised = (
 export const exerciseAdvice = {
   runs: "Make more runs, or allow the faults and requests that it needs",
   states: "Allow the faults and requests that it needs, or do not name that property",
+  depth: "Search deeper, or allow the faults and requests that it needs",
   events: "Add the events that it needs, or do not name that property",
 } as const
 

@@ -128,11 +128,17 @@ function expectRealViolation(sketch: Sketch<object>, { violation }: Report, chec
   ).toBe(true)
 }
 
+/** An `alwaysForEach` without an item in any state checks nothing. */
+const lacksItems = ({ sketch: { claim }, plain }: Case): boolean =>
+  claim.kind === "alwaysForEach" && plain.states.every((state) => claim.each(state).length === 0)
+
 function compareSearch({ sketch, plain }: Case, options: ExhaustiveOptions, mayReject: boolean): void {
   const check = `exhaustive ${JSON.stringify(options)}`
   const report = unlessRejected(mayReject, () => exhaustive(modelOf(sketch), [propertyOf(sketch.claim)], options))
   if (report === undefined) return
-  expect(report.verdict, `${check}: verdict`).toBe(plain.violation ? "violated" : "holds")
+  expect(report.verdict, `${check}: verdict`).toBe(
+    plain.violation ? "violated" : lacksItems({ sketch, plain }) ? "undecided" : "holds",
+  )
   expectRealViolation(sketch, report, check)
   if (mayReject) return
   expect(report.violation?.length, `${check}: length of the counterexample`).toBe(
@@ -152,7 +158,9 @@ function compareRuns({ sketch, plain }: Case, mayReject: boolean): void {
   if (report === undefined) return
   expectRealViolation(sketch, report, "explore")
   if (runs === manyRuns) expect(report.verdict, "explore: verdict").toBe("violated")
-  if (isPass(plain)) expect(report.verdict, "explore: verdict").toBe("passed")
+  if (isPass(plain))
+    expect(report.verdict, "explore: verdict").toBe(report.properties[0]?.exercisedRuns === 0 ? "undecided" : "passed")
+  if (lacksItems({ sketch, plain })) expect(report.verdict, "explore: verdict without an item").not.toBe("passed")
 }
 
 function compare(one: Case, { flaw }: Family): void {

@@ -17,7 +17,8 @@ run: { runs: 48 }`
 
 export const modules = {
   unsafe: `export const rules = { acknowledge: () => "acknowledge" }`,
-  safe: `export const rules = { acknowledge: (input, original) => (original(input) === "wait" ? "wait" : "reject") }`,
+  // A rule that rejects every write would leave the property unexercised.
+  safe: `export const rules = { acknowledge: (input, original) => (original(input) === "acknowledge" && input.isr.length === 3 ? "reject" : original(input)) }`,
   unchanged: "export const rules = { acknowledge: (input, original) => original(input) }",
   invariant: `export const properties = [
     { kind: "always", name: "no-record", says: "Nobody writes", broken: (state) => (state.counters.records > 0 ? {} : null) },

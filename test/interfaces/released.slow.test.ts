@@ -64,8 +64,9 @@ describe("what version 0.1.0 wrote still opens", () => {
       }
       const changed = command("--depth", "2", "--set", "kafka.brokers=3")
       expect([changed.code, changed.err]).toEqual([65, expect.stringContaining("it belongs to another search")])
+      // The first step changes no epoch, so the property is not exercised yet.
       const first = command("--depth", "2")
-      expect([first.code, first.err]).toEqual([0, expect.stringContaining("it begins again")])
+      expect([first.code, first.err]).toEqual([2, expect.stringContaining("it begins again")])
       const second = command("--depth", "3")
       expect([second.code, second.err]).toEqual([0, ""])
     },

@@ -142,7 +142,7 @@ test.each([
   "bugs --kafka ",
   "profiles ",
   "survive --events 1 --kafka ",
-  "check smallest --depth 2 --set kafka.profile=",
+  "check smallest --depth 2 --property cluster-heals --set kafka.profile=",
 ])("%s takes Confluent's image, and names the release", (command) => {
   const { code, out, err } = run(`${command}confluentinc/cp-kafka:7.6.1`, 200)
   expect([code, out + err]).toEqual([0, expect.stringContaining("based on Apache Kafka 3.6")])

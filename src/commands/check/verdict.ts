@@ -60,7 +60,8 @@ export function findDoubts(scenario: Scenario, request: CheckOptions, found: Fin
 /** A shard is only a part, so `merge` decides for it. */
 function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
   const { report, properties, unexercised = [] } = found
-  if (report.engine === "exhaustive") return doubtUnexercised(properties, unexercised, exerciseAdvice.states)
+  if (report.engine === "exhaustive")
+    return doubtUnexercised(properties, unexercised, exerciseAdvice[report.verdict === "holds" ? "states" : "depth"])
   if (report.verdict !== "passed" || request.shard !== undefined) return []
   if (request.incident !== undefined) return doubtUnexercised(properties, unexercised, exerciseAdvice.events)
   const named = selectDemanded(scenario.system, properties, listNamedProperties(scenario, request))

@@ -249,6 +249,16 @@ describe("a named property that nothing has exercised", () => {
   })
 })
 
+test.each([
+  ["commits-survive", { kafka: { ...kafka, "transactional.id": "pay" } }],
+  ["every-input-is-processed", { transactions: { application: "exactly-once" } }],
+  ["processed-once", { transactions: { application: "exactly-once" } }],
+  ["records-keep-their-order", { kafka: { ...kafka, producer: "retries", produceRequests: 5, pipelining: true } }],
+])("crashes alone do not exercise %s", (name, config) => {
+  const input = { config, properties: [name], weights: { crash: 1, restart: 1 } }
+  expect(() => entryPoints.assertRuns(input)).toThrow(`no run exercised ${name}`)
+})
+
 describe("an alwaysForEach without an item", () => {
   const inputWith = (items: readonly number[]): Input => ({
     ...sound,

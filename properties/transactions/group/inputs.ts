@@ -24,20 +24,25 @@ function countProcessed(transactions: TransactionSetup, state: TransactionalStat
   return Math.max(0, ...leaderLogs(transactions, state, dataPartitions[0] ?? "").map(outputsIn))
 }
 
-/** An input that was processed before a run began does not count, because no fault of the run can have interrupted that. */
-const processedInput = (transactions: TransactionSetup): Sometimes<TransactionalState> =>
-  inStep("an application that processes an input", (before, after) =>
-    inputsBelow(transactions.rules.inputs).some(
-      (input) => countProcessed(transactions, after, input) > countProcessed(transactions, before, input),
-    ),
-  )
+/** How often the application has begun to process an input. Unlike its outputs, this does not vanish while a partition has no leader. */
+const countAttempts = ({ history: { group, begun } }: TransactionalState): number =>
+  Object.values(group.processed).reduce((sum, times) => sum + times, 0) +
+  Object.values(begun).filter(({ writes }) =>
+    writes.some(({ payload }) => payload.kind === "record" && payload.input !== undefined),
+  ).length
 
-const waitingInput = (transactions: TransactionSetup): Sometimes<TransactionalState> =>
+/** An input that was processed before a run began does not count, because no fault of the run can have interrupted that. */
+const processedInput = inStep<TransactionalState>(
+  "an application that processes an input",
+  (before, after) => countAttempts(after) > countAttempts(before),
+)
+
+const waitingInput = ({ members, rules }: TransactionSetup): Sometimes<TransactionalState> =>
   inStep(
     "a running application with an input to process",
     (before, after) =>
-      transactions.members.some((member) => isSubscribed(after, member)) &&
-      inputsBelow(transactions.rules.inputs).some((input) => countProcessed(transactions, before, input) === 0),
+      members.some((member) => isSubscribed(after, member)) &&
+      inputsBelow(rules.inputs).some((input) => !isDone(before, input, [])),
   )
 
 export const findRepeatedInput = (transactions: TransactionSetup, state: TransactionalState): number | undefined =>
@@ -91,7 +96,7 @@ export const groupsSkipNothing = (transactions: TransactionSetup): Property<Tran
 export const processedOnce = (transactions: TransactionSetup): Property<TransactionalState> =>
   always<TransactionalState>({
     name: "processed-once",
-    exercisedBy: processedInput(transactions),
+    exercisedBy: processedInput,
     says: "Consumers can read at most one output for each input",
     cites: ["offsets.in-transaction", "offsets.member-check", "offsets.stable-fetch"],
     broken(state) {

@@ -7,7 +7,13 @@ import { hasLostVersion, wasOnMajority } from "../../src/model/kraft/quorum/faul
 import { hasLostMajority } from "../kraft/quorum/durability.ts"
 
 /** KIP-853 covers lost disks on a minority of the voters. Without a majority, no leader is elected again. */
-const needControllers = ["cluster-heals", "bootstrap-answers-agree", "partitions-come-back", "leaders-know-their-isr"]
+const needControllers = [
+  "cluster-heals",
+  "bootstrap-answers-agree",
+  "partitions-come-back",
+  "leaders-know-their-isr",
+  "leaders-know-min-insync-replicas",
+]
 
 /** What each controller does on its own holds even in a forked quorum. Everything else rests on a single metadata log. */
 const holdAfterFork = ["quorum-epochs-never-fall", "votes-stay-in-their-epoch", "only-voters-stand"]

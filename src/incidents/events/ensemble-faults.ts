@@ -2,10 +2,12 @@
 
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { clientArgument, serverArgument } from "./ensemble-arguments.ts"
-import { asField, keyword, optional, type StepEvent, stepWord } from "./step-word.ts"
+import { asField, crashFirst, keyword, optional, type StepEvent, stepWord } from "./step-word.ts"
 import type { EventWord } from "./vocabulary.ts"
 
 type Word = EventWord<ZooKeeperState>
+
+const crashServer = crashFirst<ZooKeeperState>("CrashServer", "serverCrashes")
 
 const serverWord = (name: string, event: Omit<StepEvent<ZooKeeperState>, "args">): Word =>
   stepWord(name, { ...event, args: [serverArgument] })
@@ -28,10 +30,11 @@ export const sharedServerWords = (lostTail: string): readonly Word[] => [
     only: "while it has a majority for its vote, and a better vote is on its way",
   }),
   serverWord(lostTail, {
-    about: "start the ZooKeeper server without its last transaction",
+    about: "restart the ZooKeeper server without its last transaction",
     actions: ["RestartServerWithLostTail"],
     spends: "serverTailLosses",
-    only: "with `forceSync: no`, after it has crashed",
+    first: crashServer,
+    only: "with `forceSync: no` and the level `atomic`, while some server lacks that transaction",
   }),
 ]
 
@@ -73,16 +76,18 @@ export const ensembleFaultWords: readonly Word[] = [
     only: "with `zookeeper.sessionProgress: zxidFirst`, while a follower applies such a transaction",
   }),
   serverWord("lose-snapshots", {
-    about: "start the server with its log, but without its snapshots",
+    about: "restart the server with its log, but without its snapshots",
     actions: ["RestartServerWithoutSnapshots"],
     spends: "serverSnapshotLosses",
-    only: "with `zookeeper.missingSnapshot: startsEmpty`, after it has crashed",
+    first: crashServer,
+    only: "with `zookeeper.missingSnapshot: startsEmpty`",
   }),
   serverWord("lose-received-snapshot", {
-    about: "start the server without the snapshot that its leader has sent it",
+    about: "restart the server without the snapshot that its leader has sent it",
     actions: ["RestartServerWithoutLeadersSnapshot"],
     spends: "serverSnapshotLosses",
-    only: "with `zookeeper.learnerSnapshot: unsynced`, after it has received one and crashed",
+    first: crashServer,
+    only: "with `zookeeper.learnerSnapshot: unsynced`, after it has received one",
   }),
   serverWord("fail-epoch-write", {
     about: "let the server fail to write a new epoch to its disk",

@@ -6,7 +6,7 @@ import { parentPath } from "../../model/zookeeper/data/paths.ts"
 import { leaderServer, serverProcess, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import type { EventDraft } from "../run/event-draft.ts"
 import { clientArgument, resolveClient, resolveServer } from "./ensemble-arguments.ts"
-import { listPossibleChoices } from "./step-word.ts"
+import { listPossibleChoices, offerMemberLists } from "./step-word.ts"
 import {
   type EventWord,
   FailedRequest,
@@ -105,6 +105,7 @@ export const ensembleWords: readonly EventWord<ZooKeeperState>[] = [
     about: "restart the server with this list of voters; a number above `servers` is a new server with an empty disk",
     actions: ["RestartServerWithMembers"],
     spends: ["serverCrashes", "memberChanges"],
+    offer: (model, state) => offerMemberLists(model, state, "RestartServerWithMembers"),
     apply(draft, word, ...words) {
       const server = resolveServer(draft, word)
       const members = [...new Set(words.map((member) => resolveServer(draft, member)))].toSorted((a, b) => a - b)

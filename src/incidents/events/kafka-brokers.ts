@@ -31,7 +31,7 @@ const brokerWord = (
 export const isReplication = ({ action }: Step): boolean => action === "HandleFetch"
 
 /** Ends a running broker with a controlled shutdown, or a crash, and waits for one that is stopping already. */
-function endBroker(draft: KafkaDraft, broker: number, ending: "ShutDownBroker" | "CrashBroker"): void {
+export function endBroker(draft: KafkaDraft, broker: number, ending: "ShutDownBroker" | "CrashBroker"): void {
   const isDown = (state: KafkaClusterState): boolean => state.brokers[broker]?.status !== "up"
   if (isDown(draft.state)) return
   if (draft.state.brokers[broker]?.shutdown === null) draft.tryStep(ending, { broker })

@@ -77,7 +77,7 @@ export function read(draft: KafkaDraft, { client = 1, partition }: WantedChoice)
   draft.notes.push(`the consumer reads no record${hasLeader ? "" : `, because ${partition} has no leader`}`)
 }
 
-function parseAcks(draft: KafkaDraft, word: string | undefined): string {
+export function parseAcks(draft: KafkaDraft, word: string | undefined): string {
   const allowed = listValues(draft, "Produce", "acks")
   if (allowed.length === 0) throw new InvalidEvent("expected a client that can write, found kafka.clients 0")
   const acks =

@@ -1,5 +1,6 @@
 // The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the registrations of brokers.
 
+import type { KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { KraftCluster } from "../../model/kraft/index.ts"
 import {
   brokerArgument,
@@ -9,10 +10,29 @@ import {
   partitionArgument,
   resolveController,
 } from "./kafka-arguments.ts"
-import { asField, listPossibleChoices, optional, stepWord } from "./step-word.ts"
+import {
+  asField,
+  crashFirst,
+  listPossibleChoices,
+  offerMemberLists,
+  optional,
+  type StepEvent,
+  stepWord,
+} from "./step-word.ts"
 import { ImpossibleEvent, InvalidEvent } from "./vocabulary.ts"
 
 const ofController: readonly KafkaArgument[] = [controllerArgument]
+
+const crashController = crashFirst<KafkaClusterState>("CrashController", "controllerCrashes")
+
+const restartAtOnce: StepEvent<KafkaClusterState>["first"] = {
+  action: "CrashBroker",
+  spends: ["brokerCrashes"],
+  run(draft, choice) {
+    draft.tryStep("CrashBroker", choice)
+    draft.tryStep("RestartBroker", choice)
+  },
+}
 
 const committedOffset = (state: object): number => (state as KraftCluster).metadataLog.committed
 
@@ -40,6 +60,7 @@ const setVoters: KafkaWord = {
   about: "restart the controller with this static list of voters; only with `kraft.voterIdentity: number`",
   actions: ["RestartControllerWithMembers"],
   spends: ["memberChanges"],
+  offer: (model, state) => offerMemberLists(model, state, "RestartControllerWithMembers"),
   apply(draft, word, ...words) {
     const voter = resolveController(draft, word)
     const members = [...new Set(words.map((one) => resolveController(draft, one)))].toSorted((a, b) => a - b)
@@ -92,7 +113,7 @@ const quorumWords: readonly KafkaWord[] = [
     actions: ["AnswerFetchLate"],
     spends: "lateAnswers",
     args: [asField(controllerArgument, "from"), asField(controllerArgument, "to")],
-    only: "while the second still follows the first, which has lost its leadership",
+    only: "while the second still follows the first, which has lost its leadership and has records for it",
   }),
   stepWord("acknowledge-leader-late", {
     about: "let a controller answer the leader's announcement late",
@@ -105,25 +126,28 @@ const quorumWords: readonly KafkaWord[] = [
 
 const diskWords: readonly KafkaWord[] = [
   stepWord("lose-controller-tail", {
-    about: "start the controller without the records that it had not flushed",
+    about: "restart the controller without the records that it had not flushed",
     actions: ["RestartControllerWithoutTail"],
     spends: "controllerTailLosses",
     args: ofController,
-    only: "after it has crashed with such records",
+    first: crashController,
+    only: "if it has such records, as a leader does before its followers fetch them",
   }),
   stepWord("lose-snapshot", {
-    about: "let a power failure cost the controller a snapshot that it had not flushed",
+    about: "stop the controller by a power failure, which costs it a snapshot that it had not flushed",
     actions: ["LoseSnapshot"],
     spends: "controllerTailLosses",
     args: ofController,
-    only: "with `kraft.snapshotFlush: later`, after it has crashed",
+    first: crashController,
+    only: "with `kraft.snapshotFlush: later`",
   }),
   stepWord("delete-snapshot", {
-    about: "delete the controller's snapshot of the metadata",
+    about: "kill the controller if it runs, and delete its snapshot of the metadata",
     actions: ["DeleteSnapshot"],
     spends: "snapshotsDeleted",
     args: ofController,
-    only: "after it has crashed",
+    first: crashController,
+    only: "if it has committed records",
   }),
   stepWord("restore-snapshot", {
     about: "put that snapshot back",
@@ -169,11 +193,12 @@ const brokerWords: readonly KafkaWord[] = [
     only: "while it is registered and reaches the controller",
   }),
   stepWord("register-before-fencing", {
-    about: "let a restarted broker register before the controller has fenced its previous process",
+    about: "restart the broker at once, and let it register before the controller has fenced its previous process",
     actions: ["RegisterBeforeFencing"],
     spends: "lateFencings",
     args: [brokerArgument],
-    only: "while it waits to register",
+    first: restartAtOnce,
+    only: "while its previous process has a session",
   }),
 ]
 

@@ -42,7 +42,14 @@ const ofNetwork: NeedsByEvent = {
 
 /** Any of these settings gives a cluster the section `transactions`. */
 const withTransactions = (settings: Settings, ...names: readonly string[]): NeedsByEvent =>
-  forEach(names, { included: "onceUsed", settings: () => ({ "transactions.interactive": true, ...settings }) })
+  forEach(names, {
+    included: "onceUsed",
+    settings: () => ({ "transactions.interactive": true, ...settings }),
+    fits(config) {
+      const application = partAt(config, ["transactions", "application"])
+      return application !== undefined && !("transactions.application" in settings && application === "none")
+    },
+  })
 
 const ofTransactions: NeedsByEvent = {
   ...withTransactions({}, "begin-transaction", "send-record", "commit-transaction", "abort-transaction"),
@@ -94,7 +101,11 @@ export const zooKeeperModeEventNeeds: NeedsByEvent = {
   ...onceUsed("fail-controller-event", "fail-reassignment", "fail-isr-write", "fail-resignation"),
   ...onceUsed("resend-stop-replica", "fail-authentication", "fail-session-renewal", "crash-while-loading"),
   ...onceUsed("slow-log-creation", "fail-log-creation"),
-  "allow-unclean": { included: "onceUsed", settings: () => ({ "kafka.altersUncleanElection": true }) },
+  "allow-unclean": {
+    included: "onceUsed",
+    settings: () => ({ "kafka.altersUncleanElection": true }),
+    fits: (config) => partAt(config, ["kafka", "altersUncleanElection"]) === true,
+  },
 }
 
 export const ensembleEventNeeds: NeedsByEvent = {
@@ -106,5 +117,8 @@ export const ensembleEventNeeds: NeedsByEvent = {
   ...atGrain("zab", "propose-write", "propose-change", "fail-epoch-write", "lose-snapshots", "lose-received-snapshot"),
   ...atGrain("server", "snapshot", "snapshot-before-session", "fail-log-write", "fail-truncation", "stall-commit"),
   ...atGrain("server", "lose-election-connection"),
-  "set-members": { included: "byArguments", settings: (_, ...ids) => ({ largestMember: largestId(ids) }) },
+  "set-members": {
+    included: "byArguments",
+    settings: (_, ...ids) => (ids.length === 0 ? {} : { largestMember: largestId(ids) }),
+  },
 }

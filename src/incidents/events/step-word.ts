@@ -58,32 +58,51 @@ export interface StepEvent<S extends DrivenState> {
   readonly actions: readonly string[]
   readonly spends?: string
   readonly args?: readonly WordArgument<S>[]
+  /** For a fault of a stopped process: ends the process of this choice if it runs. `action` is the first step of that. */
+  readonly first?: {
+    readonly action: string
+    readonly spends: readonly string[]
+    run(draft: EventDraft<S>, choice: WantedChoice): void
+  }
   /** Completes "It is possible only …". The manual has it too. */
   readonly only: string
 }
 
 /** @example stepWord("remove-broker", { about, actions: ["RemoveBroker"], spends: "brokersRemoved", args: [brokerArgument], only: "while the broker runs" }) */
 export function stepWord<S extends DrivenState>(name: string, event: StepEvent<S>): EventWord<S> {
-  const { about, actions, spends, args = [], only } = event
+  const { about, actions, spends, args = [], first, only } = event
   return {
     usage: [name, ...args.map(({ placeholder }) => placeholder)].join(" "),
     about: `${about}; only ${only}`,
     actions,
-    spends: spends === undefined ? [] : [spends],
+    spends: [spends ?? [], first?.spends ?? []].flat(),
     apply(draft, ...words) {
       const fields = args.map(({ field, resolve }, at) => [field, resolve(draft, words[at])] as const)
       const choice = Object.fromEntries(fields.filter(([, value]) => value !== undefined))
+      if (!actions.some((action) => draft.canStep(action, choice))) first?.run(draft, choice)
       if (actions.some((action) => draft.tryStep(action, choice))) return
       const [action = ""] = actions
       const reason = draft.whyNoBudget(action) ?? explainImpossible(draft.state, { action, choice })
       throw new ImpossibleEvent(reason ?? `it can happen only ${only}`)
     },
     offer: (model, state) =>
-      listPossibleChoices(model, state, actions).map((choice) =>
+      listPossibleChoices(model, state, first ? [...actions, first.action] : actions).map((choice) =>
         args.map(({ field, format }) => format(choice[field])).join(" "),
       ),
   }
 }
+
+/** A process that runs crashes first. */
+export const crashFirst = <S extends DrivenState>(
+  action: string,
+  budget: string,
+): NonNullable<StepEvent<S>["first"]> => ({
+  action,
+  spends: [budget],
+  run(draft, choice) {
+    if (draft.tryStep(action, choice)) draft.pause("within")
+  },
+})
 
 /** The choices with which some actions are enabled. */
 export function listPossibleChoices<S extends object>(
@@ -94,6 +113,10 @@ export function listPossibleChoices<S extends object>(
   const actions = model.actions.filter(({ name }) => names.includes(name))
   return listEnabledSteps(actions, state).map(({ choice }) => choice as WantedChoice)
 }
+
+/** The arguments of an action whose choice is a process and a list of members. */
+export const offerMemberLists = <S extends object>(model: Model<S>, state: S, action: string): readonly string[] =>
+  listPossibleChoices(model, state, [action]).map((choice) => Object.values(choice).flat().join(" "))
 
 /** The values that a field of an action can have in this configuration. */
 export function listValues<S extends DrivenState>(

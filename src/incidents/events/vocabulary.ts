@@ -3,6 +3,7 @@
 import type { Model, Step, Where } from "../../engine/index.ts"
 import type { Budgets } from "../../model/budgets.ts"
 import type { Links } from "../../model/network/state.ts"
+import { cached } from "../../support/collections.ts"
 import type { EventDraft } from "../run/event-draft.ts"
 
 /** What Kafka's clusters and ZooKeeper's ensembles have in common. */
@@ -38,6 +39,8 @@ export interface EventNeeds {
   readonly grain?: string
   /** Other settings. Of several numbers for one key, the largest counts. */
   settings?(config: unknown, ...args: string[]): Settings
+  /** Whether a cluster has what the event is about. Only then does a full search generate it, because its settings would add that. */
+  fits?(config: unknown): boolean
   /**
    * The events of a simulation come one by one, so its model is built again for an event that it lacks. This says when it has this one:
    * - `always`: from the start, because the event costs nothing while it is not used;
@@ -104,7 +107,15 @@ export type ParsedEvent = { readonly text: string; readonly race?: Race | undefi
   | { readonly step: Step; readonly word?: undefined }
 )
 
-export const nameOfWord = ({ usage }: { readonly usage: string }): string => usage.split(" ")[0] as string
+export const nameOfWord = ({ usage }: { readonly usage: string }): string => usage.split(" ", 1)[0] as string
+
+const wordsByName = new WeakMap<object, ReadonlyMap<string, EventWord<DrivenState>>>()
+
+export const findWord = (
+  { words }: Pick<Vocabulary<DrivenState>, "words">,
+  name: string,
+): EventWord<DrivenState> | undefined =>
+  cached(wordsByName, words, () => new Map(words.map((word) => [nameOfWord(word), word]))).get(name)
 
 export const needsOf = (
   { eventNeeds }: Pick<Vocabulary<DrivenState>, "eventNeeds">,

@@ -2,6 +2,7 @@
 
 import { sharedServerWords } from "./ensemble-faults.ts"
 import { brokerArgument, type KafkaWord, partitionArgument, topicArgument } from "./kafka-arguments.ts"
+import { endBroker } from "./kafka-brokers.ts"
 import { keyword, optional, stepWord } from "./step-word.ts"
 
 const controllerWords: readonly KafkaWord[] = [
@@ -78,11 +79,16 @@ const brokerWords: readonly KafkaWord[] = [
     only: "while it is connected",
   }),
   stepWord("crash-while-loading", {
-    about: "start the broker, and kill it while it loads its logs",
+    about: "start the broker, after a controlled shutdown if it runs, and kill it while it loads its logs",
     actions: ["CrashWhileLoadingLogs"],
     spends: "interruptedLoads",
     args: [brokerArgument],
-    only: "after a controlled shutdown",
+    first: {
+      action: "ShutDownBroker",
+      spends: ["controlledShutdowns", "brokerCrashes"],
+      run: (draft, { broker }) => endBroker(draft, Number(broker), "ShutDownBroker"),
+    },
+    only: "if it has stopped that way",
   }),
   stepWord("slow-log-creation", {
     about: "let the broker read the settings for a new log now, and create the log later",

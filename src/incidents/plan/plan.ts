@@ -36,29 +36,32 @@ export interface IncidentPlan {
   readonly events: readonly WrittenEvent[]
   /** The cluster with ample budgets, as a trace without steps. */
   readonly ample: Trace
+  /** Whether the file has written the value at a path of the configuration. */
+  isChosen(path: DataPath): boolean
   /** The steps that lead to the settled cluster before the first event. */
   readonly start: AppliedEvent
   /** The same cluster with only the budgets that a run has spent up to this state, and those that the file names. */
   withSpentBudgets(state: DrivenState): Trace
 }
 
-export function planIncident(file: IncidentFile, options: PlanOptions): IncidentPlan {
-  const { system, vocabulary } = file
+export function planIncident(given: IncidentFile, options: PlanOptions): IncidentPlan {
+  const { system, vocabulary } = given
   const { systems, overrides, root } = options
   const isKafka = hasKey(system, ["kafka"])
   const { document, infersTopics } = isKafka
-    ? completeCluster(file, overrides)
-    : { document: file.asTrace, infersTopics: false }
+    ? completeCluster(given, overrides)
+    : { document: given.asTrace, infersTopics: false }
   const data = document.data as Trace["data"]
-  const read = (given: readonly Override[]) => readTraceConfig(document, data, system, { overrides: given, root })
+  const read = (set: readonly Override[]) => readTraceConfig(document, data, system, { overrides: set, root })
   const { config, isChosen: isSet } = read([])
   const isChosen = (path: DataPath): boolean => isSet(path) || partAt(data.config, path) !== undefined
   const written = { config, isChosen }
+  const { grain, actions } = chooseGrain(given, written)
+  const file = withOptionalWords(given, config, grain)
   const kafka = partAt(config, ["kafka"]) as KafkaConfig
   const { needs: ofTopics = [], notes = [] } = isKafka
     ? planTopics(file, { topics: kafka.topics, areInferred: infersTopics, isChosen })
     : {}
-  const { grain, actions } = chooseGrain(file, written)
   const settings = {
     ...(data.baseline === undefined && vocabulary.needs),
     ...grain,
@@ -74,7 +77,8 @@ export function planIncident(file: IncidentFile, options: PlanOptions): Incident
     ...planLeader(file, written),
   ]
   // Kafka creates a missing topic by default, but most incidents mean a write to a deleted topic to fail.
-  const createsTopics = isKafka && read(overrides).isChosen(["kafka", "autoCreateTopics"])
+  const createsTopics =
+    isKafka && (overrides.length === 0 ? isSet : read(overrides).isChosen)(["kafka", "autoCreateTopics"])
   const budgets = [...listBudgets(file, actions), ...(createsTopics ? ["missingTopicsCreated"] : [])]
   const unused = describeUnusedSettings(file, written, budgets)
   const build = (amountOf: (budget: string) => number): Trace => {
@@ -92,7 +96,17 @@ export function planIncident(file: IncidentFile, options: PlanOptions): Incident
     isChosen(["budgets", name]) ? Number(partAt(config, ["budgets", name])) : Number(name === "memberChanges")
   const withSpentBudgets = (state: DrivenState): Trace =>
     build((name) => Math.max(budgetLeft(model.initial, name) - budgetLeft(state, name), least(name)))
-  return { file, options, events, ample, start, withSpentBudgets }
+  return { file, options, events, ample, isChosen, start, withSpentBudgets }
+}
+
+function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings): IncidentFile {
+  const { laterWords = [], optionalWords = [], vocabulary } = file
+  const { key, levels } = vocabulary.grain
+  const fitting = optionalWords.filter((word) => {
+    const { grain = "", fits } = needsOf(vocabulary, word)
+    return levels.indexOf(grain) <= levels.indexOf(String(chosen[key])) && fits?.(config) !== false
+  })
+  return { ...file, laterWords: [...new Set([...laterWords, ...fitting])], optionalWords: [] }
 }
 
 function mergeNeeds({ events, laterWords = [], vocabulary }: IncidentFile, config: unknown): Settings {

@@ -1,7 +1,14 @@
 // Reads one event as people write it. All spellings of an event give the same word and the same arguments.
 
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
-import { type DrivenState, InvalidEvent, nameOfWord, type ParsedEvent, type Vocabulary } from "../events/vocabulary.ts"
+import {
+  type DrivenState,
+  findWord,
+  InvalidEvent,
+  nameOfWord,
+  type ParsedEvent,
+  type Vocabulary,
+} from "../events/vocabulary.ts"
 import { splitRace } from "./race-text.ts"
 
 const aliases: ReadonlyMap<string, string> = new Map([
@@ -27,7 +34,7 @@ export function parseEvent({ words }: Pick<Vocabulary<DrivenState>, "words">, te
     .split(/[\s,[\]]+/)
     .filter((part) => part !== "")
   const verb = aliases.get(given.toLowerCase()) ?? given.toLowerCase()
-  const named = (name: string) => words.find((one) => nameOfWord(one) === name)
+  const named = (name: string) => findWord({ words }, name)
   const ofProcess = named(withProcess(verb, rest[0]?.toLowerCase() ?? ""))
   const word = ofProcess ?? named(verb)
   if (word === undefined) {

@@ -36,6 +36,8 @@ export interface IncidentFile {
   readonly events: readonly WrittenEvent[]
   /** In a test, events come one by one. So its cluster is built for these too, whatever their arguments will be. */
   readonly laterWords?: readonly EventWord<DrivenState>[]
+  /** The same, but each only if it needs no finer level of detail and no setting that the cluster lacks. */
+  readonly optionalWords?: readonly EventWord<DrivenState>[]
 }
 
 const id = z.union([z.int().min(0), z.string().regex(/^\d+$/).transform(Number)])

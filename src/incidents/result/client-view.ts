@@ -4,15 +4,18 @@ import type { KafkaClusterState } from "../../../properties/kafka/stored-partiti
 import { replicaName } from "../../model/broker/index.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { findErrorName } from "../events/reasons.ts"
-import type { WantedChoice } from "../events/vocabulary.ts"
-import type { AppliedEvent } from "../run/simulation.ts"
+import type { ParsedEvent, WantedChoice } from "../events/vocabulary.ts"
+import type { AppliedEvent, Simulation } from "../run/simulation.ts"
 import { findAdminError } from "./admin-response.ts"
 import { isKafkaState } from "./loss-watch.ts"
+import { type ResolvedEvent, resolveEvent } from "./resolved-event.ts"
 import { viewTransactionEvent } from "./transaction-view.ts"
 
 /** What came of an event. */
 export interface EventOutcome {
   readonly event: string
+  /** The same as data, with `leader` and the defaults resolved. */
+  readonly parsed: ResolvedEvent
   /**
    * - `acknowledged`: a write has its acknowledgement, or a client of ZooKeeper its response;
    * - `failed`: a write or an admin request has an error, or no response. It may still take effect;
@@ -31,19 +34,20 @@ export interface EventOutcome {
 
 /** `later` are the other events of its list, during which a response can still arrive. */
 export function viewEvent(
-  event: string,
-  before: object,
+  given: ParsedEvent,
+  cluster: Simulation,
   applied: AppliedEvent,
   later: readonly AppliedEvent[],
 ): EventOutcome {
   const { effect, reason, steps, after } = applied
+  const before: object = cluster.state
   const notes = [
     ...(reason === null ? [] : [reason]),
     ...applied.notes,
     ...(applied.isUnsettled ? ["the cluster never settles"] : []),
   ]
   const error = notes.map(findErrorName).find((name) => name !== undefined) ?? null
-  const plain = { event, error, records: [], notes }
+  const plain = { event: given.text, parsed: resolveEvent(cluster, given), error, records: [], notes }
   if (effect === "failed") return { ...plain, outcome: "failed", error: error ?? noResponse(before) }
   if (effect !== "happened") return { ...plain, outcome: effect }
   const all = [applied, ...later]

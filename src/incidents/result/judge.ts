@@ -56,9 +56,11 @@ export class RunJudge {
   readonly #notices: Property<object>[] = []
   #unseen: readonly Sometimes<object>[]
   #checker: PropertyChecker<object>
-  #length = 0
+  #length: number
 
-  constructor(properties: readonly Property<object>[], first: object) {
+  /** `stepsBefore` is the number of steps that have led to the `first` state. */
+  constructor(properties: readonly Property<object>[], first: object, stepsBefore = 0) {
+    this.#length = stepsBefore
     this.#properties = properties.map(withIncidentExemptions)
     this.#unseen = properties.filter((one): one is Sometimes<object> => isNotice(one))
     this.#checker = newPropertyChecker(this.#properties)

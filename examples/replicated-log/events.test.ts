@@ -16,9 +16,9 @@ const commands = events.map((event): fc.Command<{ cluster: Simulation<"kraft"> }
       brokersOf(cluster.state).every(({ id, isUp }) => `${id}` !== node || isUp === (name === "crash")),
     run(model, log) {
       model.cluster = step(model.cluster, event)
-      const { outcome, records } = model.cluster.result
+      const { outcome, records, parsed } = model.cluster.result
       const leader = log.leader()
-      if (name !== "write") log[name as "crash" | "restart"](Number(node))
+      if (name !== "write") log[name as "crash" | "restart"](Number(parsed.broker))
       else if (leader === null) expect(outcome).toBe("failed")
       else expect(log.write(records[0] ?? 0, leader) === "acknowledged").toBe(outcome === "acknowledged")
       log.settle()

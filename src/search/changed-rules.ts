@@ -62,7 +62,13 @@ export const differsInNewRuns = (
   needed: number = differingRunsNeeded.most,
 ): boolean => (differingNewRuns[rule] ?? 0) * runsPerNewRun >= needed
 
-function countNeededRuns({ runs }: SearchPlan): number {
+/** How many of so many planned runs must have a difference, and how many of those must be new runs. */
+export function countEvidenceNeeded(runs: number): { readonly runs: number; readonly newRuns: number } {
+  const needed = countNeededRuns({ runs })
+  return { runs: needed, newRuns: Math.ceil(needed / runsPerNewRun) }
+}
+
+function countNeededRuns({ runs }: Pick<SearchPlan, "runs">): number {
   const { share, least, most } = differingRunsNeeded
   return Math.ceil(Math.max(least, Math.min(most, share * runs)))
 }
@@ -87,7 +93,7 @@ export function reportChangedRules(
     const cluster = build(spec)
     return cluster && runBoundedSearch(cluster, search, shouldStop).searched?.states
   }
-  const needed = { runs: countNeededRuns(plan), newRuns: Math.ceil(countNeededRuns(plan) / runsPerNewRun) }
+  const needed = countEvidenceNeeded(plan.runs)
   return listChangedRules(plan).map((rule, index) => {
     const runs = tally.differingRuns[rule]
     const shortfall = rareRules.includes(rule) && { newRuns: tally.differingNewRuns[rule] ?? 0, needed }

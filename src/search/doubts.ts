@@ -18,6 +18,7 @@ export type Doubt =
         | "leadsTo"
         | "idleLeadsTo"
         | "idleEvent"
+        | "unusedSetting"
       readonly name: string
     }
   | { readonly kind: "rareRule" | "idleSetting" | "unexercisedProperty"; readonly name: string; readonly why: string }
@@ -60,6 +61,8 @@ export function describeDoubt(doubt: Doubt): string {
       return `random runs do not check the leadsTo property ${doubt.name}. Set run.engine to exhaustive`
     case "idleLeadsTo":
       return `it checked nothing with ${doubt.name}: its whenever is true in no reachable state`
+    case "unusedSetting":
+      return `the setup has ${doubt.name}, but no run had a transaction. Give clusterRuns { search: "full" }, or use assertScenario`
     case "idleEvent":
       return `${doubt.name} has a weight, but no run had it. It may need another event before it, or a setting such as kafka.spareBrokers or expandsTo`
     default:

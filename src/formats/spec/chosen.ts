@@ -25,7 +25,7 @@ export interface UserChoices {
 /** Leaves out the keys that `notesOnNoEffect` names already. */
 export function findUserChoices(
   system: System,
-  { config, isChosen, profile }: ResolvedConfiguration,
+  { config, isChosen, profile }: Pick<ResolvedConfiguration, "config" | "isChosen" | "profile">,
   model: Model<object>,
   variations: Variations,
 ): UserChoices {

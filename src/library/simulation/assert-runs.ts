@@ -1,31 +1,39 @@
 // A suite over generated simulations, which passes only if its runs have checked what it asks.
 
 import * as fc from "fast-check"
-import { listSituations, type Property } from "../../engine/index.ts"
+import { mixHash } from "../../engine/index.ts"
 import { type AnyArbitrary, isArbitrary } from "../../engine/random/portable-arbitrary.ts"
-import { ruleChoicesLabelled } from "../../formats/spec/choices.ts"
-import { replacedRules } from "../../formats/spec/extension.ts"
-import { type Doubt, findIdleSettings, findUnexercised } from "../../search/doubts.ts"
-import { QuorateError } from "../../support/errors.ts"
+import { countEvidenceNeeded, describeShortfall } from "../../search/changed-rules.ts"
+import type { Doubt } from "../../search/doubts.ts"
+import { omitUndefined } from "../../support/collections.ts"
+import { invariant, QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
-import { formatCount, formatData } from "../../support/text.ts"
+import { withLighterCompiler } from "../../support/lighter-compiler.ts"
+import { formatCount } from "../../support/text.ts"
 import type { TraceDirOption } from "../traces.ts"
 import { assertTrusted } from "../trust.ts"
-import { wantedEvents } from "./cluster-runs.ts"
+import { racingTwins } from "./cluster-runs.ts"
 import type { SimulatedModel } from "./events.ts"
-import { forEachStep, linkOf, listLinks } from "./links.ts"
-import { violationsOf } from "./readers.ts"
-import type { Prepared } from "./setup.ts"
+import { describeFailure } from "./failure-text.ts"
+import { isSimulation, linkOf } from "./links.ts"
+import { passes } from "./own-check.ts"
+import { RuleEvidence } from "./rule-evidence.ts"
+import { type Cover, RunCounts } from "./run-counts.ts"
 import type { Simulation } from "./simulate.ts"
-import { timelineOf, writeIncident } from "./timeline.ts"
+import { checkStrictness } from "./strictness.ts"
+import { type AllowedLoss, SuiteJudge } from "./suite-judge.ts"
 
 export interface AssertRunsOptions<Name extends SimulatedModel = SimulatedModel> extends TraceDirOption {
   /** Your own assertion about a run. It fails by throwing, or by returning false. */
   readonly check?: (cluster: Simulation<Name>) => unknown
   /** Situations of your own by name, each with the least share of the runs that must have it, from 0 to 1. */
   readonly cover?: Readonly<Record<string, readonly [share: number, has: (cluster: Simulation<Name>) => boolean]>>
-  /** 100 by default. */
+  /** Fails on known bugs and allowed losses too: on all, or on those of a list. `"known-bugs"` and `"allowed-losses"` stand for all of one sort. */
+  readonly strict?: boolean | readonly string[]
+  /** By default that of `fc.configureGlobal`, or else 100. A suite with a changed rule then adds runs, up to 1,000. */
   readonly numRuns?: number
+  /** Another name for `numRuns`, as in `assertScenario`. */
+  readonly runs?: number
   /** With `path`, it leads to the same failure again. By default each call has a new seed. */
   readonly seed?: number
   readonly path?: string
@@ -37,42 +45,76 @@ export interface RunsReport {
   readonly runs: number
   /** By name: how often each event has happened. */
   readonly events: Readonly<Record<string, number>>
-  /** By property that says what exercises it, and by situation of `cover`: the share of the runs that had it. */
+  /** By main property, and by situation of `cover`: the share of the runs that exercised it. */
   readonly shares: Readonly<Record<string, number>>
+  /** The names of the properties that were checked. */
+  readonly properties: readonly string[]
+  /** Known bugs that the runs have hit. Only some hits are traced to their bug, so a rare one can be missing. */
+  readonly knownBugs: readonly { readonly id: string; readonly says: string }[]
+  /** The runs that violate a property, but not with the fixes of the known bugs. */
+  readonly runsWithKnownBugs: number
+  /** What the runs have lost, although no guarantee forbids it. */
+  readonly allowedLosses: readonly (AllowedLoss & { readonly runs: number })[]
+  /** By changed rule: the runs with races in which it made a difference. */
+  readonly changedRules: Readonly<Record<string, number>>
+  /** What a pass does not show, such as a setting without effect, and the settings that a full search has varied. */
+  readonly notes: readonly string[]
 }
+
+/** With a changed rule, a suite goes on in batches of the usual size, up to the runs of a default `check`. */
+const runCounts = { usual: 100, withChangedRule: 1_000 } as const
 
 /**
  * Checks the properties of each generated simulation, and your own `check`. A failure throws with the timeline of the shrunk run.
- * It also throws if the runs have checked nothing, such as a named property that none of them exercised.
+ * It also throws if the runs have checked nothing, such as a named property that none of them exercised. The result names the known
+ * bugs and allowed losses that the runs have hit.
  * @example test("acknowledged records survive", () => { assertRuns(clusterRuns({ model: "kraft" }), { traceDir: "traces" }) })
  */
 export function assertRuns<Name extends SimulatedModel>(
   runs: AnyArbitrary<Simulation<Name>>,
   options: NoInfer<AssertRunsOptions<Name>> = {},
 ): RunsReport {
-  const names = { check: true, cover: true, numRuns: true, seed: true, path: true, traceDir: true } as const
-  const {
-    check,
-    cover = {},
-    traceDir,
-    ...parameters
-  } = checkOptionNames("assertRuns", options as unknown as AssertRunsOptions, names)
-  checkArguments(runs, cover)
-  const counts = new RunCounts(cover)
-  const holds = fc.property(runs as unknown as fc.Arbitrary<Simulation>, (cluster) => {
-    if (violationsOf(cluster).length > 0 || !passes(check, cluster)) return false
-    counts.add(cluster)
-    return true
+  const names = { check: true, cover: true, strict: true, numRuns: true, runs: true } as const
+  const given = checkOptionNames("assertRuns", options as unknown as AssertRunsOptions, {
+    ...names,
+    ...({ seed: true, path: true, traceDir: true } as const),
   })
-  const details = fc.check(holds, { numRuns: 100, ...parameters })
-  if (details.failed) throw describeFailure(details, traceDir)
-  assertTrusted("assertRuns", counts.listDoubts(check !== undefined))
-  return { seed: details.seed, ...counts.report() }
+  checkArguments(runs, given)
+  return withLighterCompiler(() => runSuite(runs as AnyArbitrary<Simulation>, given))
 }
 
-function checkArguments(runs: unknown, cover: NonNullable<AssertRunsOptions["cover"]>): void {
+function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): RunsReport {
+  const { check, cover = {}, strict = false, traceDir, path } = given
+  const numRuns = given.numRuns ?? given.runs ?? fc.readConfigureGlobal().numRuns
+  const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
+  const counts = new RunCounts(cover as Cover)
+  const twin = racingTwins.get(runs)
+  const seed = runBatch(suite, runs, {
+    parameters: { numRuns: numRuns ?? runCounts.usual, seed: given.seed, path },
+    check,
+    counts,
+    isEvidence: twin === undefined,
+  })
+  const tested = testChangedRules(suite, { runs: twin ?? runs, isTwin: !!twin }, numRuns, seed)
+  assertTrusted("assertRuns", [...counts.listDoubts(check !== undefined), ...tested.doubts])
+  const { notes, ...totals } = counts.report()
+  return {
+    seed,
+    ...totals,
+    knownBugs: [...suite.judge.knownBugs.values()].map(({ id, says }) => ({ id, says })),
+    runsWithKnownBugs: suite.judge.runsWithKnownBugs,
+    allowedLosses: [...suite.judge.losses.values()],
+    changedRules: tested.changedRules,
+    notes: [...notes, ...tested.notes],
+  }
+}
+
+function checkArguments(runs: unknown, { cover = {}, strict, numRuns, runs: count }: AssertRunsOptions): void {
   if (!isArbitrary(runs))
     throw new QuorateError("USAGE", "assertRuns: expected an arbitrary of simulations, such as clusterRuns(setup)")
+  if (numRuns !== undefined && count !== undefined)
+    throw new QuorateError("USAGE", "assertRuns: expected numRuns or runs, found both")
+  checkStrictness(strict)
   for (const [name, demand] of Object.entries(cover))
     if (!(Array.isArray(demand) && demand[0] >= 0 && demand[0] <= 1 && typeof demand[1] === "function"))
       throw new QuorateError(
@@ -81,127 +123,106 @@ function checkArguments(runs: unknown, cover: NonNullable<AssertRunsOptions["cov
       )
 }
 
-/** A promise or a list is never false, so its failure would pass. An `expect` of a test runner returns nothing, or an object of its own. */
-export function passes(check: AssertRunsOptions["check"], cluster: Simulation): boolean {
-  const result = check?.(cluster)
-  if (result instanceof Promise) {
-    result.catch(() => {})
-    throw new QuorateError(
-      "USAGE",
-      "check must not be async. For an asynchronous test, use clusterRuns with fc.asyncProperty",
-    )
+interface Suite extends TraceDirOption {
+  readonly judge: SuiteJudge
+  readonly evidence: RuleEvidence
+}
+
+interface Batch {
+  readonly parameters: {
+    readonly numRuns: number
+    readonly seed: number | undefined
+    readonly path?: string | undefined
   }
-  const isData =
-    Array.isArray(result) ||
-    (result !== undefined &&
-      (result === null || typeof result !== "object" || Object.getPrototypeOf(result) === Object.prototype))
-  if (isData && typeof result !== "boolean")
-    throw new QuorateError("USAGE", `check: expected true, false or nothing as its result, found ${formatData(result)}`)
-  return result !== false
+  readonly check?: AssertRunsOptions["check"]
+  readonly counts?: RunCounts
+  /** Whether its runs count as a test of a changed rule. */
+  readonly isEvidence: boolean
+  /** Set for runs that were added to a suite: the seed of that suite. */
+  readonly suiteSeed?: number
 }
 
-function readCover(name: string, result: unknown): boolean {
-  if (typeof result === "boolean") return result
-  throw new QuorateError("USAGE", `assertRuns: cover["${name}"]: expected a function that returns true or false`)
-}
-
-function describeFailure(details: fc.RunDetails<[Simulation]>, traceDir: string | undefined): Error {
+/** Throws at a failure, and otherwise returns the seed. */
+function runBatch({ judge, evidence, traceDir }: Suite, runs: AnyArbitrary<Simulation>, batch: Batch): number {
+  const { parameters, check, counts, isEvidence, suiteSeed } = batch
+  let isShrinking = false
+  const holds = fc.property(runs as unknown as fc.Arbitrary<Simulation>, (cluster) => {
+    const link = linkOfRun(cluster)
+    const isCounted = !isShrinking
+    // This stays set if the run fails, also by throwing.
+    isShrinking = true
+    if (judge.fails(link, isCounted) || !passes(check, cluster)) return false
+    if (!isCounted) return true
+    counts?.add(link)
+    evidence.add(link, isEvidence)
+    isShrinking = false
+    return true
+  })
+  const runsBefore = judge.runs
+  const first = fc.check(holds, omitUndefined(parameters))
+  const doubted = first.failed ? undefined : judge.nameKnownBugs()
+  if (!first.failed && doubted === undefined) return first.seed
+  const skipped = Number.parseInt(parameters.path ?? "0", 10) + (doubted ?? 0) - runsBefore
+  const details = first.failed ? first : fc.check(holds, { seed: first.seed, path: String(skipped), numRuns: 1 })
+  invariant(details.failed, "the same seed generates the same run")
   const { counterexample, errorInstance: cause, seed, counterexamplePath: path } = details
-  if (cause instanceof QuorateError) return cause
-  if (counterexample === null) return new Error(fc.defaultReportMessage(details))
-  const [cluster] = counterexample
-  const isOwn = violationsOf(cluster).length === 0
+  if (cause instanceof QuorateError) throw cause
+  if (counterexample === null) throw new Error(fc.defaultReportMessage(details))
+  const link = linkOfRun(counterexample[0])
+  const failure = judge.failureOf(link)
   const lines = [
-    ...(isOwn ? [`Your check fails: ${cause instanceof Error ? cause.message : String(cause)}`] : []),
-    timelineOf(cluster),
-    ...(isOwn ? [] : ["If a known bug of the release is the cause, quorate replay of the saved incident names it."]),
-    ...(traceDir === undefined || cluster.events.length === 0 ? [] : [trySave(cluster, traceDir, isOwn)]),
-    `Found after ${formatCount(details.numRuns, "run")}. To see it again: ${JSON.stringify({ seed, path })}`,
+    ...(failure ? [] : [`Your check fails: ${cause instanceof Error ? cause.message : String(cause)}`]),
+    ...describeFailure(link, failure, traceDir),
+    suiteSeed === undefined
+      ? `Found after ${formatCount(details.numRuns, "run")}. To see it again: ${JSON.stringify({ seed, path })}`
+      : `Found in the runs that were added for a changed rule. To see it again: ${JSON.stringify({ seed: suiteSeed })}`,
   ]
-  return new Error(lines.join("\n"), isOwn ? { cause } : {})
+  throw new Error(lines.join("\n"), failure ? {} : { cause })
 }
 
-/** An unwritable folder must not hide the failure. */
-function trySave(cluster: Simulation, folder: string, needsCheck: boolean): string {
-  try {
-    return `Saved: ${writeIncident(cluster, folder, needsCheck)}`
-  } catch (error) {
-    if (!(error instanceof QuorateError)) throw error
-    return error.message
-  }
+function linkOfRun(value: unknown): ReturnType<typeof linkOf> {
+  if (isSimulation(value)) return linkOf(value, "assertRuns")
+  const says =
+    "expected an arbitrary of simulations, such as clusterRuns(setup). For protocol steps, use assertScenario or assertModel"
+  throw new QuorateError("USAGE", `assertRuns: ${says}`)
 }
 
-/** Totals over the runs that have passed. */
-class RunCounts {
-  readonly #cover: NonNullable<AssertRunsOptions["cover"]>
-  readonly #setups = new Set<Prepared>()
-  readonly #events = new Map<string, number>()
-  /** By property or situation of `cover`: its runs. */
-  readonly #had = new Map<string, number>()
-  readonly #changedRules = new Set<string>()
-  readonly #wanted = new Set<string>()
-  #runs = 0
-
-  constructor(cover: NonNullable<AssertRunsOptions["cover"]>) {
-    this.#cover = cover
+/**
+ * A rule can do harm in one order of messages only, so only runs with races count for it. A basic search gets them from its twin.
+ * The user's own check sees none of the added runs.
+ */
+function testChangedRules(
+  suite: Suite,
+  { runs, isTwin }: { readonly runs: AnyArbitrary<Simulation>; readonly isTwin: boolean },
+  numRuns: number | undefined,
+  seed: number,
+): Pick<RunsReport, "changedRules" | "notes"> & { readonly doubts: readonly Doubt[] } {
+  const most = numRuns ?? runCounts.withChangedRule
+  const needed = countEvidenceNeeded(most)
+  const first = isTwin ? 0 : (numRuns ?? runCounts.usual)
+  const listRare = () => [...suite.evidence.countRuns(needed.runs)].filter(([, count]) => count < needed.runs)
+  let made = first
+  while (made < most && listRare().length > 0) {
+    const parameters = { numRuns: Math.min(runCounts.usual, most - made), seed: mixHash(seed, made + 1) }
+    runBatch(suite, runs, { parameters, isEvidence: true, suiteSeed: seed })
+    made += parameters.numRuns
   }
-
-  add(cluster: Simulation): void {
-    const count = (counts: Map<string, number>, name: string, more: boolean): unknown =>
-      counts.set(name, (counts.get(name) ?? 0) + Number(more))
-    const links = listLinks(linkOf(cluster, "assertRuns"))
-    const { prepared } = linkOf(cluster, "assertRuns")
-    this.#runs += 1
-    this.#setups.add(prepared)
-    for (const name of wantedEvents.get(cluster) ?? []) this.#wanted.add(name)
-    for (const { event, outcome } of cluster.results)
-      if (outcome !== "needless") count(this.#events, event.split(" ")[0] as string, true)
-    const unseen = new Set(listSituations(prepared.properties))
-    for (const link of links.slice(1)) {
-      for (const name of link.changedRules) this.#changedRules.add(name)
-      forEachStep(link, (...step) => {
-        for (const situation of unseen) if (situation.reached(...step)) unseen.delete(situation)
-      })
-    }
-    const missed = [...unseen].map(({ name }) => name)
-    for (const { name, exercisedBy } of prepared.properties)
-      if (exercisedBy) count(this.#had, name, !missed.includes(exercisedBy.name))
-    for (const [name, [, has]] of Object.entries(this.#cover)) count(this.#had, name, readCover(name, has(cluster)))
-  }
-
-  report(): Omit<RunsReport, "seed"> {
-    const shares = [...this.#had].map(([name, runs]) => [name, runs / this.#runs])
-    return { runs: this.#runs, events: Object.fromEntries(this.#events), shares: Object.fromEntries(shares) }
-  }
-
-  listDoubts(hasCheck: boolean): readonly Doubt[] {
-    const setups = [...this.#setups]
-    const properties: readonly Property<object>[] = setups.flatMap((one) => one.properties)
-    if (this.#events.size === 0) return [{ kind: "noStep" }]
-    if (properties.length === 0 && !hasCheck) return [{ kind: "noProperty" }]
-    const reports = [...this.#had].map(([name, exercisedRuns]) => ({ name, exercisedRuns }))
-    const main = properties.filter(({ title }) => title !== undefined).map(({ name }) => name)
-    // A suite that names nothing must exercise at least one main guarantee, or say under `cover` what it is about.
-    const isIdle = Object.keys(this.#cover).length === 0 && main.every((name) => !this.#had.get(name))
-    // Whoever switches on a wrong rule asks whether the guarantees hold with it.
-    const hasWrongRule = setups.some(
-      ({ plan: { ample } }) => ruleChoicesLabelled(ample.system, ample.config, ["wrong"]).length > 0,
-    )
-    const namesNone = setups.every((one) => one.named.length === 0)
-    const named = [...setups.flatMap((one) => one.named), ...(isIdle || (hasWrongRule && namesNone) ? main : [])]
-    const idleRules = setups
-      .flatMap(({ plan }) => replacedRules(plan.ample.system))
-      .filter((name) => !this.#changedRules.has(name))
-    const { shares } = this.report()
-    return [
-      ...idleRules.map((name): Doubt => ({ kind: "idleRule", name })),
-      ...setups.flatMap(({ plan: { ample } }) => findIdleSettings(ample.system, ample.config)),
-      ...findUnexercised(properties, reports, named, "Change the weights or the setup, or make more runs"),
-      ...[...this.#wanted].flatMap((name): Doubt | [] => (this.#events.has(name) ? [] : { kind: "idleEvent", name })),
-      ...Object.entries(this.#cover).flatMap(([name, [wanted]]): Doubt | [] => {
-        const share = shares[name] ?? 0
-        return share < wanted || share === 0 ? { kind: "rareSituation", name, share, wanted } : []
-      }),
-    ]
-  }
+  const doubts = listRare().flatMap(([rule, count]): readonly Doubt[] =>
+    count === 0 && !rule.includes("=")
+      ? [{ kind: "idleRule", name: rule }]
+      : describeShortfall({ rule, runs: count, needed, hasEffect: true }).map((why) => ({
+          kind: "rareRule",
+          name: rule,
+          why,
+        })),
+  )
+  const changedRules = Object.fromEntries(suite.evidence.countRuns(needed.runs))
+  const notes = [
+    ...(made > first ? [`${formatCount(made - first, "more run")} with races tested the changed rules.`] : []),
+    ...(Object.keys(changedRules).length === 0 ? [] : [deeperSearch]),
+  ]
+  return { changedRules, notes, doubts }
 }
+
+const deeperSearch =
+  "These runs are not guided by the changed rules. assertScenario takes the same setup, and searches where they differ."

@@ -8,86 +8,44 @@ import {
 } from "../../../properties/kafka/stored-partitions.ts"
 import type { Chance } from "../../engine/index.ts"
 import { hasController } from "../../incidents/events/reasons.ts"
-import { nameOfWord } from "../../incidents/events/vocabulary.ts"
+import { findWord } from "../../incidents/events/vocabulary.ts"
 import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
 import { isKafkaState } from "../../incidents/result/loss-watch.ts"
 import type { AppliedEvent } from "../../incidents/run/simulation.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
-import { QuorateError } from "../../support/errors.ts"
-import { formatSuggestion } from "../../support/nearest.ts"
 import { partAt } from "../../support/validate.ts"
-import type { Prepared } from "./setup.ts"
-
-export type Weights = Readonly<Record<string, number | undefined>>
-
-/** No default event loses data by design, so correct rules pass. A repair is drawn only while there is something to repair. */
-const defaultWeights: Weights = {
-  write: 10,
-  read: 1,
-  crash: 10,
-  stop: 1,
-  restart: 10,
-  isolate: 2,
-  "partition-network": 1,
-  heal: 5,
-  "delete-topic": 0.5,
-  "create-topic": 20,
-  "add-partition": 0.5,
-  "add-broker": 3,
-  reassign: 0.5,
-  "elect-preferred": 1,
-  "crash-controller": 2,
-  "isolate-controller": 1,
-  "restart-controller": 5,
-  "crash-zookeeper": 1,
-  "restart-zookeeper": 5,
-}
-
-/** The weights of a model's events. With KRaft's controllers as one process, they fail only if the user asks for that. */
-export function resolveWeights(caller: string, { plan }: Prepared, given: Weights, others: number): Weights {
-  const names = plan.file.vocabulary.words.map(nameOfWord).filter((name) => !undrawn.includes(name))
-  for (const [name, weight] of Object.entries(given)) {
-    if (!names.includes(name))
-      throw new QuorateError(
-        "USAGE",
-        `${caller}: weights: expected an event that it can generate in this model, found ${name}${formatSuggestion(name, names)}`,
-      )
-    if (weight !== undefined && !(Number.isFinite(weight) && weight >= 0))
-      throw new QuorateError("USAGE", `${caller}: weights.${name}: expected a number from 0 up, found ${weight}`)
-  }
-  const hasNoVoters = partAt(plan.ample.config, ["kraft", "grain"]) === "log"
-  const usual = (name: string): number =>
-    hasNoVoters && name.endsWith("-controller") ? 0 : others * (defaultWeights[name] ?? 0)
-  const weights = names.map((name) => [name, given[name] ?? usual(name)] as const).filter(([, weight]) => weight > 0)
-  if (weights.length === 0)
-    throw new QuorateError("USAGE", `${caller}: weights: expected some event with a weight above 0`)
-  return Object.fromEntries(weights)
-}
-
-/** Nearly every random list of members splits an ensemble. */
-const undrawn = ["set-members"]
+import type { Weights } from "./weights.ts"
 
 /** The arguments that an event can have now. One that stands there several times is more likely. */
 type Arguments = Readonly<Record<string, () => readonly (string | number)[]>>
 
-/** Undefined if no event with a weight is possible. With `isBlind`, it also draws those that need an earlier fault. */
-export function drawEvent(
-  after: AppliedEvent["after"],
-  weights: Weights,
-  chance: Chance,
-  isBlind = false,
-): string | undefined {
-  const { state, setup } = after
-  const table = isKafkaState(state)
+/** Lists the texts with which the event of a name can happen in one cluster. */
+export type Offers = (name: string) => readonly string[]
+
+/** With `isBlind`, it also offers the usual events that need an earlier fault. */
+export function listOffers(after: AppliedEvent["after"], chance: Chance, isBlind = false): Offers {
+  const { state, setup, delayed } = after
+  const usual = isKafkaState(state)
     ? kafkaArguments(after, chance, isBlind)
     : ensembleArguments(state as ZooKeeperState, isBlind)
+  const table: Arguments = {
+    ...usual,
+    heal: () => (delayed.length > 0 ? [""] : (usual.heal?.() ?? [])),
+    deliver: () => delayed.map(({ pattern }) => (delayed.length === 1 ? "" : (pattern.action ?? "all"))),
+  }
+  const offer = (name: string) => findWord(setup.vocabulary, name)?.offer
+  return (name) =>
+    (table[name]?.() ?? offer(name)?.(setup.model, state) ?? []).map((args) => `${name} ${args}`.trimEnd())
+}
+
+/** Undefined if no event with a weight is possible. */
+export function drawEvent(offers: Offers, weights: Weights, chance: Chance): string | undefined {
   for (let names = Object.keys(weights); names.length > 0; ) {
     const name = chance.weighted(names, (one) => weights[one] ?? 0)
-    const word = setup.vocabulary.words.find((one) => nameOfWord(one) === name)
-    const choices = table[name]?.() ?? word?.offer?.(setup.model, state) ?? []
-    if (choices.length > 0) return `${name} ${chance.pick(choices)}`.trimEnd()
+    const texts = offers(name)
+    if (texts.length > 0) return chance.pick(texts)
     names = names.filter((other) => other !== name)
   }
   return undefined
@@ -175,7 +133,8 @@ function kafkaArguments(
   const ask = <T>(list: readonly T[]): readonly T[] => (isBlind || hasController(state) ? list : [])
   const where = (isWanted: (one: (typeof stored)[number]) => unknown): readonly string[] =>
     ask(stored.flatMap((one) => (isBlind || (!one.isBeingDeleted && isWanted(one)) ? one.partition : [])))
-  const acks = kafka.acks
+  // An idempotent producer always waits for all replicas.
+  const acks = (kafka.producer === "idempotent" ? ["all"] : kafka.acks)
     .filter((one) => one !== "0" || kafka.acks.length === 1)
     .map((one) => (one === "all" ? "" : `acks=${one}`))
   const isDefault =
@@ -201,7 +160,11 @@ function kafkaArguments(
       ),
     "delete-topic": () => ask(existing),
     "add-partition": () =>
-      ask(existing.filter((topic) => (topics[topic]?.assignment.length ?? 0) < (kafka.topics[topic]?.expandsTo ?? 0))),
+      ask(
+        (isBlind ? names : Object.keys(topics)).filter(
+          (topic) => (topics[topic]?.assignment.length ?? 0) < (kafka.topics[topic]?.expandsTo ?? 0),
+        ),
+      ),
     "set-min-isr": () =>
       ask(
         existing.flatMap((topic) =>
@@ -232,7 +195,7 @@ function kafkaArguments(
     release: () => (isBlind ? brokers.all : holds.map(({ value }) => Number(value))),
     "partition-network": () => pairsOf(brokers, ["brokers", "clients", isKraft(state) ? "controller" : "zookeeper"]),
     isolate: running,
-    heal: () => when(isBlind || hasCut(state) || holds.length > 0),
+    heal: () => when(isBlind || hasCut(state) || holds.length > 0 || state.replaced?.length),
     "crash-controller": () =>
       isKraft(state) ? quorum.up : when(isBlind || brokers.up.includes(controller?.broker ?? -1)),
     "restart-controller": () => quorum.down,

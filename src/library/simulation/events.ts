@@ -6,13 +6,12 @@ export type { DrivenModelName as SimulatedModel }
 
 type Id = number | "leader"
 type Member = Id | "observer"
-type Process = number | `${"broker" | "controller" | "zk" | "client"}${number}` | "controller"
 type Partition = `${string}-${number}`
 type Optional<Argument extends string | number> = "" | ` ${Argument}`
 type Ids = `${number}` | `${number} ${string}`
 
 type NetworkEvent =
-  | `block ${Process} ${Process}${Optional<"kept" | "dropped">}`
+  | `block ${string} ${string}`
   | `${"isolate-site" | "crash-site"} ${string}`
   | `deliver${Optional<string>}`
   | "wait"
@@ -91,7 +90,7 @@ interface EventsByModel {
 /** An event of a model, such as `"crash 2"` or `"write orders-0 acks=1"`. It can end with a race: `"write until handle-fetch"`. */
 export type EventOf<Name extends DrivenModelName> =
   | EventsByModel[Name]
-  | `${EventName<Name>}${Optional<string>} ${"until" | "delaying" | "shuffled"} ${string}`
+  | `${string} ${"until" | "delaying" | "shuffled"} ${string}`
 
 /** An event, or a list of events that come faster than any timeout. */
 export type EventsOf<Name extends DrivenModelName> = EventOf<Name> | readonly EventOf<Name>[]

@@ -3,7 +3,7 @@
 import type { EnabledStep } from "../../engine/index.ts"
 import type { DrivenState } from "../../incidents/events/vocabulary.ts"
 import type { EventOutcome } from "../../incidents/result/client-view.ts"
-import type { AppliedEvent } from "../../incidents/run/simulation.ts"
+import type { AppliedEvent, PlannedEvent } from "../../incidents/run/simulation.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Prepared } from "./setup.ts"
 import type { Simulation } from "./simulate.ts"
@@ -14,6 +14,7 @@ export interface SimulationLink {
   /** Undefined at the start, as is `item`. */
   readonly before: SimulationLink | undefined
   readonly item: string | readonly string[] | undefined
+  readonly events: readonly PlannedEvent[]
   readonly applied: readonly AppliedEvent[]
   readonly results: readonly EventOutcome[]
   /** The replaced rules that have decided otherwise than the original in these steps. */
@@ -28,6 +29,8 @@ export function register({ last: _, ...link }: SimulationLink): SimulationLink {
   links.set(link.cluster, link)
   return link
 }
+
+export const isSimulation = (value: unknown): value is Simulation => links.has(value as object)
 
 export function linkOf(cluster: object, caller: string): SimulationLink {
   const link = links.get(cluster)

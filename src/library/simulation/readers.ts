@@ -1,7 +1,6 @@
 // Questions about a whole simulation. Nothing is checked before somebody asks, so `step` pays for none of them.
 
-import type { Step, Where } from "../../engine/index.ts"
-import { RunJudge } from "../../incidents/result/judge.ts"
+import type { Where } from "../../engine/index.ts"
 import { LossWatch, type RunLosses } from "../../incidents/result/loss-watch.ts"
 import type { Loss } from "../../incidents/result/losses.ts"
 import type { Trouble } from "../../incidents/result/trouble.ts"
@@ -9,6 +8,9 @@ import { listTroubles } from "../../incidents/result/troubles.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
+import { guaranteesOf } from "./guarantees.ts"
+import { clusterSettles, judgeRun } from "./judge-run.ts"
+import { attribute } from "./known-bugs.ts"
 import { endOf, firstStateOf, forEachStep, linkOf, listLinks, type SimulationLink } from "./links.ts"
 import type { Simulation } from "./simulate.ts"
 
@@ -55,39 +57,21 @@ const violations = new WeakMap<SimulationLink, readonly ViolatedInSimulation[]>(
 
 /**
  * The properties of the setup that some step so far has violated, in that order. A liveness property is checked as if all faults
- * were repaired now, and only if no other is violated.
+ * were repaired now, and only if no other is violated. A known bug of the release counts only for a property that you have named,
+ * or for a safety property whose violation clients see.
  */
 export function violationsOf(cluster: AnySimulation): readonly ViolatedInSimulation[] {
   const link = linkOf(cluster, "violationsOf")
-  const isUnsettled = listLinks(link).some(({ applied }) => applied.some((one) => one.isUnsettled))
-  return [...cached(violations, link, () => judge(link)), ...(isUnsettled ? [unsettled] : [])]
+  return cached(violations, link, () => {
+    const { isMain, context } = guaranteesOf(link.prepared)
+    const covers = (property: string): boolean => !isMain(property) && property !== clusterSettles.name
+    const { violation } = attribute(link, { bugs: context.plan.knownDefects, covers }, false)
+    const isExcused = violation === undefined || violation.fixes.length > 0
+    return judgeRun(link)
+      .violations.filter(({ property }) => !(isExcused && covers(property)))
+      .map(({ property, where }) => ({ property, says: describeProperty(link, property), where }))
+  })
 }
 
-/** Some bugs keep a cluster busy forever. Its state then is just one of many, so every setup checks this. */
-export const unsettled: ViolatedInSimulation = {
-  property: "cluster-settles",
-  says: "The cluster settles after each event",
-  where: {},
-}
-
-/** Goes on from the last cluster that was judged. Its liveness says nothing about later ones. */
-function judge(link: SimulationLink): readonly ViolatedInSimulation[] {
-  const { properties } = link.prepared
-  const find = (name: string) => properties.find((one) => one.name === name)
-  const chain = listLinks(link)
-  const judged = chain.findLastIndex((one) => violations.has(one))
-  const known = (violations.get(chain[judged] as SimulationLink) ?? []).filter(
-    ({ property }) => find(property)?.kind !== "afterHealing",
-  )
-  const open = properties.filter(({ name }) => known.every(({ property }) => property !== name))
-  const rest = chain.slice(judged + 1)
-  const checker = new RunJudge(open, firstStateOf(rest[0] as SimulationLink))
-  const steps: Step[] = []
-  for (const one of rest)
-    forEachStep(one, (before, after, step) => {
-      checker.see(before, after, step)
-      steps.push(step)
-    })
-  const found = checker.finish(endOf(link), steps, [], known.length === 0).violations
-  return [...known, ...found.map(({ property, where }) => ({ property, says: find(property)?.says ?? "", where }))]
-}
+export const describeProperty = ({ prepared }: SimulationLink, name: string): string =>
+  [...guaranteesOf(prepared).properties, clusterSettles].find((one) => one.name === name)?.says ?? ""

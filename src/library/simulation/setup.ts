@@ -1,14 +1,13 @@
 // Builds the model of a simulation. Its events are not known yet, so it is built for all that leave its shape alone.
 
-import { isNotice, type Property } from "../../engine/index.ts"
-import { extendSystem, replacedRules } from "../../formats/spec/extension.ts"
-import { listGuaranteedProperties } from "../../formats/spec/known-bugs.ts"
+import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
+import { extendSystem } from "../../formats/spec/extension.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { propertiesByName, type System } from "../../formats/spec/system.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import type { Trace } from "../../formats/trace/read.ts"
 import { nameOfWord, needsOf, type Settings } from "../../incidents/events/vocabulary.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/plan/plan.ts"
 import { type FirstLeader, readIncidentFile } from "../../incidents/read/incident-file.ts"
-import { visibleProperties } from "../../incidents/timings/worse.ts"
 import type { Rules } from "../../model/rules.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
@@ -29,7 +28,7 @@ export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel> {
   readonly leader?: FirstLeader
   /** Functions that replace decisions of the protocol. */
   readonly rules?: Rules
-  /** Your own properties, and names of built-in ones. Without a name, the safety properties that clients can see are checked too; "none" omits them. */
+  /** Your own properties, and names of built-in ones. Without a name, and in a full search, each guarantee that applies is checked too; "none" omits those. */
   readonly properties?: readonly (string | Property<NoInfer<StateOf<Name>>>)[]
 }
 
@@ -40,6 +39,10 @@ export interface Extras {
   /** The events whose arguments change the size of the cluster. */
   readonly shaping: readonly string[]
   readonly needs?: Settings | undefined
+  /** The names of the events that a test generates. The model has them from the start. */
+  readonly generated?: readonly string[]
+  /** Set in a full search: the model has every event that fits the cluster. */
+  readonly isFull?: true
 }
 
 export const noExtras: Extras = { words: [], shaping: [] }
@@ -50,31 +53,30 @@ export interface Prepared {
   readonly plan: IncidentPlan
   /** The names of the events that its model can take. */
   readonly words: ReadonlySet<string>
-  readonly properties: readonly Property<object>[]
-  /** The properties that the user has asked for. */
+  /** The names of the properties that the user has asked for, their own too. */
   readonly named: readonly string[]
 }
 
 /** The keys of an incident file, apart from its events. */
-export function toFileKeys({ model, config = {}, leader }: SimulationSetup): {
-  readonly model: string
-  readonly config: unknown
-} {
+export function toFileKeys(setup: SimulationSetup): { readonly model: string; readonly config: unknown } {
+  const keys = toWrittenKeys(setup)
+  return countsControllers(setup) ? { ...keys, config: withValue(keys.config, ["kraft", "grain"], "raft") } : keys
+}
+
+/** The same without a level of detail that follows from the setup, so that an event can ask for a finer one. */
+export function toWrittenKeys({ model, config = {}, leader }: SimulationSetup): ReturnType<typeof toFileKeys> {
   const hasTopics = model === "zookeeper" || partAt(config, ["kafka", "topics"]) !== undefined
   const withTopics = hasTopics ? config : withValue(config, ["kafka", "topics"], ["orders"])
-  // Whoever counts the controllers means them to be separate.
-  const hasVoters =
-    partAt(config, ["kraft", "controllers"]) !== undefined && partAt(config, ["kraft", "grain"]) === undefined
-  return {
-    model,
-    config: hasVoters ? withValue(withTopics, ["kraft", "grain"], "raft") : withTopics,
-    ...(leader !== undefined && { leader }),
-  }
+  return { model, config: withTopics, ...(leader !== undefined && { leader }) }
 }
+
+/** Whoever counts the controllers means them to be separate. */
+const countsControllers = ({ config }: SimulationSetup): boolean =>
+  partAt(config, ["kraft", "controllers"]) !== undefined && partAt(config, ["kraft", "grain"]) === undefined
 
 /** Generated setups repeat, and building one takes as long as dozens of events. */
 const recent = new Map<string, Prepared>()
-const recentMax = 64
+const recentMax = 160
 
 /** Numbers that stand for a user's functions in the keys of `recent`. */
 const functionIds = new WeakMap<object, number>()
@@ -86,16 +88,28 @@ function identify(_: string, value: unknown): unknown {
   return functionIds.get(value)
 }
 
+/** Equal for equal setups. */
+export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
+
 export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
   checkOptionNames("simulate", setup, { model: true, config: true, leader: true, rules: true, properties: true })
-  const key = JSON.stringify([setup, extras], identify)
-  const prepared = recent.get(key) ?? build(setup, extras)
+  const key = keyOf([setup, extras])
+  const prepared = recent.get(key) ?? build(copyOf(setup), extras)
   recent.delete(key)
   recent.set(key, prepared)
   const [oldest = key] = recent.keys()
   if (recent.size > recentMax) recent.delete(oldest)
   return prepared
 }
+
+/** A simulation reads its setup again when an event needs a larger model. By then the caller may have changed its own. */
+const copyOf = ({ model, config, leader, rules, properties }: SimulationSetup): SimulationSetup => ({
+  model,
+  ...(config !== undefined && { config: JSON.parse(JSON.stringify(config)) }),
+  ...(leader !== undefined && { leader: structuredClone(leader) }),
+  ...(rules !== undefined && { rules: { ...rules } }),
+  ...(properties !== undefined && { properties: [...properties] }),
+})
 
 function build(setup: SimulationSetup, extras: Extras): Prepared {
   const { rules, properties: listed = [] } = setup
@@ -109,63 +123,42 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
     one.name === setup.model ? extendSystem(one, { rules, properties: own }) : one,
   )
   const events = extras.shaping.length > 0 ? extras.shaping : ["heal"]
-  const file = readIncidentFile(createDocument({ ...toFileKeys(setup), events }, "simulate"), extended)
-  const grainWords = needsQuorum(file.system) ? ["crash-controller"] : []
+  const file = readIncidentFile(createDocument({ ...toWrittenKeys(setup), events }, "simulate"), extended)
+  const { generated = [] } = extras
+  const used = [...extras.words, ...(hasQuorumRule(setup) || countsControllers(setup) ? ["crash-controller"] : [])]
   const laterWords = file.vocabulary.words.filter((word) => {
-    const { included } = needsOf(file.vocabulary, word)
-    return (
-      included === "always" || (included === "onceUsed" && [...extras.words, ...grainWords].includes(nameOfWord(word)))
-    )
+    const [name, { included }] = [nameOfWord(word), needsOf(file.vocabulary, word)]
+    return included === "always" || generated.includes(name) || (included === "onceUsed" && used.includes(name))
   })
   const plan = planIncident(
-    { ...file, laterWords },
+    { ...file, laterWords, optionalWords: extras.isFull ? file.vocabulary.words : [] },
     { systems: extended, overrides: [], root: packageRoot, needs: extras.needs },
   )
-  const names = listed.filter((one) => typeof one === "string")
-  const properties = [...selectBuiltIn(plan, names).filter(({ name }) => own.every((one) => one.name !== name)), ...own]
-  const unfit = properties.find(({ kind }) => !["always", "alwaysNext", "afterHealing"].includes(kind))
-  if (unfit !== undefined)
-    throw new QuorateError(
-      "USAGE",
-      `simulate cannot check ${unfit.name}, which is a ${unfit.kind} property. For a goal, use the option cover of assertRuns`,
-    )
-  const named = [...names, ...own.map(({ name }) => name)]
-  return { setup, extras, plan, words: new Set(laterWords.map(nameOfWord)), properties, named }
+  checkProperties(plan.ample, listed as readonly (string | Property<object>)[])
+  const named = listed.map((one) => (typeof one === "string" ? one : one.name))
+  return { setup, extras, plan, words: new Set(plan.file.laterWords?.map(nameOfWord)), named }
 }
 
-const needsQuorum = (system: System): boolean =>
-  replacedRules(system).some((name) => system.replaceableRules?.[name]?.needs?.includes("kraft.grain"))
+/** Whether a replaced rule decides only among separate controllers. */
+export function hasQuorumRule({ model, rules = {} }: SimulationSetup): boolean {
+  const { replaceableRules = {} } = systems.find(({ name }) => name === model) ?? {}
+  return Object.entries(rules).some(([name, rule]) => rule && replaceableRules[name]?.needs?.includes("kraft.grain"))
+}
 
-const mainProperties: readonly string[] = [
-  "acknowledged-records-survive",
-  "acknowledged-records-are-durable",
-  "one-leader-per-epoch",
-  "consumers-skip-nothing",
-  "controllers-agree-on-leaders",
-  "committed-metadata-stays",
-  "commits-reach-a-majority",
-  "no-split-brain-in-zookeeper",
-  "acknowledged-writes-survive",
-  "acknowledged-writes-are-durable",
-  "one-client-holds-the-lock",
-]
-
-function selectBuiltIn(
-  { ample: { system, config } }: IncidentPlan,
-  names: readonly string[],
-): readonly Property<object>[] {
-  // Known bugs of the latest release violate some internal properties, which would fail a suite now and then.
-  const isUsual = ({ name, kind }: Property<object>): boolean =>
-    (kind === "always" || kind === "alwaysNext") && (mainProperties.includes(name) || visibleProperties.includes(name))
-  if (names.length === 0) return listGuaranteedProperties([], system, config).filter(isUsual)
-  const all = propertiesByName(system, config).filter((one) => !isNotice(one))
-  return names.flatMap((name) => {
-    const found = all.filter((one) => one.name === name || (one.kind === "afterHealing" && one.partOf?.name === name))
-    if (found.length > 0 || name === "none") return found
-    const near = formatSuggestion(
-      name,
-      all.map((one) => one.name),
-    )
-    throw new QuorateError("UNKNOWN_PROPERTY", `simulate: expected a property of this cluster, found ${name}${near}`)
-  })
+function checkProperties({ system, config }: Trace, listed: readonly (string | Property<object>)[]): void {
+  const all = listed.length === 0 ? [] : propertiesByName(system, config).filter((one) => !isNotice(one))
+  const names = all.map(({ name }) => name)
+  for (const one of listed.filter((name) => name !== "none")) {
+    const found = typeof one === "string" ? propertiesNamed(all, [one]) : [one]
+    if (found.length === 0) {
+      const says = `expected a property of this cluster, found ${one}${formatSuggestion(String(one), names)}`
+      throw new QuorateError("UNKNOWN_PROPERTY", `simulate: ${says}`)
+    }
+    const unfit = found.find(({ kind }) => !["always", "alwaysNext", "afterHealing"].includes(kind))
+    if (unfit !== undefined)
+      throw new QuorateError(
+        "USAGE",
+        `simulate cannot check ${unfit.name}, which is a ${unfit.kind} property. For a goal, use the option cover of assertRuns`,
+      )
+  }
 }

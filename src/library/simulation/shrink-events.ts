@@ -1,6 +1,7 @@
 // Smaller lists of events, and the same events for a cluster with fewer servers. Each is only a candidate: the test decides.
 
-import { nameOfWord, type ParsedEvent } from "../../incidents/events/vocabulary.ts"
+import { nameOfWord, type ParsedEvent, type Race } from "../../incidents/events/vocabulary.ts"
+import { splitRace, withRace } from "../../incidents/read/race-text.ts"
 import { dropChunks } from "../../support/drop-chunks.ts"
 
 /** Each item is a list, which may have one event. */
@@ -12,6 +13,7 @@ const simpler: Readonly<Record<string, string>> = {
   isolate: "crash",
   hold: "crash",
   "expire-broker": "crash",
+  "remove-broker": "crash",
 }
 
 export function* listShorter(items: Items): Iterable<Items> {
@@ -24,24 +26,50 @@ export function* listShorter(items: Items): Iterable<Items> {
   }
 }
 
-/**
- * Tried last, because there are many: without two events, such as a crash and its restart, and with simpler events.
- * `leaders` are those before each item. Once `crash 3` is `crash leader`, the events that have made 3 the leader can go.
- */
-export function* listSimpler(items: Items, leaders: readonly (number | null | undefined)[]): Iterable<Items> {
-  const places = items.flatMap((list, at) => list.map((event, index) => ({ event, at, index })))
+/** An event of a list of items, and a function that replaces it. */
+const listEvents = (items: Items) =>
+  items.flatMap((list, at) =>
+    list.map((event, index) => ({
+      event,
+      at,
+      index,
+      replace: (text: string) => items.with(at, list.with(index, text)),
+    })),
+  )
+
+/** Without each race. Then with a list in its place, or with a race that names less. */
+export function* listWithSimplerRaces(items: Items): Iterable<Items> {
+  const raced = listEvents(items).flatMap((one) => {
+    const { plain, race } = splitRace(one.event)
+    return race === undefined ? [] : { ...one, plain, race }
+  })
+  for (const { plain, replace } of raced) yield replace(plain)
+  for (const { plain, race, at, replace } of raced) {
+    const [list = [], next] = items.slice(at)
+    if (next !== undefined) yield items.toSpliced(at, 2, [...list.slice(0, -1), plain, ...next])
+    if (race.kind === "shuffled") continue
+    if (race.kind === "until" && race.nth > 1) yield replace(withRace(plain, { ...race, nth: 1 }))
+    const { action, field } = race.steps
+    if (action !== null && field !== undefined) yield replace(withRace(plain, { ...race, steps: { action } }))
+  }
+}
+
+/** Without two events, such as a crash and its restart. There are many such candidates, so they are tried late. */
+export function* listWithoutTwo(items: Items): Iterable<Items> {
+  const places = listEvents(items)
   const without = (...dropped: typeof places): Items =>
     items
       .map((list, at) => list.filter((_, index) => !dropped.some((one) => one.at === at && one.index === index)))
       .filter(({ length }) => length > 0)
   for (const [number, one] of places.entries()) for (const other of places.slice(number + 1)) yield without(one, other)
-  for (const { event, at, index } of places) {
+}
+
+/** With a simpler event in the place of one, if the run could have had it. */
+export function* listSimpler(items: Items, isGenerated: (name: string) => boolean): Iterable<Items> {
+  for (const { event, replace } of listEvents(items)) {
     const [name = "", ...args] = event.split(" ")
-    const replace = (...words: readonly unknown[]): Items =>
-      items.with(at, (items[at] as readonly string[]).with(index, words.join(" ")))
-    if (name in simpler) yield replace(simpler[name], ...args)
-    if (name === "crash" && at > 0 && String(args) === String(leaders[at]) && leaders[at] !== leaders[0])
-      yield replace(name, "leader")
+    const other = simpler[name]
+    if (other !== undefined && isGenerated(other)) yield replace([other, ...args].join(" "))
   }
 }
 
@@ -68,7 +96,9 @@ export function* listRenamed(
     const renamed = events.map((list) =>
       list.map((parts) => parts.map(rename)).filter((parts) => !parts.includes(undefined)),
     )
-    yield renamed.filter(({ length }) => length > 0).map((list) => list.map((parts) => parts.join(" ")))
+    yield renamed
+      .filter(({ length }) => length > 0)
+      .map((list) => list.map((parts) => parts.join(" ").replace("= ", "=")))
   }
 }
 
@@ -78,8 +108,18 @@ function splitIds(event: ParsedEvent): readonly (string | number)[] {
   const name = nameOfWord(event.word)
   const placeholders = event.word.usage.split(" ").slice(1)
   const isId = (index: number): boolean =>
-    !name.includes("zookeeper") && /BROKER|PEER|SERVER/.test(placeholders[index] ?? placeholders.at(-1) ?? "")
-  return [name, ...event.args.map((word, index) => (isId(index) && /^\d+$/.test(word) ? Number(word) : word))]
+    !name.includes("zookeeper") && /BROKER|PEER|SERVER|PROCESS/.test(placeholders[index] ?? placeholders.at(-1) ?? "")
+  const args = event.args.map((word, index) => (isId(index) && /^\d+$/.test(word) ? Number(word) : word))
+  return [name, ...args, ...splitRaceIds(event.race)]
+}
+
+/** The fields of protocol steps that name a broker or a server. */
+const idFields = /^(.*\b(?:broker|server|leader|follower|learner)=)(\d+)$/
+
+function splitRaceIds(race: Race | undefined): readonly (string | number)[] {
+  const text = withRace("", race).trim()
+  const [, start, id] = idFields.exec(text) ?? []
+  return start === undefined ? [text].filter(Boolean) : [start, Number(id)]
 }
 
 function* listArrangements(items: readonly number[], length: number): Iterable<readonly number[]> {

@@ -196,3 +196,31 @@ describe("a saved incident", () => {
     expect(assertTraces(file, { rules, expect: "violated" })).toEqual([file])
   })
 })
+
+test.each([
+  ["crash leader", { name: "crash", args: [1], broker: 1 }],
+  ["produce acks=1", { name: "write", args: ["orders-0", "1"], partition: "orders-0", acks: "1" }],
+  ["reassign orders 3,leader", { name: "reassign", args: ["orders-0", 3, 1], partition: "orders-0", members: [3, 1] }],
+  ["partition-network 2 leader", { name: "partition-network", args: [2, 1], broker: 2 }],
+  ["crash controller", { name: "crash-controller", args: [1], controller: 1 }],
+  ["heal shuffled seed=3", { name: "heal", args: [], race: { kind: "shuffled", seed: 3 } }],
+])("the result of %s has the event as data", (event, parsed) => {
+  expect(step(simulate({ model: "kraft" }), event as "heal").result.parsed).toEqual(parsed)
+})
+
+test("a simulation keeps the setup that it was given, also if the caller changes that later", () => {
+  const setup = { model: "kraft" as const, config: { kafka: { "min.insync.replicas": 2, brokers: 3 } } }
+  const cluster = simulate(setup, ["crash 2", "crash 3"])
+  setup.config.kafka["min.insync.replicas"] = 1
+  expect(step(step(cluster, "lose-tail 1"), "write").result.outcome).toBe("failed")
+})
+
+test("a count of controllers leaves the level of detail to the events", () => {
+  const cluster = simulate({ model: "kraft", config: { kraft: { controllers: 3 } } }, ["lose-controller-disk 1"])
+  expect(cluster.result.outcome).toBe("done")
+})
+
+test("an event that would make an earlier one impossible is refused", () => {
+  const cluster = simulate({ model: "kraft" }, ["fail-over-controller"])
+  expect(() => step(cluster, "crash-controller")).toThrow("with it fail-over-controller is not possible")
+})

@@ -16,7 +16,7 @@ import { linkOf, listLinks, register, type SimulationLink } from "./links.ts"
 import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup } from "./setup.ts"
 import { timelineOf } from "./timeline.ts"
 
-/** A settled cluster or ensemble, with the events that have led to it. */
+/** A cluster or ensemble, with the events that have led to it. It has settled, unless a race has kept it from that. */
 export interface Simulation<Name extends SimulatedModel = SimulatedModel> {
   readonly setup: Pick<SimulationSetup<Name>, "model" | "config" | "leader">
   /** For `leaderOf`, `isrOf`, `votesOf` and the other readers. */
@@ -67,11 +67,26 @@ export function step<Name extends SimulatedModel>(
 
 type Item = string | readonly string[]
 
-const atStart: EventOutcome = { event: "", outcome: "done", error: null, records: [], notes: [] }
+const atStart: EventOutcome = {
+  event: "",
+  parsed: { name: "", args: [] },
+  outcome: "done",
+  error: null,
+  records: [],
+  notes: [],
+}
 
 export const begin = (prepared: Prepared): Simulation =>
   publish(
-    { prepared, before: undefined, item: undefined, applied: [prepared.plan.start], results: [], changedRules: [] },
+    {
+      prepared,
+      before: undefined,
+      item: undefined,
+      events: [],
+      applied: [prepared.plan.start],
+      results: [],
+      changedRules: [],
+    },
     atStart,
   )
 
@@ -130,10 +145,17 @@ function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extra
 }
 
 /** The same events in a model that has more. */
-function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
+export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
   const prepared = prepare(link.prepared.setup, extras)
-  const replay = (before: SimulationLink, { item }: SimulationLink): SimulationLink =>
-    item === undefined ? before : linkOf(apply(before, item, parseItem(prepared, item)), "step")
+  function replay(before: SimulationLink, { item }: SimulationLink): SimulationLink {
+    if (item === undefined) return before
+    const next = apply(before, item, parseItem(prepared, item))
+    const { outcome, event, notes } = next.result
+    if (outcome !== "impossible") return linkOf(next, "step")
+    throw new InvalidEvent(
+      `expected an event that fits the earlier ones, but with it ${event} is not possible: ${notes[0]}`,
+    )
+  }
   return listLinks(link).reduce(replay, linkOf(begin(prepared), "step"))
 }
 
@@ -148,15 +170,18 @@ function apply(link: SimulationLink, item: Item, events: readonly PlannedEvent[]
     const one = applyEvent(before.after, event)
     if (one.needs !== undefined && prepared.extras.needs === undefined)
       return apply(rebuild(link, { ...prepared.extras, needs: one.needs }), item, events)
-    if (one.effect === "impossible") return publish(link, viewEvent(event.text, before.after.state, one, []))
+    if (one.effect === "impossible") return publish(link, viewEvent(event, before.after, one, []))
     applied.push(one)
   }
   const results = applied.map((one, at) =>
-    viewEvent(events[at]?.text ?? "", (applied[at - 1] ?? start).after.state, one, applied.slice(at + 1)),
+    viewEvent(events[at] as PlannedEvent, (applied[at - 1] ?? start).after, one, applied.slice(at + 1)),
   )
   const changedRules = differences.flatMap(([name, count]) => (usage[name]?.differences === count ? [] : name))
   const kept = typeof item === "string" ? item : [...item]
-  return publish({ prepared, before: link, item: kept, applied, results, changedRules }, results.at(-1) as EventOutcome)
+  return publish(
+    { prepared, before: link, item: kept, events, applied, results, changedRules },
+    results.at(-1) as EventOutcome,
+  )
 }
 
 function asUsageError<T>(work: () => T): T {

@@ -15,28 +15,39 @@ import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
 import { loadYaml } from "../../support/yaml/library.ts"
+import { guaranteesOf } from "./guarantees.ts"
+import { clusterSettles } from "./judge-run.ts"
 import { linkOf, type SimulationLink } from "./links.ts"
-import { type AnySimulation, unsettled, violationsOf } from "./readers.ts"
-import { toFileKeys } from "./setup.ts"
+import { type AnySimulation, describeProperty, violationsOf } from "./readers.ts"
+import { type Prepared, toWrittenKeys } from "./setup.ts"
 
 /** The timeline of a simulation as `quorate replay` prints it, with its first violation and the state at its end. */
-export function timelineOf(cluster: AnySimulation): string {
-  const link = linkOf(cluster, "timelineOf")
+export const timelineOf = (cluster: AnySimulation): string =>
+  describeRun(linkOf(cluster, "timelineOf"), violationsOf(cluster)[0]?.property)
+
+/** The same about one violated property, or about none. */
+export function describeRun(link: SimulationLink, property: string | undefined): string {
   const { prepared } = link
   const { events } = link.cluster
-  const head = JSON.stringify({ ...toFileKeys(prepared.setup), events })
-  const [first] = violationsOf(cluster)
-  const headline = first === undefined ? [] : [`Property ${first.property} is violated: ${first.says}`]
+  const head = JSON.stringify({ ...withGrain(link), events })
+  const headline =
+    property === undefined ? [] : [`Property ${property} is violated: ${describeProperty(link, property)}`]
   if (events.length === 0) return [...headline, head].join("\n")
   const file = readIncidentFile(
-    createDocument({ ...toFileKeys(prepared.setup), events }, "simulate"),
+    createDocument({ ...toWrittenKeys(prepared.setup), events }, "simulate"),
     prepared.plan.options.systems,
   )
   const plan = { ...prepared.plan, events: file.events }
-  const properties = prepared.properties.filter(({ name }) => name === first?.property)
-  const trace = toTrace(plan, runIncident(plan, { properties, skipsImpossible: true }), first?.property)
-  return [...headline, incidentText(trace), head].join("\n")
+  const properties = guaranteesOf(prepared).properties.filter(({ name }) => name === property)
+  const trace = toTrace(plan, runIncident(plan, { properties, skipsImpossible: true }), property)
+  const remarks = trace.incident.events.flatMap(({ number, notes }) =>
+    notes.map((note) => `In event ${number}, ${note}.`),
+  )
+  return [...headline, incidentText(trace), ...remarks, ...listSetupNotes(prepared), head].join("\n")
 }
+
+/** The notes that `quorate replay` has for the same setup, such as a setting without effect. */
+export const listSetupNotes = ({ plan }: Prepared): readonly string[] => plan.ample.notes
 
 /** The timeline and the ending of an incident. */
 export function incidentText(trace: IncidentTrace): string {
@@ -52,14 +63,20 @@ export function incidentText(trace: IncidentTrace): string {
  * Saves a simulation as an incident file in `folder`, and returns its path. `quorate replay` shows it, and `assertTraces` runs it again.
  * @example saveIncident(cluster, "traces")
  */
-export const saveIncident = (cluster: AnySimulation, folder: string): string => writeIncident(cluster, folder, false)
+export function saveIncident(cluster: AnySimulation, folder: string): string {
+  const link = linkOf(cluster, "saveIncident")
+  return writeIncident(link, folder, { violated: violationsOf(cluster)[0]?.property, needsCheck: false })
+}
 
 /** `needsCheck` says that only a test's own check fails on it. */
-export function writeIncident(cluster: AnySimulation, folder: string, needsCheck: boolean): string {
-  const link = linkOf(cluster, "saveIncident")
+export function writeIncident(
+  link: SimulationLink,
+  folder: string,
+  { violated, needsCheck }: { readonly violated: string | undefined; readonly needsCheck: boolean },
+): string {
   const { events } = link.cluster
   if (events.length === 0) throw new QuorateError("USAGE", "saveIncident: expected a cluster after at least one event")
-  const property = violationsOf(cluster).find((one) => one !== unsettled)?.property
+  const property = violated === clusterSettles.name ? undefined : violated
   const { system } = link.prepared.plan.ample
   const rules = replacedRules(system)
   const properties = (system.extension?.properties ?? []).flatMap(({ name }) => (name === property ? name : []))
@@ -77,7 +94,7 @@ export function writeIncident(cluster: AnySimulation, folder: string, needsCheck
 
 /** A file's events may need less detail than those that a test could have generated. */
 function withGrain({ prepared: { setup, plan } }: SimulationLink): object {
-  const keys = toFileKeys(setup)
+  const keys = toWrittenKeys(setup)
   const path = plan.file.vocabulary.grain.key.split(".")
   const grain = partAt(plan.ample.config, path)
   return grain === plan.file.vocabulary.grain.levels[0]

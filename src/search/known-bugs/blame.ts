@@ -40,7 +40,7 @@ export function blame(
  * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the likeliest suspects
  * come first. So the prefix doubles until it is enough, and only then is the range halved.
  */
-function findShortestPrefix(suspects: readonly string[], isEnough: (ids: readonly string[]) => boolean): number {
+export function findShortestPrefix(suspects: readonly string[], isEnough: (ids: readonly string[]) => boolean): number {
   let [cleared, enough] = [0, suspects.length]
   while (cleared + 1 < enough) {
     const length = Math.min(Math.max(1, 2 * cleared), (cleared + enough) >> 1)

@@ -1,0 +1,45 @@
+// Most bugs show in a tiny cluster, whose runs also cost far less. So most runs of a full search get a setup with fewer servers than
+// the one that was generated. It is one that the user's arbitrary shrinks to, so it meets all of that arbitrary's conditions.
+
+import type { Chance } from "../../engine/index.ts"
+import { type AnyArbitrary, type Drawn, shrinksOf } from "../../engine/random/portable-arbitrary.ts"
+import { isSimulation } from "./links.ts"
+import type { Origin } from "./run-start.ts"
+import { readWrittenKeys } from "./variants.ts"
+
+/** How often a setup may shrink, by fast-check's bias. That is 2 in the first nine runs, 3 in the next ninety, and so on. */
+const shrinkCounts: Readonly<Record<number, readonly number[]>> = { 2: [9], 3: [0, 1, 9, 9] }
+const laterShrinkCounts = [0, 0, 1, 9]
+
+/** An arbitrary can have very many smaller values. */
+const candidatesMax = 6
+
+export function favourSmall(
+  arbitrary: AnyArbitrary<Origin>,
+  drawn: Drawn<Origin, unknown>,
+  bias: number | undefined,
+  chance: Chance,
+): Drawn<Origin, unknown> {
+  let origin = drawn
+  for (let left = chance.pick(shrinkCounts[bias ?? 0] ?? laterShrinkCounts); left > 0; left -= 1) {
+    const size = countServers(origin.value)
+    const smaller = takeFirst(shrinksOf(arbitrary, origin)).filter(({ value }) => countServers(value) < size)
+    if (smaller.length === 0) break
+    origin = chance.pick(smaller)
+  }
+  return origin
+}
+
+function takeFirst<T>(items: Iterable<T>): readonly T[] {
+  const first: T[] = []
+  for (const item of items) if (first.push(item) === candidatesMax) break
+  return first
+}
+
+/** Only the numbers that the setup has, because the others do not vary. */
+function countServers(origin: Origin): number {
+  if (isSimulation(origin)) return 0
+  const written = readWrittenKeys(origin)
+  const counts = ["kafka.brokers", "kraft.controllers", "zookeeper.servers", "servers"].map(written)
+  return counts.reduce<number>((sum, count) => sum + (Array.isArray(count) ? count.length : Number(count ?? 0)), 0)
+}

@@ -1,0 +1,134 @@
+import { mkdtempSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import * as fc from "fast-check"
+import { assertRuns, assertTraces, clusterRuns, clusterSetups, lostRecords, saveIncident, simulate } from "quorate"
+import { describe, expect, test } from "vitest"
+import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
+import { systems } from "../../../properties/systems.ts"
+import { loadIncident } from "../../incidents/load.ts"
+import { packageRoot } from "../../support/package-root.ts"
+import { readDocument } from "../../support/yaml/document.ts"
+
+const newFolder = () => mkdtempSync(join(tmpdir(), "quorate-"))
+const full = { search: "full" } as const
+
+/** The events of the counterexample in a suite's message. */
+function eventsOfFailure(suite: () => unknown): readonly string[] {
+  try {
+    suite()
+  } catch (error) {
+    return JSON.parse(/^\{"model".*$/m.exec((error as Error).message)?.[0] ?? (error as Error).message).events.flat()
+  }
+  throw new Error("the suite has passed")
+}
+
+describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
+  const runs = clusterRuns(clusterSetups({ model }), full)
+  const sample = fc.sample(runs, { seed: 1, numRuns: 25 })
+
+  test("the same seed gives the same runs, with each sort of race", () => {
+    expect(fc.sample(runs, { seed: 1, numRuns: 25 }).map(({ events }) => events)).toEqual(
+      sample.map(({ events }) => events),
+    )
+    const races = sample.flatMap(({ results }) => results.flatMap(({ parsed }) => parsed.race?.kind ?? []))
+    expect(new Set(races)).toEqual(new Set(["until", "delaying", "shuffled"]))
+  })
+
+  test("a run, saved as an incident file, takes the same steps", () => {
+    const folder = newFolder()
+    const visible = (state: object) =>
+      "replicas" in state ? storedPartitions(state as never) : (state as { servers: unknown }).servers
+    for (const cluster of sample) {
+      const settled = simulate(cluster.setup, [...cluster.events, "deliver"])
+      const { incident } = loadIncident(readDocument(saveIncident(settled, folder)), {
+        systems,
+        overrides: [],
+        root: packageRoot,
+      })
+      expect(settled.results.slice(0, -1).map(({ parsed, outcome }) => [parsed, outcome])).toEqual(
+        cluster.results.map(({ parsed, outcome }) => [parsed, outcome]),
+      )
+      expect([visible(incident.last.state), incident.ending.lost]).toEqual([
+        visible(settled.state),
+        lostRecords(settled),
+      ])
+    }
+  })
+})
+
+test("a setting that the setup has is never varied, under any of its names", () => {
+  const kafka = { acks: 1, "auto.offset.reset": "latest", topics: ["logs"], brokers: [7, 8, 9] } as const
+  const setup = { model: "kraft", config: { kafka, kraft: { controllers: 4 } }, leader: 8 } as const
+  const sample = fc.sample(clusterRuns(setup as never, full), { seed: 1, numRuns: 25 })
+  const configs = sample.map((cluster) => cluster.setup.config as { kafka: object; kraft: object })
+  for (const config of configs) expect(config).toMatchObject(setup.config)
+  const added = configs.flatMap((config) => Object.keys({ ...config, ...config.kafka }))
+  expect(added.filter((key) => ["producer", "offsetReset", "spareBrokers", "start"].includes(key))).toEqual([])
+  expect(configs.some(({ kraft }) => "grain" in kraft)).toBe(true)
+})
+
+test("an older release gets only the variants that it has", () => {
+  const sample = fc.sample(clusterRuns({ model: "cluster", config: { kafka: { profile: "0.10.2" } } }, full), {
+    seed: 1,
+    numRuns: 15,
+  })
+  expect(JSON.stringify(sample.map(({ setup }) => setup))).not.toContain("idempotent")
+})
+
+test("a bug that needs a race keeps that race alone, and its saved incident fails until the bug is fixed", () => {
+  const traceDir = newFolder()
+  const weights = { "remove-replica": 5, "load-snapshot": 5 }
+  const runs = clusterRuns({ model: "kraft", config: { kraft: { grain: "log" } } }, { ...full, weights })
+  const events = eventsOfFailure(() => assertRuns(runs, { seed: 1, strict: ["stray-after-snapshot"], traceDir }))
+  expect(events).toEqual([
+    expect.stringMatching(/^re.* (until|delaying) /),
+    expect.stringMatching(/^load-snapshot \d$/),
+  ])
+  expect(() => assertTraces(traceDir)).toThrow("removed-replicas-stop is violated")
+})
+
+test("a bug that needs no race has none in its counterexample", () => {
+  const config = {
+    kafka: { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1, flushesEveryRecord: false },
+  }
+  const check = (cluster: { results: readonly { parsed: { name: string } }[] }) =>
+    cluster.results.every(({ parsed }) => parsed.name !== "remove-broker")
+  const runs = clusterRuns({ model: "kraft", config }, { ...full, fast: 0.9 })
+  expect(eventsOfFailure(() => assertRuns(runs, { seed: 1, check }))).toEqual([
+    expect.stringMatching(/^remove-broker \d$/),
+  ])
+})
+
+test("a run can begin with the events of a simulation, and shrinking keeps them", () => {
+  const start = simulate({ model: "kraft" }, ["write", "crash 3"])
+  for (const search of ["basic", "full"] as const) {
+    const check = ({ results }: typeof start) => results.every(({ event }) => !event.startsWith("crash 2"))
+    const events = eventsOfFailure(() => assertRuns(clusterRuns(start, { search }), { seed: 1, check }))
+    expect(events).toEqual(["write", "crash 3", "crash 2"])
+  }
+})
+
+describe("transactions", () => {
+  const kafka = { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1 }
+  const suiteOf =
+    (transactions: object, search: "basic" | "full", ...properties: string[]) =>
+    () =>
+      assertRuns(clusterRuns({ model: "kraft", config: { kafka, transactions }, properties }, { search }), {
+        seed: 1,
+        numRuns: search === "full" ? 40 : 3,
+      })
+
+  test("a suite without a transaction is undecided", () => {
+    expect(suiteOf({ "transactional.id": "pay" }, "basic", "commits-survive")).toThrow(
+      "no run exercised commits-survive",
+    )
+    expect(suiteOf({ "transactional.id": "pay" }, "basic")).toThrow("no run had a transaction")
+    expect(suiteOf({ application: "exactly-once" }, "basic", "every-input-is-processed")).toThrow("undecided")
+  })
+
+  test("the full search commits and aborts them", () => {
+    const { events } = suiteOf({ "transactional.id": "pay" }, "full", "one-outcome")()
+    expect(Object.keys(events)).toEqual(expect.arrayContaining(["commit-transaction", "abort-transaction"]))
+  })
+})

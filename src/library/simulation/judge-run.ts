@@ -1,0 +1,78 @@
+// Checks the properties of a simulation along its steps. A run that ends in a race settles first, as an incident does.
+
+import type { Property, Step, Violation } from "../../engine/index.ts"
+import { RunJudge } from "../../incidents/result/judge.ts"
+import { type AppliedEvent, isAtRest, settleSimulation } from "../../incidents/run/simulation.ts"
+import { cached } from "../../support/collections.ts"
+import { guaranteesOf } from "./guarantees.ts"
+import { listLinks, type SimulationLink } from "./links.ts"
+
+/** Some bugs keep a cluster busy forever. Its state then is just one of many, so every setup checks this. */
+export const clusterSettles = { name: "cluster-settles", says: "The cluster settles after each event" } as const
+
+export interface RunFindings {
+  /** The first violation of each property. Liveness is checked only if no other property is violated. */
+  readonly violations: readonly Violation[]
+  /** The allowed outcomes that have occurred. */
+  readonly notices: readonly Property<object>[]
+}
+
+/** What is known of the first events of a run. */
+interface Judged extends RunFindings {
+  readonly events: number
+}
+
+/** `run` begins with the steps that settle the cluster before the first event. */
+export function judgeEvents(
+  properties: readonly Property<object>[],
+  run: readonly AppliedEvent[],
+  known: Judged = { events: 0, violations: [], notices: [] },
+): RunFindings {
+  const { after: end } = run.at(-1) as AppliedEvent
+  const whole = isAtRest(end) ? run : [...run, settleSimulation(end)]
+  const steps: Step[] = whole.slice(0, known.events).flatMap((one) => one.steps)
+  const done = [...known.violations.map(({ property }) => property), ...known.notices.map(({ name }) => name)]
+  let state = whole[known.events - 1]?.after.state ?? end.setup.model.initial
+  const judge = new RunJudge(
+    properties.filter(({ name }) => !done.includes(name)),
+    state,
+    steps.length,
+  )
+  for (const applied of whole.slice(known.events))
+    for (const [index, step] of applied.steps.entries()) {
+      const after = applied.states[index] as typeof state
+      judge.see(state, after, step)
+      steps.push(step)
+      state = after
+    }
+  const found = judge.finish((whole.at(-1) as AppliedEvent).after, steps, [], known.violations.length === 0)
+  // A delayed message can keep a correct cluster busy.
+  const isUnsettled = whole.some((one) => one.isUnsettled && one.after.delayed.length === 0)
+  const unsettled = { property: clusterSettles.name, where: {}, steps, length: steps.length, shortest: null }
+  return {
+    violations: [...known.violations, ...found.violations, ...(isUnsettled ? [unsettled] : [])],
+    notices: [...known.notices, ...found.notices],
+  }
+}
+
+export const listApplied = (link: SimulationLink): readonly AppliedEvent[] =>
+  listLinks(link).flatMap(({ applied }) => applied)
+
+const findings = new WeakMap<SimulationLink, RunFindings>()
+
+/** It goes on from the last cluster that was judged at rest. That cluster's liveness says nothing about later ones. */
+export const judgeRun = (link: SimulationLink): RunFindings =>
+  cached(findings, link, () => {
+    const { properties } = guaranteesOf(link.prepared)
+    const isReusable = (one: SimulationLink): boolean =>
+      findings.has(one) && isAtRest((one.applied.at(-1) as AppliedEvent).after)
+    const last = listLinks(link).findLast(isReusable)
+    if (last === undefined) return judgeEvents(properties, listApplied(link))
+    const { violations, notices } = findings.get(last) as RunFindings
+    const lasting = violations.filter(({ property, healing }) => !healing && property !== clusterSettles.name)
+    return judgeEvents(properties, listApplied(link), {
+      events: listApplied(last).length,
+      violations: lasting,
+      notices,
+    })
+  })

@@ -1,0 +1,152 @@
+// The full search also varies what a setup leaves open: the level of detail, the clients, and what the cluster can grow by.
+//
+// 1. A setting that the user has written is never changed, and neither is one that would take its effect away.
+// 2. Each model has only a few variants, which bundle their settings, because building a model costs as much as several runs.
+// 3. The settings become part of the run's `setup`, so its timeline and its incident file show them.
+
+import { withValue } from "../../formats/spec/profiled-config.ts"
+import type { Settings } from "../../incidents/events/vocabulary.ts"
+import { partAt } from "../../support/validate.ts"
+import type { SimulatedModel } from "./events.ts"
+import type { SimulationSetup } from "./setup.ts"
+import { readWrittenSetup } from "./written-setup.ts"
+
+/** Settings that belong together. They are left out if the user has written one of them, or a key of `unless`. */
+export interface VariantPart {
+  readonly set: Settings
+  readonly unless?: readonly string[]
+  /** The levels of detail at which they have an effect. They are left out if the user has written another. */
+  readonly levels?: readonly string[]
+}
+
+export interface Variant {
+  readonly weight: number
+  readonly parts: readonly VariantPart[]
+  /** Whether it is about the quorum, and not about the brokers or the clients. */
+  readonly isAboutQuorum?: true
+  /** The topic that its runs prefer. By default each run picks one. */
+  readonly focus?: string
+}
+
+const ofProducer = ["kafka.acks", "kafka.clients", "kafka.producers", "transactions"]
+const ofConsumer = ["kafka.consumer", "kafka.clients", "transactions"]
+
+const pipelining: VariantPart = {
+  set: { "kafka.producer": "idempotent", "kafka.produceRequests": 3, "kafka.pipelining": true },
+  unless: ofProducer,
+}
+const idempotent: VariantPart = { set: { "kafka.producer": "idempotent" }, unless: ofProducer }
+const followerReads: VariantPart = {
+  set: { "kafka.consumerReplica": "follower", "kafka.offsetReset": "earliest" },
+  unless: ofConsumer,
+}
+const spareBroker: VariantPart = { set: { "kafka.spareBrokers": 1 }, unless: ["kafka.brokerIds"] }
+const growingTopic: VariantPart = { set: { "kafka.topics": { orders: { expandsTo: 2 } } } }
+const secondLeader: VariantPart = { set: { "kafka.topics": { orders: { startIndex: 1 } } }, unless: ["leader"] }
+const missingTopic: VariantPart = { set: { "kafka.topics": { orders: {}, payments: { exists: false } } } }
+/** Many bugs need a broker without a replica, or the move of an only replica. A property that the user has named may need more replicas. */
+const singleReplica: VariantPart = {
+  set: { "kafka.topics": { orders: {}, reports: { replicationFactor: 1, minInsyncReplicas: 1 } } },
+  unless: ["properties"],
+}
+const one = (path: string, value: unknown): VariantPart => ({ set: { [path]: value } })
+const startAt = (start: string): VariantPart => ({ set: { start }, unless: ["leader"] })
+
+const quorum = (weight: number, grain: string, controllers: number, spare?: number): Variant => ({
+  weight,
+  isAboutQuorum: true,
+  parts: [
+    one("kraft.grain", grain),
+    { ...one("kraft.controllers", controllers), levels: ["raft", "voters"] },
+    ...(spare === undefined ? [] : [{ ...one("kraft.spareControllers", spare), levels: ["voters"] }]),
+  ],
+})
+
+const singleServer: VariantPart = {
+  set: { "zookeeper.servers": 1 },
+  unless: ["zookeeper.grain", "zookeeper.observers", "zookeeper.groups", "sites"],
+}
+
+const clients = (count: number): VariantPart => ({ set: { clients: count }, unless: ["attachedTo", "sites"] })
+const grain = (level: string): VariantPart => ({ set: { "zookeeper.grain": level }, unless: ["zookeeper.observers"] })
+const shortLog = (snapCount: number, commitLogCount: number): VariantPart => ({
+  set: { "zookeeper.snapCount": snapCount, "zookeeper.commitLogCount": commitLogCount },
+  levels: ["server"],
+})
+const eitherWay = one("inFlight", "either")
+
+export const variants: Readonly<Record<SimulatedModel, readonly Variant[]>> = {
+  kraft: [
+    { weight: 2.5, parts: [startAt("settled"), growingTopic, spareBroker] },
+    { weight: 2, focus: "reports", parts: [startAt("settled"), singleReplica] },
+    { weight: 2, parts: [startAt("restarted"), pipelining, one("kafka.flushesEveryRecord", true)] },
+    { weight: 2, parts: [followerReads, missingTopic, one("kraft.directoryAssignment", "reported")] },
+    quorum(2, "voters", 3, 1),
+    quorum(1, "voters", 2, 1),
+    quorum(0.5, "voters", 1, 1),
+    quorum(0.5, "raft", 5),
+  ],
+  cluster: [
+    { weight: 3, parts: [singleServer, startAt("restarted"), growingTopic, spareBroker] },
+    { weight: 2, focus: "reports", parts: [singleServer, startAt("settled"), singleReplica] },
+    {
+      weight: 2,
+      parts: [
+        ...[singleServer, startAt("settled"), secondLeader, pipelining],
+        ...[one("kafka.flushesEveryRecord", true), one("kafka.reassignsThroughZooKeeper", true)],
+      ],
+    },
+    {
+      weight: 2,
+      parts: [singleServer, startAt("settled"), followerReads, missingTopic, one("kafka.autoLeaderRebalance", true)],
+    },
+    { weight: 0.5, isAboutQuorum: true, parts: [idempotent] },
+  ],
+  zookeeper: [
+    { weight: 4, isAboutQuorum: true, parts: [grain("server"), clients(0), shortLog(4, 2), eitherWay] },
+    { weight: 2, parts: [clients(2), eitherWay] },
+    { weight: 2, parts: [grain("zab"), clients(1), eitherWay] },
+    {
+      weight: 1.5,
+      isAboutQuorum: true,
+      parts: [grain("server"), clients(0), { ...one("zookeeper.observers", 1), levels: ["server"] }, shortLog(2, 1)],
+    },
+    { weight: 1.5, parts: [grain("server"), clients(1), shortLog(4, 2), one("zookeeper.zxidsPerEpoch", 5)] },
+    { weight: 1, isAboutQuorum: true, parts: [grain("server"), clients(0), eitherWay] },
+  ],
+}
+
+/** Says whether a setup has a value at a dotted path, under any of its names. */
+export function readWrittenKeys(setup: SimulationSetup): (path: string) => unknown {
+  const { config = {}, leader } = setup
+  const { data } = readWrittenSetup(setup)
+  const hasTopics = partAt(config, ["kafka", "topics"]) !== undefined || "kafka.topics" in config
+  return (path) => {
+    if (path === "leader") return leader
+    if (path === "properties") return setup.properties?.[0]
+    // A default for all topics is written into each of them, so only the setup itself says whether it names any.
+    if (path === "kafka.topics") return hasTopics || undefined
+    if (path === "kafka.brokerIds" && Array.isArray(partAt(data, ["config", "kafka", "brokers"]))) return true
+    return partAt(data, ["config", ...path.split(".")])
+  }
+}
+
+/** The parts that change nothing which the user has written. */
+export function selectOpenParts({ parts }: Variant, written: (path: string) => unknown): readonly VariantPart[] {
+  const level = written("kraft.grain") ?? written("zookeeper.grain")
+  return parts.filter(
+    ({ set, unless = [], levels }) =>
+      [...Object.keys(set), ...unless].every((path) => written(path) === undefined) &&
+      (level === undefined || levels?.includes(String(level)) !== false),
+  )
+}
+
+export function withParts(setup: SimulationSetup, parts: readonly VariantPart[]): SimulationSetup {
+  const settings = parts.flatMap(({ set }) => Object.entries(set))
+  if (settings.length === 0) return setup
+  const config = settings.reduce<unknown>(
+    (all, [path, value]) => withValue(all, path.split("."), value),
+    setup.config ?? {},
+  )
+  return { ...setup, config } as SimulationSetup
+}

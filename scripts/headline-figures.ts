@@ -7,14 +7,14 @@ import { packageRoot } from "../src/support/package-root.ts"
 /** The figures of the README: the number of released bugs, and some rows of BENCHMARKS.md. */
 export function headlineFigures(): string {
   const released = readBugs(join(packageRoot, "spec/bugs")).filter(wasReleased).length
-  const blind = foundBlindly()
+  const [blind, suite] = [foundBlindly("`check`"), foundBlindly("Suite")]
   const workload = "KIP-320 3,2,2,2"
   const ours = measured(workload, "Quorate, 1 thread, whole process")
   const spin = measured(workload, "Spin, depth first")
   const tlc = measured(workload, "TLC, 1 worker")
   return [
     `- The model reproduces **${released} bugs** of Kafka and ZooKeeper releases, each in a scenario written for it. Some were never confirmed on real servers.`,
-    `- Without that scenario, \`check\` finds **${blind.in30}** of a sample of ${blind.bugs} catalogued bugs within 30 s of CPU time. The sample has no transactions, groups or compaction.`,
+    `- Without that scenario, \`check\` finds **${blind.in30}** of a sample of ${blind.bugs} catalogued bugs within 30 s of CPU time, and a suite with \`search: "full"\` **${suite.in30}**. The sample has no transactions, groups or compaction.`,
     `- An exhaustive search of a tuned KIP-320 model with ${ours.states} states takes **${ours.seconds} s** on one thread. Spin takes ${spin.seconds} s, and TLC ${tlc.seconds} s. The full cluster model is much slower per state.`,
   ].join("\n")
 }
@@ -22,11 +22,13 @@ export function headlineFigures(): string {
 /** The catalogue also has bugs that were fixed before a release, bugs of other products, and readings of a paper. */
 export const wasReleased = (bug: Bug): boolean => (parseAffected(bug) ?? "none") !== "none"
 
-/** The last row of the table of `npm run bench -- blind`. */
-function foundBlindly(): { readonly bugs: string; readonly in30: string } {
+/** A row of the table of `npm run bench -- blind`. */
+function foundBlindly(search: string): { readonly bugs: string; readonly in30: string } {
   const [, table = ""] = /<!-- blind -->(.*?)<!-- end -->/s.exec(benchmarks()) ?? []
-  const [, bugs, in30] = /^\| All \| (\d+) \| \d+ \|[^|]*\| \d+ \((\d+ %)\) \|/m.exec(table) ?? []
-  if (bugs === undefined || in30 === undefined) throw new Error("BENCHMARKS.md has no row for all bugs with 5 and 30 s")
+  const row = table.split("\n").find((line) => line.startsWith(`| **${search}** |`))
+  const [, bugs, in30] = /\| (\d+) \| \d+ \|[^|]*\| \d+ \((\d+ %)\) \|/.exec(row ?? "") ?? []
+  if (bugs === undefined || in30 === undefined)
+    throw new Error(`BENCHMARKS.md has no row for ${search} with 6 and 30 s`)
   return { bugs, in30 }
 }
 

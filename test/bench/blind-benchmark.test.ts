@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { foundTable } from "../../scripts/bench/blind/found-table.ts"
+import type { BlindSearchResult } from "../../scripts/bench/blind/examine.ts"
+import { foundTable, type SearchBy } from "../../scripts/bench/blind/found-table.ts"
 import { isForTuning } from "../../scripts/bench/halves.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
@@ -21,18 +22,26 @@ test("several seeds are reported together, and each alone", () => {
     times.map(
       (time, index) =>
         [
-          { id, model: "kraft", seed: String(index + 1) },
+          { id, model: "kraft", seed: String(index + 1), by: "check" },
           { seconds: time, property: null, runs: 1, others: [] },
         ] as const,
     ),
   )
-  expect(foundTable(new Map(results), ["cluster", "kraft"], 30).slice(2, -1)).toEqual([
-    "| `kraft` | 3 | 6 | 2 (33 %) | 3 (50 %) |",
-    "| Seed 1 | 3 | 3 | 1 (33 %) | 1 (33 %) |",
-    "| Seed 2 | 3 | 3 | 1 (33 %) | 2 (67 %) |",
-    "| All | 3 | 6 | 2 (33 %) | 3 (50 %) |",
+  const ofSuite = [
+    { id: "a", model: "kraft", seed: "1", by: "suite" },
+    { seconds: 7, property: null, runs: 1, others: [], events: [["write", "crash 1"]] },
+  ] as const
+  expect(
+    foundTable(new Map<SearchBy, BlindSearchResult>([...results, ofSuite]), ["cluster", "kraft"], 30).slice(2),
+  ).toEqual([
+    "| **`check`** | 3 | 6 | 2 (33 %) | 3 (50 %) |",
+    "| … `kraft` | 3 | 6 | 2 (33 %) | 3 (50 %) |",
+    "| … seed 1 | 3 | 3 | 1 (33 %) | 1 (33 %) |",
+    "| … seed 2 | 3 | 3 | 1 (33 %) | 2 (67 %) |",
+    "| **Suite** | 1 | 1 | 0 (0 %) | 1 (100 %) |",
+    "| … `kraft` | 1 | 1 | 0 (0 %) | 1 (100 %) |",
     "",
-    "Not found: c.",
-    "Missed only with some seeds: b (1).",
+    "- `check`: The longest counterexample has 0 steps. Not found with any seed: c.",
+    "- Suite: The median counterexample has 2 events, and the longest 2. Not found with any seed: none.",
   ])
 })

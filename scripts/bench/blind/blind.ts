@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { type Bug, readBugs } from "../../../src/formats/spec/bugs.ts"
+import { drivenModelNames } from "../../../src/incidents/model-names.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { formatList } from "../../../src/support/text.ts"
@@ -21,7 +22,7 @@ import { foundTable } from "./found-table.ts"
 import { partsTable } from "./parts-table.ts"
 
 /**
- * Measures how many bugs of the catalogue `check` finds from their rule choices alone: `npm run bench -- blind`. BENCHMARKS.md has
+ * Measures how many bugs of the catalogue `check` and a suite find from their rule choices alone: `npm run bench -- blind`. BENCHMARKS.md has
  * the method and the options.
  */
 const { values, positionals: named } = parseArgs({
@@ -31,6 +32,7 @@ const { values, positionals: named } = parseArgs({
     sample: { type: "string", default: "second" },
     count: { type: "string", default: "50" },
     seconds: { type: "string", default: "30" },
+    only: { type: "string" },
     tuning: { type: "boolean" },
     transactions: { type: "boolean", default: false },
     groups: { type: "boolean", default: false },
@@ -55,6 +57,8 @@ const sampleFiles = new Map([
 /** The search was also tuned on the missed epoch. */
 const isTuned = (bug: Bug): boolean => isForTuning(bug) || bug.id === "missed-epoch"
 
+const isDriven = (model: string): boolean => drivenModelNames.some((name) => name === model)
+
 const bugs = readBugs(join(packageRoot, "spec/bugs")).filter(({ model }) => model in scenarios)
 const mode = values.directed ? "directed" : values.parts ? "parts" : "blind"
 
@@ -62,6 +66,9 @@ if (!seeds.every((seed) => /^\d+$/.test(seed)))
   throw new QuorateError("USAGE", `--seed: expected whole numbers such as 1,2, found ${values.seed.join(",")}`)
 if (!sampleFiles.has(values.sample))
   throw new QuorateError("USAGE", `--sample: expected first or second, found ${values.sample}`)
+/** The suite has no consumer groups or compaction, and the rule choices of a bug give it no transaction. */
+const searchers = (["check", "suite"] as const).filter((by) => (values.only ?? (isGeneral ? by : "check")) === by)
+if (searchers.length === 0) throw new QuorateError("USAGE", `--only: expected check or suite, found ${values.only}`)
 const sample = selectSample()
 const footer = `${seeds.length === 1 ? "Seed" : "Seeds"} ${formatList(seeds)}. ${machine}`
 report(mode, [...(await measure()), "", footer].join("\n"), values.write === true && isGeneral)
@@ -94,7 +101,11 @@ async function measure(): Promise<readonly string[]> {
   const searches = seeds.flatMap((seed) => sample.map(({ id, model }) => ({ id, model, seed })))
   if (mode === "directed") return compareDirected(searches, seconds, workers)
   if (mode === "blind") {
-    const results = await examineAll(searches, ({ id, seed }) => [id, seed, seconds], workers)
+    // The two searches of a bug run side by side, so that they meet the same load.
+    const both = searches.flatMap((search) =>
+      searchers.filter((by) => by === "check" || isDriven(search.model)).map((by) => ({ ...search, by })),
+    )
+    const results = await examineAll(both, ({ id, seed, by }) => [id, seed, seconds, by], workers)
     return foundTable(results, Object.keys(scenarios), Number(seconds))
   }
   const results = await examineAll<BugSearch, Record<string, BlindSearchResult>>(

@@ -13,7 +13,7 @@ import {
 } from "./examine.ts"
 
 /**
- * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [parts|directed|undirected|rule]`, or
+ * Searches for one mistake, in a process of its own so that its CPU time includes the start: `one.js BUG SEED SECONDS [check|suite|parts|directed|undirected|rule]`, or
  * `one.js RULE=VALUE SEED SCENARIO`.
  */
 const [id = "", seed, last = "", mode] = process.argv.slice(2)
@@ -24,14 +24,21 @@ function bugOfId(): Bug {
   return bug
 }
 
-function tell(name: string, { property, seconds, runs, others, steps }: BlindSearchResult): void {
+function tell(name: string, { property, seconds, runs, others, steps, events }: BlindSearchResult): void {
   const found = property === null ? "not found" : `${property} after ${seconds?.toFixed(1)} s`
   const more = others.length === 0 ? "" : `; also without the bug: ${[...new Set(others)].join(", ")}`
-  console.error(`${name}: ${found}, ${runs} runs${steps === undefined ? "" : `, ${steps} steps`}${more}`)
+  const shrunk = events === undefined ? (steps === undefined ? "" : `, ${steps} steps`) : `, ${JSON.stringify(events)}`
+  console.error(`${name}: ${found}, ${runs} runs${shrunk}${more}`)
 }
 
-compileForRuns()
-if (mode === "parts") {
+// A suite sets its own flags, as it does in a user's test.
+if (mode !== "suite") compileForRuns()
+if (mode === "suite") {
+  const { examineWithSuite } = await import("./suite.ts")
+  const result = examineWithSuite(bugOfId(), Number(seed), Number(last))
+  tell(`${id}, seed ${seed}, suite`, result)
+  process.stdout.write(JSON.stringify(result))
+} else if (mode === "parts") {
   const results = examineParts(bugOfId(), Number(seed), Number(last))
   for (const [part, result] of Object.entries(results)) tell(`${id}, ${part}`, result)
   process.stdout.write(JSON.stringify(results))

@@ -1,0 +1,101 @@
+// The README's suite as a blind search: `assertRuns(clusterRuns(clusterSetups({ model, config }), { search: "full" }))`, where `config`
+// has only the rule choices of a bug's entry.
+
+import * as fc from "fast-check"
+import { mixHash } from "../../../src/engine/index.ts"
+import type { AnyArbitrary } from "../../../src/engine/random/portable-arbitrary.ts"
+import type { Bug } from "../../../src/formats/spec/bugs.ts"
+import { type Override, parseOverrides } from "../../../src/formats/spec/overrides.ts"
+import { withValue } from "../../../src/formats/spec/profiled-config.ts"
+import { assertRuns, clusterRuns, clusterSetups, type Simulation, type SimulationSetup } from "../../../src/index.ts"
+import { guaranteesOf } from "../../../src/library/simulation/guarantees.ts"
+import { clusterSettles } from "../../../src/library/simulation/judge-run.ts"
+import { findViolation } from "../../../src/library/simulation/known-bugs.ts"
+import { linkOf } from "../../../src/library/simulation/links.ts"
+import { SuiteJudge } from "../../../src/library/simulation/suite-judge.ts"
+import { scenarioSpec } from "../../../src/search/clusters/build.ts"
+import { offTheClock, searchSeconds } from "./clock.ts"
+import { type Fix, listFixes, needsBug } from "./control.ts"
+import { type BlindSearchResult, rulesOf } from "./examine.ts"
+
+/** These end a suite before its next run, and before it shrinks a failure. */
+class TimeIsUp extends Error {}
+class Failed extends Error {}
+
+/** Searches until the process has used `secondsMax`. A failure that does not need the bug starts the suite again with another seed. */
+export function examineWithSuite(bug: Bug, seed: number, secondsMax: number): BlindSearchResult {
+  const setup = { model: bug.model, config: withSettings({}, parseOverrides(rulesOf(bug))) } as SimulationSetup
+  const runs = clusterRuns(clusterSetups(setup), { search: "full" })
+  // A bug of the latest release is no expected failure here.
+  const strict = bug.mended === undefined ? false : [bug.id]
+  const others: string[] = []
+  let count = 0
+  for (let round = 0; ; round += 1) {
+    let last: fc.Value<Simulation> | undefined
+    const watched: AnyArbitrary<Simulation> = {
+      generate(random, bias) {
+        if (searchSeconds() >= secondsMax) throw new TimeIsUp()
+        count += 1
+        last = runs.generate(random, bias)
+        return last
+      },
+      canShrinkWithoutContext: runs.canShrinkWithoutContext,
+      // Shrinking and the timeline take place off the clock, below.
+      shrink() {
+        throw new Failed()
+      },
+    }
+    try {
+      assertRuns(watched, { seed: round === 0 ? seed : mixHash(seed, round), numRuns: Number.MAX_SAFE_INTEGER, strict })
+    } catch (error) {
+      if (error instanceof TimeIsUp) return { seconds: null, property: null, runs: count, others }
+      if (!(error instanceof Failed)) throw error
+    }
+    const seconds = searchSeconds()
+    const { property, events } = offTheClock(() => examineFailure(bug, runs, last as fc.Value<Simulation>, strict))
+    if (events !== undefined) return { seconds, property, runs: count, others, events }
+    others.push(property)
+  }
+}
+
+const withSettings = (config: unknown, settings: readonly Override[]): unknown =>
+  settings.reduce((all, { path, value }) => withValue(all, path as string[], value), config)
+
+/** `events` is the shrunk counterexample, if it needs the bug by the same control as a finding of `check`. */
+function examineFailure(
+  bug: Bug,
+  runs: AnyArbitrary<Simulation>,
+  failing: fc.Value<Simulation>,
+  strict: false | readonly string[],
+): { readonly property: string; readonly events?: readonly unknown[] } {
+  const judge = new SuiteJudge(strict)
+  const fails = (cluster: Simulation): boolean => judge.fails(linkOf(cluster, "bench"), false)
+  const only = {
+    generate: () => failing,
+    canShrinkWithoutContext: runs.canShrinkWithoutContext,
+    shrink: runs.shrink.bind(runs),
+  }
+  const property = fc.property(only as unknown as fc.Arbitrary<Simulation>, (cluster) => !fails(cluster))
+  const [shrunk = failing.value] = fc.check(property, { numRuns: 1 }).counterexample ?? []
+  const link = linkOf(shrunk, "bench")
+  const failure = judge.failureOf(link)
+  if (failure === undefined || "loss" in failure) return { property: "unconfirmed" }
+  const { plan } = guaranteesOf(link.prepared).context
+  const knownDefects = plan.knownDefects.filter(({ id }) => id !== bug.id)
+  const fixes = listFixes(bug, plan.system, plan.config)
+  const { property: name } = failure
+  const spec = scenarioSpec(failure.fixes.map(({ id }) => id))
+  const violation = findViolation(link, spec, name)
+  const isRemovedBy = (fix: Fix): boolean =>
+    findViolation(
+      link,
+      { ...spec, settings: Object.fromEntries(fix.map(({ path, value }) => [path.join("."), value])) },
+      name,
+    ) === undefined
+  const isOfBug =
+    violation !== undefined &&
+    fixes.every(isRemovedBy) &&
+    (name === clusterSettles.name ||
+      needsBug({ ...plan, knownDefects, unexcusedDefects: plan.knownDefects }, fixes, { spec, violation }))
+  return { property: name, ...(isOfBug && { events: shrunk.events }) }
+}

@@ -50,6 +50,9 @@ const ranges = {
   repair: [0.5, 2, 4],
 }
 
+/** Most losses need several outages and restarts, with writes between them. A run of a few random types seldom has that. */
+const rangesOfOutages = { count: [12, 16], races: [0, 0.5, 1], shuffles: [0], load: [0.35], repair: [2, 3] }
+
 /** A few delays at a time leave the rest of the protocol running. */
 const delaysMax = 3
 
@@ -59,6 +62,8 @@ const briefPlacesMax = 40
 const probabilities = {
   /** The other runs end with their faults, so that the properties of an outage are checked. */
   repaired: 0.5,
+  /** The run has only crashes, one more type of outage, and requests. */
+  outages: 0.3,
   /** The first event is a request, because most faults do harm only to earlier work. */
   firstRequest: 0.55,
   /** A request is a read. */
@@ -104,17 +109,20 @@ class RacingRun {
     this.#start = start
     this.#chance = chance
     this.#cluster = start.start
-    this.#kinds = drawKinds(start.kinds, options, chance)
+    const isOfOutages = !isAboutQuorum && chance.happens(probabilities.outages)
+    const outages = isOfOutages ? drawOutages(start.kinds, options, chance) : []
+    this.#kinds = outages.length > 0 ? outages : drawKinds(start.kinds, options, chance)
     const topics = Object.keys(partAt(endOf(this.#link()).setup.config, ["kafka", "topics"]) ?? {})
     this.#topic = topics.length < 2 ? undefined : (topics.find((one) => one === options.focus) ?? chance.pick(topics))
     this.#loads = isAboutQuorum ? loads.ofQuorum : loads.usual
+    const range = isOfOutages ? { ...ranges, ...rangesOfOutages } : ranges
     this.#knobs = {
-      count: count ?? chance.pick(ranges.count),
-      races: fast * chance.pick(ranges.races),
-      delays: chance.pick(ranges.delays),
-      shuffles: fast > 0 ? chance.pick(ranges.shuffles) : 0,
-      load: chance.pick(ranges.load),
-      repair: chance.pick(ranges.repair),
+      count: count ?? chance.pick(range.count),
+      races: fast * chance.pick(range.races),
+      delays: chance.pick(range.delays),
+      shuffles: fast > 0 ? chance.pick(range.shuffles) : 0,
+      load: chance.pick(range.load),
+      repair: chance.pick(range.repair),
     }
   }
 
@@ -278,6 +286,13 @@ function drawKinds(
   )
   const last = order.filter(({ isReady }) => isReady)[chance.pick(ranges.types) - 1]
   return order.filter((kind, at) => last === undefined || at <= order.indexOf(last) || wanted.includes(kind.name))
+}
+
+const otherOutages = ["lose-tail", "lose-tail", "isolate", "stop", "lose-disk", "expire-broker"]
+
+function drawOutages(all: readonly EventKind[], { wanted }: RacingOptions, chance: Chance): readonly EventKind[] {
+  const names = ["crash", chance.pick(otherOutages), ...wanted]
+  return all.filter(({ name }) => names.includes(name))
 }
 
 const checkers = new WeakMap<object, PropertyChecker<object>>()

@@ -14,6 +14,8 @@ const simpler: Readonly<Record<string, string>> = {
   hold: "crash",
   "expire-broker": "crash",
   "remove-broker": "crash",
+  "lose-tail": "restart",
+  "lose-disk": "restart",
 }
 
 export function* listShorter(items: Items): Iterable<Items> {

@@ -1,6 +1,8 @@
+import * as fc from "fast-check"
 import { assertRuns, clusterRuns, clusterSetups } from "quorate"
 import { expect, test } from "vitest"
 import { findShrunk, knownBugs } from "../../../test/library/generated-bugs.ts"
+import { unsafeRules } from "../../../test/library/unsafe-rules.ts"
 
 test.each(knownBugs)("19 of 20 seeds find $name, and shrink it to six events in the smallest cluster", (bug) => {
   const found = Array.from({ length: 20 }, (_, index) => findShrunk(bug, 1_001 + index) ?? []).flat()
@@ -19,4 +21,32 @@ const flatten = (config: unknown) => ({
 
 test.each(["kraft", "cluster", "zookeeper"] as const)("the correct rules of %s pass 5,000 runs", (model) => {
   expect(assertRuns(clusterRuns(clusterSetups({ model })), { seed: 1, numRuns: 5_000 }).runs).toBe(5_000)
+})
+
+test.each([
+  ...["log", "raft", "voters"].map((grain) => ["kraft", { kraft: { grain } }] as const),
+  ...["atomic", "zab", "server"].flatMap((grain) => [
+    ["cluster", { zookeeper: { grain } }] as const,
+    ["zookeeper", { zookeeper: { grain } }] as const,
+  ]),
+])("the correct rules of %s pass 5,000 runs of the full search with %j", (model, config) => {
+  const runs = clusterRuns(clusterSetups({ model, config } as never), { search: "full" })
+  expect(assertRuns(runs, { seed: 21, numRuns: 5_000 }).runs).toBe(5_000)
+})
+
+test("no unsafe rule passes the README's suite, and 1,000 runs find three of the four", () => {
+  const verdicts = Object.values(unsafeRules).map((rules) => {
+    const setups = fc.tuple(fc.integer({ min: 2, max: 4 }), fc.integer({ min: 1, max: 2 })).map(([brokers, minIsr]) => {
+      const kafka = { brokers, "default.replication.factor": 2, "min.insync.replicas": minIsr }
+      return { model: "kraft", config: { kafka }, rules, properties: ["acknowledged-records-survive"] } as const
+    })
+    try {
+      assertRuns(clusterRuns(setups, { search: "full" }), { seed: 1, numRuns: 1_000 })
+      return "passed"
+    } catch (error) {
+      return /^Property .* is violated/.test((error as Error).message) ? "violated" : (error as Error).message
+    }
+  })
+  expect(verdicts.filter((one) => one !== "violated" && !one.startsWith("assertRuns is undecided"))).toEqual([])
+  expect(verdicts.filter((one) => one === "violated").length).toBeGreaterThanOrEqual(3)
 })

@@ -5,7 +5,7 @@ import { replicaName } from "../../model/broker/index.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { findErrorName } from "../events/reasons.ts"
 import type { ParsedEvent, WantedChoice } from "../events/vocabulary.ts"
-import type { AppliedEvent, Simulation } from "../run/simulation.ts"
+import { type AppliedEvent, isAtRest, type Simulation } from "../run/simulation.ts"
 import { findAdminError } from "./admin-response.ts"
 import { isKafkaState } from "./loss-watch.ts"
 import { type ResolvedEvent, resolveEvent } from "./resolved-event.ts"
@@ -19,11 +19,12 @@ export interface EventOutcome {
   /**
    * - `acknowledged`: a write has its acknowledgement, or a client of ZooKeeper its response;
    * - `failed`: a write or an admin request has an error, or no response. It may still take effect;
+   * - `pending`: a request has no response so far, and a race keeps the cluster from settling. The response can come during a later event;
    * - `done`: an admin request has its response, or any other event has happened;
    * - `needless`: its aim was reached already;
    * - `impossible`: it cannot happen now, so the cluster is unchanged.
    */
-  readonly outcome: "acknowledged" | "failed" | "done" | "needless" | "impossible"
+  readonly outcome: "acknowledged" | "failed" | "pending" | "done" | "needless" | "impossible"
   /** As Kafka or ZooKeeper names it, such as `NOT_ENOUGH_REPLICAS` or `ConnectionLoss`. */
   readonly error: string | null
   /** The numbers of the record that Kafka's producer has sent, or of those that its consumer has read for the first time. A record of the transaction t2 has the number -2. */
@@ -34,6 +35,31 @@ export interface EventOutcome {
 
 /** `later` are the other events of its list, during which a response can still arrive. */
 export function viewEvent(
+  given: ParsedEvent,
+  cluster: Simulation,
+  applied: AppliedEvent,
+  later: readonly AppliedEvent[],
+): EventOutcome {
+  const view = viewResponse(given, cluster, applied, later)
+  const { after } = later.at(-1) ?? applied
+  const isWaiting = isKafkaState(after.state)
+    ? view.error === "REQUEST_TIMED_OUT"
+    : isZooKeeperClientWaiting(applied, after.state)
+  if (applied.effect !== "happened" || view.outcome !== "failed" || !isWaiting || isAtRest(after)) return view
+  return { ...view, outcome: "pending", error: null, notes: [...applied.notes, "the request has no response so far"] }
+}
+
+const findRequest = ({ steps }: AppliedEvent): AppliedEvent["steps"][number] | undefined =>
+  steps.findLast(({ action, definition }) => definition.kind === "workload" && /^(Produce|Client)/.test(action))
+
+const isZooKeeperClientWaiting = (applied: AppliedEvent, state: object): boolean =>
+  isPending(state as ZooKeeperState, String((findRequest(applied)?.choice as WantedChoice | undefined)?.client))
+
+const isPending = (state: ZooKeeperState | undefined, client: string): boolean =>
+  Boolean(state?.zkClients[client]?.pending.length)
+
+/** As if no response could come any more. */
+function viewResponse(
   given: ParsedEvent,
   cluster: Simulation,
   applied: AppliedEvent,
@@ -54,9 +80,7 @@ export function viewEvent(
   const ofTransaction = viewTransactionEvent(all, error)
   if (ofTransaction !== undefined) return { ...plain, ...ofTransaction }
   const states = [before, ...all.flatMap((one) => one.states)]
-  const request = steps.findLast(
-    ({ action, definition }) => definition.kind === "workload" && /^(Produce|Client)/.test(action),
-  )
+  const request = findRequest(applied)
   if (request === undefined) {
     const ofAdmin = isKafkaState(before) ? findAdminError(steps, states.slice(1) as KafkaClusterState[]) : null
     if (ofAdmin !== null)
@@ -120,8 +144,7 @@ function findProduceError(
 
 /** The client's request is its last one, so it has ended when none is pending. It has a response if it is still connected then. */
 function findZooKeeperError(states: readonly ZooKeeperState[], client: string): string | null {
-  const isPending = (state: ZooKeeperState | undefined): boolean => Boolean(state?.zkClients[client]?.pending.length)
-  const end = states.findIndex((state, index) => !isPending(state) && isPending(states[index - 1]))
+  const end = states.findIndex((state, index) => !isPending(state, client) && isPending(states[index - 1], client))
   const [before, after] = [states[end - 1], states[end]]
   if (before === undefined || after?.zkClients[client]?.phase !== "connected") return "ConnectionLoss"
   const [response] = before.zkChannels[`zk${before.zkClients[client]?.server}>${client}`] ?? []

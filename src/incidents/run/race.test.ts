@@ -32,6 +32,15 @@ describe("a race", () => {
     expect(result.notes).toEqual(["its race changes nothing, because no step read-metadata comes in time"])
   })
 
+  test.each([
+    ["kraft", "write until handle-fetch"],
+    ["kraft", "write delaying handle-fetch"],
+    ["cluster", "write until handle-fetch"],
+    ["zookeeper", "write until apply-committed"],
+  ] as const)("leaves the request of %s pending: %s", (model, event) => {
+    expect(simulate({ model }, [event]).result).toMatchObject({ outcome: "pending", error: null })
+  })
+
   test("with delaying outlasts later events, until deliver or heal", () => {
     const delayed = simulate({ model: "kraft" }, [
       "crash 3",

@@ -197,7 +197,9 @@ function testChangedRules(
   numRuns: number | undefined,
   seed: number,
 ): Pick<RunsReport, "changedRules" | "notes"> & { readonly doubts: readonly Doubt[] } {
-  const most = numRuns ?? runCounts.withChangedRule
+  // Only a suite that is smaller than usual gets by with less evidence, as `check --runs` does.
+  const isSmall = numRuns !== undefined && numRuns < runCounts.usual
+  const most = isSmall ? numRuns : Math.max(numRuns ?? 0, runCounts.withChangedRule)
   const needed = countEvidenceNeeded(most)
   const first = isTwin ? 0 : (numRuns ?? runCounts.usual)
   const listRare = () => [...suite.evidence.countRuns(needed.runs)].filter(([, count]) => count < needed.runs)
@@ -217,9 +219,15 @@ function testChangedRules(
         })),
   )
   const changedRules = Object.fromEntries(suite.evidence.countRuns(needed.runs))
+  const hasRules = Object.keys(changedRules).length > 0
   const notes = [
     ...(made > first ? [`${formatCount(made - first, "more run")} with races tested the changed rules.`] : []),
-    ...(Object.keys(changedRules).length === 0 ? [] : [deeperSearch]),
+    ...(hasRules && isSmall
+      ? [
+          `With so few runs, ${needed.runs} with a difference were enough. Omit numRuns before you trust a changed rule.`,
+        ]
+      : []),
+    ...(hasRules ? [deeperSearch] : []),
   ]
   return { changedRules, notes, doubts }
 }

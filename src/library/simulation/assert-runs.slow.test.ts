@@ -124,7 +124,8 @@ describe("a changed rule", () => {
   test("is tested with races, which the user's check does not see", () => {
     const setup = { model: "kraft", config: { kafka: small }, rules: unsafeRules["join-one-behind"] } as const
     const check = ({ results }: Simulation) => results.every(({ parsed }) => parsed.race === undefined)
-    expect(() => assertRuns(clusterRuns(setup), { seed: 1, check })).toThrow(/^Property .* is violated/)
+    // The usual number of runs needs the usual evidence, also if it is written out.
+    expect(() => assertRuns(clusterRuns(setup), { seed: 1, check, numRuns: 100 })).toThrow(/^Property .* is violated/)
   })
 
   test("passes only with enough runs in which it makes a difference", () => {
@@ -139,6 +140,12 @@ describe("a changed rule", () => {
       "kafka.retention=belowLogEnd made a difference in 0 runs",
     )
   })
+})
+
+test("an event with a weight must be generated, also if the given simulation has it", () => {
+  const start = simulate({ model: "kraft" }, ["write", "crash 1", "add-broker 4"])
+  const runs = clusterRuns(start, { weights: { "add-broker": 5, write: 1 }, otherWeights: 0, maxEvents: 2 })
+  expect(() => assertRuns(runs, { seed: 1, numRuns: 2 })).toThrow(/undecided.*add-broker/)
 })
 
 test("an alwaysForEach that never had an item is a doubt", () => {
@@ -165,6 +172,9 @@ test.each([
   [() => assertRuns(clusterRuns({ model: "kraft" }), { strict: "all" as never }), "true, false or a list"],
   [() => assertRuns(clusterRuns({ model: "kraft" }), { runs: 1, numRuns: 2 }), "found both"],
   [() => assertRuns(fc.constant({}) as never), "use assertScenario or assertModel"],
+  [() => simulate({ model: "kraft" }, "write" as never), "expected a list of events"],
+  [() => simulate({ model: "kraft", properties: "none" as never }), "properties: expected a list"],
+  [() => clusterSetups(undefined as never), "expected a setup"],
   [() => clusterRuns({ model: "kraft" }, { search: "deep" as never }), 'expected "basic" or "full"'],
 ])("a wrong argument is refused: %#", (work, says) => {
   expect(work).toThrow(says)

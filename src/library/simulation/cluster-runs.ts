@@ -95,6 +95,8 @@ export interface Provenance {
   /** The events that the user has given a weight. */
   readonly wanted: readonly string[]
   readonly variation: Variation
+  /** The number of first events that were not generated, because the run starts from a simulation. */
+  readonly givenEvents: number
 }
 
 export const provenances = new WeakMap<Simulation, Provenance>()
@@ -148,7 +150,7 @@ function generateRuns(
     const value = hasRaces
       ? drawRacingRun(start, { count: most && drawCount(most), fast, wanted, isAboutQuorum, focus }, chance)
       : drawSettledRun(start, drawCount(most ?? (start.start.setup.model === "zookeeper" ? 48 : 20)), fast, chance)
-    provenances.set(value, { wanted, variation })
+    provenances.set(value, { wanted, variation, givenEvents: start.start.results.length })
     return { value, context: { origin, variation } }
   }
 

@@ -43,6 +43,7 @@ export function clusterSetups<Name extends SimulatedModel>(
   setup: SimulationSetup<Name>,
   ranges: SizeRanges = {},
 ): PortableArbitrary<SimulationSetup<Name>> {
+  if (typeof setup?.model !== "string") throw refusal('expected a setup, such as { model: "kraft" }')
   const names = { brokers: true, replicationFactor: true, minInsyncReplicas: true, voters: true } as const
   const given: SizeRanges = Object.fromEntries(
     Object.entries(checkOptionNames("clusterSetups", ranges, names)).filter(([, range]) => range !== undefined),

@@ -35,6 +35,7 @@ export class RunCounts {
   readonly #events = new Map<string, number>()
   /** By property or situation of `cover`: its runs. */
   readonly #had = new Map<string, number>()
+  readonly #generated = new Set<string>()
   readonly #wanted = new Set<string>()
   /** By setting: the values that the full search has given it. */
   readonly #varied = new Map<string, Set<string>>()
@@ -46,14 +47,18 @@ export class RunCounts {
 
   add(last: SimulationLink): void {
     const { cluster, prepared } = last
-    const { wanted = [], variation } = provenances.get(cluster) ?? {}
+    const { wanted = [], variation, givenEvents = 0 } = provenances.get(cluster) ?? {}
     this.#runs += 1
     this.#setups.add(prepared)
     for (const name of wanted) this.#wanted.add(name)
     for (const [path, value] of variation?.parts.flatMap(({ set }) => Object.entries(set)) ?? [])
       this.#varied.set(path, (this.#varied.get(path) ?? new Set<string>()).add(formatData(value)))
-    for (const { event, outcome } of cluster.results)
-      if (outcome !== "needless") count(this.#events, event.split(" ")[0] as string, true)
+    for (const [at, { event, outcome }] of cluster.results.entries()) {
+      if (outcome === "needless") continue
+      const [name = ""] = event.split(" ")
+      count(this.#events, name, true)
+      if (at >= givenEvents) this.#generated.add(name)
+    }
     const counted = listCounted(prepared)
     const unseen = new Set(listSituations(counted))
     for (const link of listLinks(last).slice(1))
@@ -107,12 +112,16 @@ export class RunCounts {
       ...(isIdle || (hasWrongRule && namesNone) ? main : []),
     ]
     const { shares } = this.report()
-    const advice = 'Change the weights or the setup, make more runs, or give clusterRuns { search: "full" }'
+    const advice = setups.some(({ extras }) => extras.isFull)
+      ? "Change the weights or the setup, or make more runs"
+      : 'Change the weights or the setup, make more runs, or give clusterRuns { search: "full" }'
     return [
       ...findIdleEverywhere(setups),
       ...setups.flatMap((one) => findIdleTransactions(one, [...this.#events.keys()])),
       ...findUnexercised(properties, reports, named, advice),
-      ...[...this.#wanted].flatMap((name): Doubt | [] => (this.#events.has(name) ? [] : { kind: "idleEvent", name })),
+      ...[...this.#wanted].flatMap((name): Doubt | [] =>
+        this.#generated.has(name) ? [] : { kind: "idleEvent", name },
+      ),
       ...Object.entries(this.#cover).flatMap(([name, [wanted]]): Doubt | [] => {
         const share = shares[name] ?? 0
         return share < wanted || share === 0 ? { kind: "rareSituation", name, share, wanted } : []

@@ -93,6 +93,8 @@ export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
 
 export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
   checkOptionNames("simulate", setup, { model: true, config: true, leader: true, rules: true, properties: true })
+  if (!Array.isArray(setup.properties ?? []))
+    throw new QuorateError("USAGE", `simulate: properties: expected a list, found ${JSON.stringify(setup.properties)}`)
   const key = keyOf([setup, extras])
   const prepared = recent.get(key) ?? build(copyOf(setup), extras)
   recent.delete(key)

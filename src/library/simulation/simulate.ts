@@ -39,6 +39,11 @@ export function simulate<Name extends SimulatedModel>(
   setup: SimulationSetup<Name>,
   events: readonly NoInfer<EventsOf<Name>>[] = [],
 ): Simulation<Name> {
+  if (!Array.isArray(events))
+    throw new QuorateError(
+      "USAGE",
+      `simulate: expected a list of events, such as ["write"], found ${JSON.stringify(events)}`,
+    )
   let cluster = begin(prepare(setup as SimulationSetup, noExtras)) as Simulation<Name>
   for (const [index, event] of events.entries()) {
     cluster = step(cluster, event)

@@ -1,4 +1,5 @@
 import { holds, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
+import { findTxn } from "./find-txn.ts"
 
 /** A transaction that a step has committed, and the servers that have it on disk after the step. */
 export interface CommittedTxn {
@@ -25,7 +26,7 @@ export const leavesCommitsUnchanged = (before: ZooKeeperState, after: ZooKeeperS
  * have applied it already.
  */
 export const hasOrWrites = ({ peers }: ZooKeeperState, id: number, server: ZkServer, zxid: Zxid): boolean =>
-  holds(server, zxid) || (peers[id]?.logQueue.some((txn) => txn.zxid === zxid) ?? false)
+  zxid <= server.snapshotZxid || (findTxn(server.log, zxid) ?? findTxn(peers[id]?.logQueue ?? [], zxid)) !== undefined
 
 /** Whether lost disks or differing lists of members have cost the ensemble a committed write, an epoch or its single quorum. */
 export const hasForked = ({ history }: ZooKeeperState): boolean => history.zkFaults?.hasForked === true

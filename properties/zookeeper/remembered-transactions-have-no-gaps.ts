@@ -1,5 +1,6 @@
 import { always } from "../../src/engine/property.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { findTxn } from "./find-txn.ts"
 import { cachedTransaction } from "./situations.ts"
 
 /** A leader sends these transactions to learners that are slightly behind, and assumes that none is missing. */
@@ -14,7 +15,7 @@ export const rememberedTransactionsHaveNoGaps = always<ZooKeeperState>({
       const first = committedLog[0]?.zxid
       if (!server?.up || server.role === "looking" || first === undefined) continue
       const gap = history.zkCommitted.find(
-        (zxid) => zxid > first && zxid <= server.lastProcessed && !committedLog.some((txn) => txn.zxid === zxid),
+        (zxid) => zxid > first && zxid <= server.lastProcessed && findTxn(committedLog, zxid) === undefined,
       )
       if (gap !== undefined) return { server: Number(id), zxid: gap }
     }

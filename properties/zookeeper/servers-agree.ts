@@ -1,6 +1,7 @@
 import { sameData } from "../../src/engine/data.ts"
 import { always, type Where } from "../../src/engine/property.ts"
 import { isServing, type ZkServer, type ZkTxn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { findTxn } from "./find-txn.ts"
 import { appliedTransaction } from "./situations.ts"
 
 /**
@@ -38,7 +39,7 @@ export const serversAgree = always<ZooKeeperState>({
 /** Transactions in the queue of the log thread count as logged, because the server may have applied them already. */
 function compareLogs(a: ZkServer, b: ZkServer, aboutToLog: readonly ZkTxn[]): Where | null {
   for (const txn of a.log) {
-    const other = b.log.find(({ zxid }) => zxid === txn.zxid) ?? aboutToLog.find(({ zxid }) => zxid === txn.zxid)
+    const other = findTxn(b.log, txn.zxid) ?? findTxn(aboutToLog, txn.zxid)
     if (other !== undefined && !sameData(txn, other)) return { what: "one zxid, two transactions", zxid: txn.zxid }
     const isApplied = txn.zxid <= a.lastProcessed && txn.zxid <= b.lastProcessed
     if (other === undefined && isApplied && txn.zxid > b.snapshotZxid)

@@ -7,6 +7,7 @@
 // 5. Applying an event is a pure function, and its steps are a run of the model.
 // 6. The state at the end is true: a partition or its producer has a trouble exactly if a write fails.
 // 7. A healthy follower stays in the ISR.
+// 8. A further crash hides no loss, and a result that reports a loss never says that nothing is lost.
 
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
@@ -15,6 +16,7 @@ import { type GeneratedIncident, incidentsOf, lawRuns, load } from "../../test/h
 import { type EnabledStep, replay } from "../engine/index.ts"
 import { deriveChance } from "../search/plan.ts"
 import { drivenModelNames } from "./model-names.ts"
+import { describeEnding } from "./result/ending-text.ts"
 import type { IncidentRun } from "./run/run-incident.ts"
 import { applyEvent } from "./run/simulation.ts"
 import { searchTimings } from "./timings/search.ts"
@@ -159,6 +161,32 @@ describe.each(drivenModelNames)("%s", (model) => {
       },
     )
     fc.assert(holds, lawRuns(20))
+  })
+
+  test("a loss outlasts a crash of all servers, and no result denies it", () => {
+    const all = [1, 2, 3, 4, 5].map((id) => `crash ${id}`)
+    const ofEnsemble = [["write"], ["crash 1", "crash 2", "crash 3"], ["lose-disk 2", "lose-disk 3"]]
+    const ofKafka = [["write"], ["stop 2"], ["stop 3"], ["stop 1"], ["lose-disk 1"]]
+    const example = {
+      model,
+      config: model === "zookeeper" ? { servers: 3 } : { kafka: { brokers: 3, "min.insync.replicas": 1 } },
+      events: model === "zookeeper" ? ofEnsemble : ofKafka,
+    }
+    let lossy = 0
+    const holds = fc.property(incidents, (file) => {
+      const servers = Number(file.config.servers ?? (file.config.kafka as { brokers: number }).brokers)
+      const before = load(file).incident
+      const after = load({ ...file, events: [...file.events, all.slice(0, servers)] }).incident
+      const recordsOf = ({ ending }: IncidentRun) => ending.lost.map(({ record }) => record)
+      fc.pre(!before.isCutShort && !after.isCutShort)
+      lossy += Number(recordsOf(before).length > 0)
+      expect(recordsOf(after)).toEqual(expect.arrayContaining(recordsOf(before)))
+      for (const run of [before, after])
+        if (recordsOf(run).length > 0 || run.notices.some(({ says }) => says.includes("is lost")))
+          expect(describeEnding(run, model !== "zookeeper").join(" ")).not.toContain("Nothing is lost")
+    })
+    fc.assert(holds, { ...lawRuns(15), examples: [[example]] })
+    expect(lossy).toBeGreaterThan(0)
   })
 
   test("a lost disk of a running server is a crash and that restart, within a list and outside", () => {

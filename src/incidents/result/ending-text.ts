@@ -5,6 +5,7 @@ import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import type { IncidentRun } from "../run/run-incident.ts"
+import { reportsLoss } from "./loss-properties.ts"
 import type { RunLosses } from "./loss-watch.ts"
 import type { Loss } from "./losses.ts"
 import type { Trouble } from "./trouble.ts"
@@ -41,13 +42,16 @@ export function describeEnding(
     ...(down.length === 0 ? [] : [`${stopped.join(", and ")} ${isOrAre(down)} down.`]),
     ...describeTroubles(troubles.filter((one) => !isSerious(one))),
   ]
+  const noLoss = reportsLoss(incident.violations, incident.notices) ? notFinal : "Nothing is lost."
   const records = [
     ...(unacknowledged.length === 0 ? [] : [`Not acknowledged: ${joinTruncated(unacknowledged)}.`]),
-    ...(lost.length + lostTopics.length === 0 ? ["Nothing is lost."] : []),
+    ...(lost.length + lostTopics.length === 0 ? [noLoss] : []),
   ]
   const rest = [minor.map(capitalise), records].flatMap((sentences) => sentences.join(" ") || [])
   return [`${lead}, ${first}`, ...others.map(capitalise), ...rest, ...describeLosses(lost, isKafka)]
 }
+
+const notFinal = "No loss is final: what was missing is on a server that can lead, or has been deleted."
 
 const isSerious = ({ kind }: Trouble): boolean => kind !== "degraded"
 
@@ -87,11 +91,18 @@ export function describeLosses(lost: readonly Loss[], isKafka: boolean): readonl
   ]
 }
 
-function describeLoss({ record, was, partition, offset, leader, isUnserved }: Loss): string {
+function describeLoss(loss: Loss): string {
+  const { record, was, partition, offset } = loss
   const place = partition === null ? "" : ` at offset ${offset} of ${partition}`
-  const lack =
-    leader === null ? "No disk has it" : `The leader, ${partition === null ? "server" : "broker"} ${leader}, lacks it`
-  return `Lost: ${record}${place}, ${was}. ${isUnserved ? "A disk still has it, but nobody serves it" : lack}.`
+  return `Lost: ${record}${place}, ${was}. ${describeLack(loss)}.`
+}
+
+function describeLack({ partition, leader, isUnserved, isOffline }: Loss): string {
+  if (isUnserved) return "A disk still has it, but nobody serves it"
+  if (leader === null)
+    return isOffline ? "A disk still has it, but only an unclean election can bring it back" : "No disk has it"
+  const server = `${partition === null ? "server" : "broker"} ${leader}`
+  return isOffline ? `The last leader, ${server}, lacked it` : `The leader, ${server}, lacks it`
 }
 
 /** What is lost, for a headline: `r1 and r2 are lost`. Undefined if nothing is. */

@@ -1,8 +1,14 @@
-import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
+import {
+  isKraft,
+  type KafkaClusterState,
+  storedMetadata,
+  storedPartitions,
+} from "../../../properties/kafka/stored-partitions.ts"
 import type { StoredMetadata } from "../../model/broker/index.ts"
 import { logOf } from "../../model/kraft/quorum/voters.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
-import { type Loss, listLostRecords, listUnacknowledged } from "./losses.ts"
+import { cached } from "../../support/collections.ts"
+import { findServingLeader, type Loss, listLostRecords, listUnacknowledged } from "./losses.ts"
 import { TransactionalRecords } from "./transactional-records.ts"
 import { CommittedTransactions } from "./transactions.ts"
 
@@ -18,19 +24,25 @@ export interface RunLosses {
 export const isKafkaState = (state: object): state is KafkaClusterState => "replicas" in state
 export const isZooKeeperState = (state: object): state is ZooKeeperState => "zkClients" in state
 
-/** Sees the states of a run one by one, and keeps none but the last. */
+/** Sees the states of a run one by one. It keeps only the last, and for each partition the last in which it had a leader. */
 export class LossWatch {
   readonly #transactions = new CommittedTransactions()
   readonly #records = new TransactionalRecords()
   /** By id: the topics that have existed, and that nobody has begun to delete. */
   readonly #topics = new Map<number, string>()
+  /** By partition: the last state in which a leader served it. */
+  readonly #served = new Map<string, KafkaClusterState>()
   #metadata: StoredMetadata | undefined
   #last: object = {}
 
   see(state: object): void {
     this.#last = state
     if (isZooKeeperState(state)) this.#transactions.see(state)
-    if (isKafkaState(state)) this.#records.see(state)
+    if (isKafkaState(state)) {
+      this.#records.see(state)
+      for (const stored of storedPartitions(state))
+        if (findServingLeader(state, stored) !== null) this.#served.set(stored.partition, state)
+    }
     const metadata = isKafkaState(state) ? storedMetadata(state) : undefined
     if (metadata === this.#metadata) return
     this.#metadata = metadata
@@ -46,8 +58,14 @@ export class LossWatch {
     const gone = [...this.#topics].filter(
       ([id, topic]) => !hasTopic(last, topic, id) && !last.history.deletedTopicIds.includes(id),
     )
+    const earlier = new Map<KafkaClusterState, readonly Loss[]>()
+    const lastLosses = (partition: string): readonly Loss[] => {
+      const state = this.#served.get(partition)
+      const all = state && cached(earlier, state, () => listLostRecords(state, this.#records.listCommitted(state)))
+      return all?.filter((loss) => loss.partition === partition) ?? []
+    }
     return {
-      lost: [...listLostRecords(last, this.#records.listCommitted(last)), ...transactions],
+      lost: [...listLostRecords(last, this.#records.listCommitted(last), lastLosses), ...transactions],
       lostTopics: [...new Set(gone.map(([, topic]) => topic))],
       unacknowledged: listUnacknowledged(last),
     }

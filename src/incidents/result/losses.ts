@@ -1,6 +1,7 @@
 // The records that a run has lost, and those that a producer has no acknowledgement of.
 
 import {
+  type CommittedPartition,
   type KafkaClusterState,
   replicaOf,
   storedMetadata,
@@ -25,11 +26,17 @@ export interface Loss {
   /** Null for a transaction of ZooKeeper. */
   readonly partition: string | null
   readonly offset: number | null
-  /** The leader that lacks it, while another disk still has it. Otherwise null. */
+  /** The leader that lacks it, while another disk still has it. With `isOffline`, the last leader if that lacked it. Otherwise null. */
   readonly leader: number | null
   /** Set if a disk still has the record, but the metadata has lost its partition, so that nobody serves it. */
   readonly isUnserved?: true
+  /** Set if a disk still has the record and nobody leads. The last leader lacked it, or no replica that can be elected cleanly has it. */
+  readonly isOffline?: true
 }
+
+/** The broker that serves a partition. One that has just restarted does not lead yet, and another one may replace it. */
+export const findServingLeader = (state: KafkaClusterState, stored: CommittedPartition): number | null =>
+  stored.leader !== null && replicaOf(state, stored, stored.leader)?.leadership != null ? stored.leader : null
 
 export function listUnacknowledged({ history, counters }: KafkaClusterState): readonly string[] {
   const lists = [history.acknowledged, history.acknowledgedByLeader ?? {}].flatMap((one) => Object.values(one))
@@ -37,10 +44,14 @@ export function listUnacknowledged({ history, counters }: KafkaClusterState): re
   return upTo(counters.records).flatMap((record) => (acknowledged.has(record) ? [] : `r${record}`))
 }
 
-/** In the order of their numbers. `committed` has the records of committed transactions, by partition. */
+/**
+ * In the order of their numbers. `committed` has the records of committed transactions, by partition. `lastLosses` gives the losses
+ * of a partition when it last had a leader, because they do not end when that leader stops.
+ */
 export function listLostRecords(
   state: KafkaClusterState,
   committed: Readonly<Record<string, readonly TransactionalRecord[]>>,
+  lastLosses: (partition: string) => readonly Loss[] = () => [],
 ): readonly Loss[] {
   const { acknowledged, acknowledgedByLeader = {}, consumed } = state.history
   const sources = [
@@ -52,7 +63,7 @@ export function listLostRecords(
   const lost = new Map<number, Loss>()
   for (const [byPartition, was] of sources)
     for (const [partition, records] of Object.entries(byPartition)) {
-      const findLack = newLackFinder(state, partition)
+      const findLack = newLackFinder(state, partition, lastLosses)
       for (const record of records) {
         const lack = lost.has(record.value) ? undefined : findLack(record)
         if (lack) lost.set(record.value, { record: nameRecord(record), was, partition, offset: record.offset, ...lack })
@@ -61,13 +72,16 @@ export function listLostRecords(
   return [...lost].toSorted(([a], [b]) => Math.abs(a) - Math.abs(b)).map(([, loss]) => loss)
 }
 
-const nameRecord = ({ value }: ReadRecord): string => (value < 0 ? `t${-value}` : `r${value}`)
+type Lack = Pick<Loss, "leader" | "isUnserved" | "isOffline">
+
+const nameRecord = ({ value }: Pick<ReadRecord, "value">): string => (value < 0 ? `t${-value}` : `r${value}`)
 
 /** Returns a function that says who lacks a record. Its result is undefined if the record is safe, or was deleted on purpose. */
 function newLackFinder(
   state: KafkaClusterState,
   partition: string,
-): (record: ReadRecord & Partial<TransactionalRecord>) => Pick<Loss, "leader" | "isUnserved"> | undefined {
+  lastLosses: (partition: string) => readonly Loss[],
+): (record: ReadRecord & Partial<TransactionalRecord>) => Lack | undefined {
   const { deletedBelow, deletedTopicIds } = state.history
   const topic = storedMetadata(state).topics[topicOf(partition)]
   const disks = [state.replicas, ...(state.replaced ?? []).map(({ replicas }) => replicas)]
@@ -79,15 +93,25 @@ function newLackFinder(
     if (isDeleted || offset < (deletedBelow[`${topicId}/${partition}`] ?? 0)) return undefined
     const isCopy = (entry: Replica["log"][number] | undefined): boolean =>
       entry?.value === value && (ordinal === undefined || (entry.content as TxnLogRecord).value === ordinal)
-    const hasRecord = (replica: Replica): boolean =>
-      replica.topicId === topicId && (isCopy(replica.log[offset]) || replica.log.some(isCopy))
+    const hasRecord = (replica: Replica | null): boolean =>
+      replica?.topicId === topicId && (isCopy(replica.log[offset]) || replica.log.some(isCopy))
     if (!copies.some(hasRecord)) return { leader: null }
     const stored = storedPartitions(state).find((one) => one.partition === partition && one.topicId === topicId)
     // A leader that has not learned of the loss still serves its partition.
     const isServed = topic?.topicId === topicId || copies.some((one) => one.leadership !== null && hasRecord(one))
     if (stored === undefined) return isServed ? undefined : { leader: null, isUnserved: true }
-    const replica = stored.leader === null ? null : replicaOf(state, stored, stored.leader)
-    // A broker that has just restarted does not lead yet, and another one that has the record may replace it.
-    return replica?.leadership == null || hasRecord(replica) ? undefined : { leader: stored.leader }
+    const isAt = (broker: number): boolean => hasRecord(replicaOf(state, stored, broker))
+    const leader = findServingLeader(state, stored)
+    if (leader !== null) return isAt(leader) ? undefined : { leader }
+    const earlier = lastLosses(partition).find(({ record }) => record === nameRecord({ value }))
+    if (earlier !== undefined) return { leader: earlier.leader, isOffline: true }
+    return listCandidates(stored).some(isAt) ? undefined : { leader: null, isOffline: true }
   }
 }
+
+/** The brokers that can lead without an unclean election. */
+const listCandidates = ({ isr, elr = [], lastLeader }: CommittedPartition): readonly number[] => [
+  ...isr,
+  ...elr,
+  ...(lastLeader === undefined ? [] : [lastLeader]),
+]

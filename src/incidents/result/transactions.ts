@@ -14,9 +14,13 @@ export class CommittedTransactions {
   /** By server and zxid: the last transaction that the server has logged. */
   readonly #logged = new Map<number, Map<number, ZkTxn>>()
   #last: ZooKeeperState | undefined
+  /** The losses when the ensemble last had a leader. They do not end when that leader stops. */
+  #lostWithLeader: readonly Loss[] = []
 
   see(state: ZooKeeperState): void {
     const last = this.#last
+    if (last && state.servers !== last.servers && leaderServer(state) === null && leaderServer(last) !== null)
+      this.#lostWithLeader = this.listLost()
     this.#last = state
     if (state.servers !== last?.servers)
       for (const [id, { log }] of Object.entries(state.servers)) {
@@ -30,7 +34,7 @@ export class CommittedTransactions {
       if (!this.#committed.has(zxid)) this.#committed.set(zxid, listCopies(state, zxid))
   }
 
-  /** Those that no disk has in the last state, or that its leader lacks. */
+  /** Those that no disk has in the last state, or that its leader lacks. Without a leader, the last one counts. */
   listLost(): readonly Loss[] {
     const last = this.#last
     if (last === undefined) return []
@@ -51,9 +55,13 @@ export class CommittedTransactions {
           leader !== undefined &&
           epochOf(zxid) <= leader.currentEpoch &&
           (!hasOrWrites(last, id, leader, zxid) || isReplacedAt(id))
-        if (isOnADisk && !isMissed) return []
+        const record = formatZxid(zxid)
+        if (isOnADisk && !isMissed) {
+          const earlier = id === null ? this.#lostWithLeader.find((one) => one.record === record) : undefined
+          return earlier === undefined ? [] : { ...earlier, isOffline: true }
+        }
         const was = "committed by ZooKeeper"
-        return { record: formatZxid(zxid), was, partition: null, offset: null, leader: isOnADisk ? id : null }
+        return { record, was, partition: null, offset: null, leader: isOnADisk ? id : null }
       },
     )
   }

@@ -26,7 +26,8 @@ function findLossesOf(link: SimulationLink): RunLosses {
 }
 
 /**
- * The records that were acknowledged or read, and that the leader or every disk now lacks. For an ensemble, the committed transactions.
+ * The records that were acknowledged or read, and that the leader or every disk now lacks. Without a leader, those that the last one
+ * lacked, or that only an unclean election can bring back. For an ensemble, the committed transactions.
  * With `acks`, only the records that were acknowledged that way. Those of a deleted topic are not lost.
  * @example expect(lostRecords(cluster, { acks: "all" })).toEqual([])
  */

@@ -21,7 +21,7 @@ const holdAfterFork = ["quorum-epochs-never-fall", "votes-stay-in-their-epoch", 
 type StepExemption = (where: Where, before: KraftCluster, after: KraftCluster) => boolean
 
 /** The violations that a static voter's lost disk causes without a fork. A leader may count a fetch from before the loss. */
-const stepExemptions: Readonly<Record<string, StepExemption>> = {
+export const stepExemptions: Readonly<Record<string, StepExemption>> = {
   "quorum-epochs-never-fall": ({ controller }, before, { history: { lostVoterDisks = [] } }) =>
     lostVoterDisks.slice(before.history.lostVoterDisks?.length).some(({ voter }) => voter === controller),
   "controllers-do-not-fail": ({ controller, failure }, _, { history: { lostVoterDisks = [] } }) =>
@@ -32,7 +32,7 @@ const stepExemptions: Readonly<Record<string, StepExemption>> = {
     (supporters as readonly number[]).some((id) => hasLostVersion(after, id, committedVersion(after))),
 }
 
-export function exemptLostVoterDisks<S extends KraftCluster>(property: Property<S>): Property<S> {
+function exemptLostVoterDisks<S extends KraftCluster>(property: Property<S>): Property<S> {
   const isExempt = stepExemptions[property.name]
   if (isExempt === undefined || property.kind !== "alwaysNext") return property
   return {

@@ -14,7 +14,7 @@ import type { SpecDocument } from "../support/yaml/document.ts"
 import type { DrivenState } from "./events/vocabulary.ts"
 import { type IncidentPlan, type PlanOptions, planIncident } from "./plan/plan.ts"
 import { readIncidentFile } from "./read/incident-file.ts"
-import { withIncidentExemptions } from "./result/judge.ts"
+import { voterDiskExemptions, withExemptions } from "./result/exemptions.ts"
 import { findFirstLoss } from "./result/loss-watch.ts"
 import { type IncidentRun, runIncident } from "./run/run-incident.ts"
 
@@ -75,7 +75,8 @@ export function toTrace(plan: IncidentPlan, run: IncidentRun, name: string | und
   return {
     ...trace,
     ...(tracker && { model: { ...model, tracker } as Trace["model"] }),
-    property: file.property === undefined ? withIncidentExemptions(property) : property,
+    property:
+      file.property === undefined ? withExemptions(property, [...voterDiskExemptions, ...run.exemptions]) : property,
     data: {
       ...trace.data,
       property: property.name,

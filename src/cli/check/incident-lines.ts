@@ -4,6 +4,7 @@ import type { CheckResult, TimingsReport } from "../../commands/check/outcome.ts
 import { listCheckedProperties } from "../../commands/check/results.ts"
 import { isNotice, type Violation } from "../../engine/index.ts"
 import { describeEnding, nameLosses, nameOutage } from "../../incidents/result/ending-text.ts"
+import { describeExemption } from "../../incidents/result/exemptions.ts"
 import type { RunEvent } from "../../incidents/run/run-incident.ts"
 import type { Finding, Witness } from "../../incidents/timings/search.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
@@ -91,6 +92,7 @@ export function formatIncidentReport(
     ...indent([
       ...describeApart(checked).map((text) => `! ${text}`),
       ...(isGoalSearch ? [] : describeNotices(checked).map((text) => `! ${text}`)),
+      ...incident.exemptions.map((exemption) => `! ${describeExemption(exemption)}`),
       ...[...warnOfEvents(timings), ...warnOfBounds(checked)].map((text) => `! ${text}`),
       ...describeScope(checked),
       ...files,
@@ -190,7 +192,11 @@ function warnOfEvents({ tried, events }: TimingsReport): readonly string[] {
 function describeScope(checked: IncidentCheck): readonly string[] {
   const { timings, isGoalSearch, verdict, seconds, scenario, incident } = checked
   const violated = incident.findings.map(({ violation }) => violation.property)
-  const unheld = [...violated, ...incident.settled.incident.exemptFromLoss]
+  const unheld = [
+    ...violated,
+    ...incident.settled.incident.exemptFromLoss,
+    ...incident.exemptions.map(({ property }) => property),
+  ]
   const held = listCheckedProperties(checked).filter(({ name, runs = 0 }) => runs > 0 && !unheld.includes(name))
   const what = isGoalSearch
     ? "Looked for the goal"
@@ -227,10 +233,11 @@ export function drawIncidentCheck(checked: IncidentCheck): readonly DrawnTrace[]
 }
 
 /** What `--json` adds for an incident. */
-export const incidentCheckToJson = ({ incident: { harms, worst, findings, settled } }: IncidentCheck) => ({
+export const incidentCheckToJson = ({ incident: { harms, worst, findings, settled, exemptions } }: IncidentCheck) => ({
   losesMore: harms.loss,
   outages: harms.outage,
   ending: settled.incident.ending,
+  exemptions: exemptions.map(({ property, says }) => ({ property, says })),
   worst: worst ? { harm: worst.harm, timing: describeTiming(worst), ending: worst.trace.incident.ending } : null,
   violated: findings.map(({ violation, isVisible, causes }) => ({
     property: violation.property,

@@ -6,8 +6,11 @@ import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { Incident, IncidentTrace } from "../../incidents/load.ts"
 import { describeEnding, nameLosses, nameOutage } from "../../incidents/result/ending-text.ts"
+import { describeExemption } from "../../incidents/result/exemptions.ts"
 import type { RunEvent } from "../../incidents/run/run-incident.ts"
+import { visibleProperties } from "../../incidents/timings/worse.ts"
 import { type Doubt, decideVerdict, describeDoubt, findIdleSettings } from "../../search/doubts.ts"
+import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
 import { describeEarlyEnd, isKafka, nameEvent } from "../print/incident-timeline.ts"
@@ -34,10 +37,10 @@ export function describeIncident(trace: IncidentTrace, judgement: Judgement, rec
   const more = remarks.length - remarksMax
   const allowed = judgement.kind === "violated" ? [] : incident.notices.filter(({ name }) => name !== property.name)
   const isExplained = incident.checksAll && outcome.exitCode === 0
-  const [exempt] = isExplained ? incident.exemptFromLoss : []
   const allowances = [
     ...allowed.map(({ name, says }) => `Allowed: ${says} (${name}).`),
-    ...(exempt === undefined ? [] : [`${exempt} exempts this loss, and is not counted.`]),
+    ...incident.exemptions.map(describeExemption),
+    ...(isExplained ? describeExempt(trace) : []),
   ]
   const sentences = [
     ...outcome.sentences,
@@ -47,6 +50,32 @@ export function describeIncident(trace: IncidentTrace, judgement: Judgement, rec
     ...(isExplained ? ["Other timings of these events may end worse: quorate check tries them."] : []),
   ]
   return { ...outcome, sentences, ending: describeEnding(incident, isKafka(trace)) }
+}
+
+/** The safety properties that say nothing about this run, apart from those whose exemption has its own sentence. */
+function describeExempt({ incident, system, config }: IncidentTrace): readonly string[] {
+  const { exempt, exemptFromLoss, exemptions } = incident
+  const named = [...exemptFromLoss, ...exemptions.map(({ property }) => property)]
+  const others = propertiesByName(system, config).flatMap(({ name, kind }) =>
+    kind !== "afterHealing" && exempt.includes(name) && !named.includes(name) ? name : [],
+  )
+  const [ofLoss] = exemptFromLoss
+  return [
+    ...(ofLoss === undefined ? [] : [`${ofLoss} exempts this loss, and is not counted.`]),
+    ...(others.length === 0 ? [] : [`These faults exempt ${joinTruncated([...new Set(others)], 3)}.`]),
+  ]
+}
+
+/** The violation of an internal property means little to an operator, so the headline begins with what clients saw. */
+function leadWithHarm({ incident, property }: IncidentTrace, outcome: ReplayOutcome): ReplayOutcome {
+  if (!incident.checksAll || outcome.verdict !== "violated" || visibleProperties.includes(property.name)) return outcome
+  const visible = incident.violations.find((one) => visibleProperties.includes(one.property))
+  const harm =
+    nameLosses(incident.ending) ??
+    (visible && `${visible.property} is violated at step ${visible.length}`) ??
+    nameOutage(incident.ending.troubles)
+  const [first, ...rest] = outcome.sentences
+  return harm === undefined ? outcome : { ...outcome, sentences: [`${harm}, and ${first}`, ...rest] }
 }
 
 function listRemarks(event: RunEvent, { events, isCutShort }: Incident, { verdict }: ReplayOutcome): readonly string[] {
@@ -63,7 +92,7 @@ function listRemarks(event: RunEvent, { events, isCutShort }: Incident, { verdic
 function decideOutcome(trace: IncidentTrace, judgement: Judgement, recorded: () => Trace): ReplayOutcome {
   const { incident, property } = trace
   const { events, checked, isCutShort, ending, notices } = incident
-  if ("step" in judgement) return describeOutcome(trace, judgement, recorded)
+  if ("step" in judgement) return leadWithHarm(trace, describeOutcome(trace, judgement, recorded))
   if (isCutShort)
     return { verdict: "undecided", exitCode: exitCodes.undecided, sentences: [describeEarlyEnd(incident)] }
   if (judgement.kind !== "fixed") return describeOutcome(trace, judgement, recorded)
@@ -80,7 +109,8 @@ function decideOutcome(trace: IncidentTrace, judgement: Judgement, recorded: () 
   const holds = `none of ${checked.length} properties is violated${outage === undefined ? "" : `, although ${outage} at the end`}`
   const losses = nameLosses(ending)
   if (losses !== undefined) return { verdict: "allowed-loss", exitCode: 0, sentences: [`${losses}, but ${holds}`] }
-  const verdict = happened < events.length ? "avoided" : notices.length > 0 ? "allowed-loss" : "passed"
+  const hasHarm = notices.length > 0 || incident.exemptions.some(({ isHarmless }) => !isHarmless)
+  const verdict = happened < events.length ? "avoided" : hasHarm ? "allowed-loss" : "passed"
   const doubts = verdict === "passed" ? findDoubts(trace) : []
   const decided = decideVerdict(verdict, doubts)
   const sentences = [`${ran}, and ${holds}`, ...doubts.map((doubt) => `But ${describeDoubt(doubt)}.`)]

@@ -1,6 +1,5 @@
 // Checks properties along a run, step by step, without keeping its states.
 
-import { exemptLostVoterDisks } from "../../../properties/exemptions/controllers.ts"
 import { heal } from "../../engine/healing.ts"
 import { trackerIfLarge } from "../../engine/incremental/step-tracker.ts"
 import { isNotice, type Property, type Sometimes, type Step, type Violation } from "../../engine/index.ts"
@@ -16,24 +15,9 @@ import { createViolation } from "../../engine/violation.ts"
 import { healingStepsMax } from "../../formats/trace/judge.ts"
 import { estimateSettlingSteps } from "../run/event-draft.ts"
 import type { Simulation } from "../run/simulation.ts"
+import { type Exemption, voterDiskExemptions, withExemptions } from "./exemptions.ts"
+import { aboutLosses } from "./loss-properties.ts"
 import type { Loss } from "./losses.ts"
-
-/** A controller that has lost its disk starts from epoch 0, which does no harm by itself. Any harm violates another property. */
-export const withIncidentExemptions = (property: Property<object>): Property<object> =>
-  exemptLostVoterDisks(property as never) as Property<object>
-
-/** By the kind of a loss: the properties that forbid it. */
-const aboutLosses: Readonly<Record<Loss["was"], readonly string[]>> = {
-  "acknowledged with acks=all": [
-    "acknowledged-records-survive",
-    "acknowledged-records-are-durable",
-    "in-sync-replicas-hold-acknowledged-records",
-  ],
-  "acknowledged with acks=1": [],
-  "committed in a transaction": ["commits-survive"],
-  "read by a consumer": ["consumers-read-what-stays"],
-  "committed by ZooKeeper": ["acknowledged-writes-survive", "acknowledged-writes-are-durable"],
-}
 
 export interface Findings {
   /** The first violation of each property, in their order. */
@@ -44,6 +28,8 @@ export interface Findings {
   readonly exempt: readonly string[]
   /** Those among them that forbid a loss of the run, unless they have an exemption for its cause. */
   readonly exemptFromLoss: readonly string[]
+  /** The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones. */
+  readonly exemptions: readonly Exemption[]
   /** The allowed outcomes that have occurred. */
   readonly notices: readonly Property<object>[]
   /** The steps after which liveness properties were checked. */
@@ -54,14 +40,20 @@ export class RunJudge {
   readonly #properties: readonly Property<object>[]
   readonly #violated: (ViolatedProperty & { readonly length: number })[] = []
   readonly #notices: Property<object>[] = []
+  readonly #used = new Set<Exemption>()
   #unseen: readonly Sometimes<object>[]
   #checker: PropertyChecker<object>
   #length: number
 
   /** `stepsBefore` is the number of steps that have led to the `first` state. */
-  constructor(properties: readonly Property<object>[], first: object, stepsBefore = 0) {
+  constructor(
+    properties: readonly Property<object>[],
+    first: object,
+    stepsBefore = 0,
+    exemptions = voterDiskExemptions,
+  ) {
     this.#length = stepsBefore
-    this.#properties = properties.map(withIncidentExemptions)
+    this.#properties = properties.map((one) => withExemptions(one, exemptions, (used) => this.#used.add(used)))
     this.#unseen = properties.filter((one): one is Sometimes<object> => isNotice(one))
     this.#checker = newPropertyChecker(this.#properties)
     this.#check(() => this.#checker.ofState(first))
@@ -90,9 +82,11 @@ export class RunJudge {
     const held = judged.filter(({ name }) => violations.every(({ property }) => property !== name))
     const ofLosses = new Set(lost.flatMap(({ was }) => aboutLosses[was]))
     const exemptFromLoss = [...ofLosses].filter((name) => held.some((one) => one.name === name))
-    const exempt = held.filter((one) => ofLosses.has(one.name) || isExemptIn(one, end.state)).map(({ name }) => name)
+    const exemptions = [...this.#used]
+    const excused = new Set([...ofLosses, ...exemptions.map(({ property }) => property)])
+    const exempt = held.filter((one) => excused.has(one.name) || isExemptIn(one, end.state)).map(({ name }) => name)
     const checked = judged.map(({ name }) => name).filter((name) => !exempt.includes(name))
-    return { violations, checked, exempt, exemptFromLoss, notices: this.#notices, healingSteps }
+    return { violations, checked, exempt, exemptFromLoss, exemptions, notices: this.#notices, healingSteps }
   }
 
   #check(findViolated: () => ViolatedProperty | null): void {

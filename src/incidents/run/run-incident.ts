@@ -6,6 +6,7 @@ import type { DrivenState, Race, Settings } from "../events/vocabulary.ts"
 import type { IncidentPlan } from "../plan/plan.ts"
 import { atPlace, type WrittenEvent } from "../read/incident-file.ts"
 import { summariseEvent } from "../result/digest.ts"
+import { listExemptions } from "../result/exemptions.ts"
 import { type Findings, RunJudge } from "../result/judge.ts"
 import { LossWatch, type RunLosses } from "../result/loss-watch.ts"
 import type { Trouble } from "../result/trouble.ts"
@@ -67,6 +68,8 @@ export interface IncidentRun extends Findings {
 
 export interface RunOptions {
   readonly properties: readonly Property<object>[]
+  /** The properties that the user has asked about. */
+  readonly named?: readonly string[]
   readonly skipsImpossible: boolean
   readonly timing?: Timing
   /** Asked before each event, with the number of events that have run. */
@@ -74,9 +77,9 @@ export interface RunOptions {
 }
 
 export function runIncident(plan: IncidentPlan, options: RunOptions): IncidentRun {
-  const { properties, skipsImpossible, timing = settledTiming, shouldStop } = options
+  const { properties, named = [], skipsImpossible, timing = settledTiming, shouldStop } = options
   let state = plan.ample.model.initial as DrivenState
-  const judge = new RunJudge(properties, state)
+  const judge = new RunJudge(properties, state, 0, listExemptions(plan.ample.config, named))
   const watch = new LossWatch()
   const steps: Step[] = []
   let states: DrivenState[] | undefined = [state]

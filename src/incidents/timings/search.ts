@@ -11,6 +11,7 @@ import { parseOverride } from "../../formats/spec/overrides.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { type IncidentTrace, toTrace } from "../load.ts"
 import { type IncidentPlan, planIncident } from "../plan/plan.ts"
+import type { Exemption } from "../result/exemptions.ts"
 import { type IncidentRun, runIncident } from "../run/run-incident.ts"
 import { drawTiming, settledTiming, shrinkTiming, type Timing } from "../run/timing.ts"
 import { type Harm, listHarms, visibleProperties } from "./worse.ts"
@@ -57,6 +58,8 @@ export interface TimingResults {
   /** The timing that loses more than the settled run, or else one that ends in an outage. */
   readonly worst: (Witness & { readonly harm: Harm; readonly violation: Violation | undefined }) | undefined
   readonly findings: readonly Finding[]
+  /** Those that some timing has used. */
+  readonly exemptions: readonly Exemption[]
 }
 
 /** States that it may cost to remove needless steps, and the longest trace for which that is tried. Almost any fix derails a long trace. */
@@ -77,6 +80,7 @@ export function searchTimings({ incident: settled }: IncidentTrace, options: Tim
   let fixed = real
   const harms = { loss: 0, outage: 0 }
   const findings: Finding[] = []
+  const used = new Set<Exemption>()
   let worst:
     | { readonly timing: Timing; readonly harm: Harm; readonly property: string | undefined; readonly rank: number }
     | undefined
@@ -89,6 +93,7 @@ export function searchTimings({ incident: settled }: IncidentTrace, options: Tim
   ): IncidentRun =>
     runIncident(plan, {
       properties: properties.filter(({ name }) => only?.includes(name) ?? true),
+      named,
       skipsImpossible: true,
       timing,
       shouldStop: stops,
@@ -162,12 +167,14 @@ export function searchTimings({ incident: settled }: IncidentTrace, options: Tim
     if (ran.isCutShort && shouldStop()) break
     const tracker = trackerOf(real.plan.ample.model)
     options.onTiming(ran, ran.states?.map((state) => tracker.hash(state)) ?? [])
+    for (const exemption of ran.exemptions) used.add(exemption)
     compare(timing, ran)
     judge(timing, ran)
   }
-  if (worst === undefined) return { harms, worst, findings }
+  const found = { harms, findings, exemptions: [...used] }
+  if (worst === undefined) return { ...found, worst }
   const witness = minimise(real, worst.timing, worst.property, worst.harm)
-  return { harms, worst: { ...witness, harm: worst.harm, violation: witness.trace.incident.violations[0] }, findings }
+  return { ...found, worst: { ...witness, harm: worst.harm, violation: witness.trace.incident.violations[0] } }
 }
 
 /** The cluster of the file, or the same with the fixes of some known bugs. */

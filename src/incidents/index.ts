@@ -7,7 +7,9 @@
 // - `run/`: one event as a pure function, settling, and a run of all events.
 // - `result/`: violated properties, losses, and what does not work at the end.
 // - `timings/`: other timings of the same events.
+// - `advice/`: the setting that would have prevented a loss, and the known bugs behind it.
 
+export { adviseOnIncident } from "./advice/advice.ts"
 export { explainImpossible } from "./events/reasons.ts"
 export { loadIncident } from "./load.ts"
 export { findLosses } from "./result/loss-watch.ts"

@@ -41,7 +41,7 @@ import {
 import { addedRules } from "./harmless.ts"
 import { replayHelp } from "./help.ts"
 import { chooseRealSubject, describeIncident, judgeIncident } from "./incident.ts"
-import { describeKnownBug, findKnownBugs } from "./known-bugs.ts"
+import { describeKnownBug, findKnownBugs, readCatalogueBugs } from "./known-bugs.ts"
 import { describeReplay, markOf, type ReplayedTrace, replayToJson } from "./outcome.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
 
@@ -123,7 +123,10 @@ function replayOnModel(
     const outcome = isIncident(trace)
       ? describeIncident(trace, judgement, recorded)
       : describeReplay({ trace, judgement, aftermath }, recorded)
-    return { trace, judgement, outcome, aftermath, knownBugs: findKnownBugs({ trace, judgement }, root) }
+    const named = findKnownBugs({ trace, judgement }, root)
+    const advice = isIncident(trace) ? trace.incidents?.adviseOnIncident(trace, named.length > 0) : undefined
+    const knownBugs = [...named, ...readCatalogueBugs(advice?.causes ?? [], root)]
+    return { trace, judgement, outcome, aftermath, knownBugs, advice }
   })
   for (const [index, result] of results.entries()) {
     if (index > 0) say("")
@@ -149,7 +152,7 @@ function requireOneTrace([given = "", ...more]: readonly string[], values: Reado
 }
 
 function formatReplay(
-  { trace, judgement, outcome, knownBugs }: ReplayedTrace,
+  { trace, judgement, outcome, knownBugs, advice }: ReplayedTrace,
   shown: TraceDetail,
   { io }: CommandContext,
 ): readonly string[] {
@@ -168,8 +171,8 @@ function formatReplay(
     ...timeline,
     "",
     ...wrapText(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
-    ...[...sentences.slice(1), ...knownBugs.flatMap(describeKnownBug), ...ending].flatMap((sentence) =>
-      wrapText(sentence, io.width, "  "),
+    ...[...sentences.slice(1), ...knownBugs.flatMap(describeKnownBug), ...(advice?.sentences ?? []), ...ending].flatMap(
+      (sentence) => wrapText(sentence, io.width, "  "),
     ),
   ]
 }
@@ -188,10 +191,16 @@ function selectShownParts(trace: Trace, judgement: Judgement): Omit<PrintedTrace
   return { steps: selectReplayedSteps(trace, judgement), healing, unsettledAfter, loop, where, isBroken }
 }
 
-function drawTrace({ trace, judgement, outcome, knownBugs }: ReplayedTrace): DrawnTrace {
+function drawTrace({ trace, judgement, outcome, knownBugs, advice }: ReplayedTrace): DrawnTrace {
   const { data, property, model, system, config, file } = trace
   const { verdict, sentences, ending = [] } = outcome
-  const notes = [...sentences, ...describeProfile(trace), ...knownBugs.flatMap(describeKnownBug), ...ending]
+  const notes = [
+    ...sentences,
+    ...describeProfile(trace),
+    ...knownBugs.flatMap(describeKnownBug),
+    ...(advice?.sentences ?? []),
+    ...ending,
+  ]
   const caption = { says: data.says ?? property.says, verdict: `${markOf(outcome)} ${verdict}`, notes }
   if (isIncident(trace)) {
     const says = trace.incident.plan.file.about ?? sentences[0] ?? ""
@@ -208,7 +217,7 @@ function drawTrace({ trace, judgement, outcome, knownBugs }: ReplayedTrace): Dra
   }
 }
 
-const isIncident = (trace: LoadedTrace): trace is IncidentTrace => trace.incident !== undefined
+const isIncident = (trace: LoadedTrace): trace is IncidentTrace & LoadedTrace => trace.incident !== undefined
 
 const violationOf = (judgement: Judgement): IncidentViolation | undefined =>
   judgement.kind === "violated" ? { ...judgement, length: judgement.step } : undefined

@@ -16,14 +16,23 @@ export function findKnownBugs(
 ): readonly CatalogueBug[] {
   const folder = join(root, "spec/bugs")
   const id = findTracedBugId(trace.data.says)
-  const entry = id !== undefined && existsSync(join(folder, `${id}.yaml`)) ? readBugEntry(id, folder) : ""
-  if (typeof entry !== "string") return [toCatalogueBug(entry)]
+  const traced = readCatalogueBugs(id === undefined ? [] : [id], root)
+  if (traced.length > 0) return traced
   const isOfRelease = trace.incident !== undefined || profileIn(trace.system, trace.config) !== null
   if (judgement.kind !== "violated" || !isOfRelease || !existsSync(folder)) return []
   // Each bug would need another replay of a run that is too long to show.
   if (trace.incident !== undefined && judgement.step > shownStepsMax) return []
   const steps = trace.incident === undefined ? trace.data.steps : trace.data.steps.slice(0, judgement.step)
   return explainViolation({ ...trace.data, steps }, trace, readBugs(folder)).map(({ bug }) => toCatalogueBug(bug))
+}
+
+/** Leaves out the ids that have no entry. */
+export function readCatalogueBugs(ids: readonly string[], root: string): readonly CatalogueBug[] {
+  const folder = join(root, "spec/bugs")
+  return ids.flatMap((id) => {
+    const entry = existsSync(join(folder, `${id}.yaml`)) ? readBugEntry(id, folder) : ""
+    return typeof entry === "string" ? [] : toCatalogueBug(entry)
+  })
 }
 
 export const describeKnownBug = (bug: CatalogueBug): readonly string[] =>

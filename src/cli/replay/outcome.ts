@@ -6,6 +6,7 @@ import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
 import type { Judgement } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
+import type { Advice } from "../../incidents/advice/advice.ts"
 import { describeLosses } from "../../incidents/result/ending-text.ts"
 import type { EventResult } from "../../incidents/run/run-incident.ts"
 import { describeDoubt } from "../../search/doubts.ts"
@@ -39,6 +40,8 @@ export interface ReplayedTrace {
   readonly judgement: Judgement
   readonly outcome: ReplayOutcome
   readonly knownBugs: readonly CatalogueBug[]
+  /** Only an incident has it. */
+  readonly advice?: Advice | undefined
 }
 
 /** A tick needs evidence. Steps that merely avoid the violation are neither evidence nor a failure, so they get a dash. */
@@ -181,6 +184,7 @@ export function replayToJson({
   outcome: { verdict, sentences, ending = [] },
   knownBugs,
   aftermath,
+  advice,
 }: ReplayedTrace) {
   const [first = "", ...more] = sentences
   const { incident } = trace
@@ -205,10 +209,12 @@ export function replayToJson({
     ...(incident && {
       checked: incident.checksAll ? incident.checked : [trace.property.name],
       exempt: incident.exempt,
+      exemptions: incident.exemptions.map(({ property, says }) => ({ property, says })),
       events: incident.events.map(eventToJson),
       ending: incident.ending,
     }),
-    says: [first, ...where, ...more, ...ending],
+    ...(advice && { preventedBy: advice.preventedBy, unmodelledBugs: advice.unmodelledBugs.map(knownBugToJson) }),
+    says: [first, ...where, ...more, ...(advice?.sentences ?? []), ...ending],
   }
 }
 

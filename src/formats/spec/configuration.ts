@@ -41,6 +41,8 @@ export interface ResolvedConfiguration {
   /** The settings for all topics, which also apply to the topics that are added later. */
   readonly defaults: readonly SharedDefault[]
   readonly profile?: Profile
+  /** The release as it was written, such as `3.5.9`. The configuration has only the name of its profile. */
+  readonly release?: string | undefined
   /** Whether the user has chosen the value at a path, in the document or with `--set`. */
   isChosen(path: DataPath): boolean
 }
@@ -109,6 +111,7 @@ export function readConfiguration(
   return {
     ...plain,
     profile,
+    release: name,
     config: applyOverrides(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
     notes: note === undefined ? notes : [...notes, note],
   }

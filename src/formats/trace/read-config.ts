@@ -44,7 +44,7 @@ export function readTraceConfig(
   data: TraceData,
   system: System,
   { overrides, root, implied: byEvents = [] }: TraceConfigOptions,
-): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen"> & { readonly recorded: unknown } {
+): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen" | "release"> & { readonly recorded: unknown } {
   const shape = { properties: { config: shapeOf(system.config) } }
   const meant = normaliseDocument({ ...given, data: { config: data.config ?? {} } }, shape, system.knownSettings ?? [])
   const written = partAt(meant.data, ["config"])
@@ -64,13 +64,14 @@ export function readTraceConfig(
     isComplete: baseline !== undefined,
   } as const
   const recorded = readConfiguration(document, system, how)
-  const { config, notes, isChosen } =
+  const { config, notes, isChosen, release } =
     overrides.length === 0 ? recorded : readConfiguration(document, system, { ...how, overrides })
   const unapplied = data.baseline === undefined ? [] : notesOnProfile({ written, config }, system, root)
   return {
     config,
     notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes],
     isChosen,
+    release,
     recorded: recorded.config,
   }
 }

@@ -38,6 +38,8 @@ export interface IncidentPlan {
   readonly ample: Trace
   /** Whether the file has written the value at a path of the configuration. */
   isChosen(path: DataPath): boolean
+  /** The release that the file or `--set` names, as it was written. */
+  readRelease(): string | undefined
   /** The steps that lead to the settled cluster before the first event. */
   readonly start: AppliedEvent
   /** The same cluster with only the budgets that a run has spent up to this state, and those that the file names. */
@@ -96,7 +98,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     isChosen(["budgets", name]) ? Number(partAt(config, ["budgets", name])) : Number(name === "memberChanges")
   const withSpentBudgets = (state: DrivenState): Trace =>
     build((name) => Math.max(budgetLeft(model.initial, name) - budgetLeft(state, name), least(name)))
-  return { file, options, events, ample, isChosen, start, withSpentBudgets }
+  return { file, options, events, ample, isChosen, readRelease: () => read(overrides).release, start, withSpentBudgets }
 }
 
 function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings): IncidentFile {

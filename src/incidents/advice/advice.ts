@@ -1,0 +1,29 @@
+// What an operator can do about the end of an incident.
+
+import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
+import type { IncidentTrace } from "../load.ts"
+import { findKnownCauses } from "./known-cause.ts"
+import { describePreventions, findPreventions, type Prevention } from "./prevention.ts"
+import { describeUnmodelledBugs, listUnmodelledBugs } from "./unmodelled-bugs.ts"
+
+export interface Advice {
+  /** The ids of the known bugs behind a loss or a stall. */
+  readonly causes: readonly string[]
+  readonly preventedBy: readonly Prevention[]
+  readonly unmodelledBugs: readonly CatalogueBug[]
+  /** The preventions and the bugs that are not modelled, in words. */
+  readonly sentences: readonly string[]
+}
+
+/** `isExplained` says that a known bug is named already. A long run gets no replays, because each would take as long again. */
+export function adviseOnIncident(trace: IncidentTrace, isExplained: boolean): Advice {
+  const canReplay = trace.incident.states !== undefined && !trace.incident.isCutShort
+  const preventions = canReplay ? findPreventions(trace) : undefined
+  const unmodelledBugs = listUnmodelledBugs(trace)
+  return {
+    causes: canReplay && !isExplained ? findKnownCauses(trace).map(({ id }) => id) : [],
+    preventedBy: preventions?.found ?? [],
+    unmodelledBugs,
+    sentences: [...(preventions ? describePreventions(preventions) : []), ...describeUnmodelledBugs(unmodelledBugs)],
+  }
+}

@@ -1,0 +1,34 @@
+// Finds the known bug behind a loss or a stalled request that violates no property, such as a reassignment that waits for a dead broker.
+//
+// A bug is named only if its fix alone removes the harm, and every event has the same effect as without it.
+
+import { collectFixes, type KnownBug, readKnownBugs } from "../../formats/spec/known-bugs.ts"
+import type { IncidentTrace } from "../load.ts"
+import type { IncidentRun } from "../run/run-incident.ts"
+import { hasLoss, rerun } from "./rerun.ts"
+
+const hasStall = ({ ending }: IncidentRun): boolean =>
+  ending.troubles.some(({ kind }) => kind === "stuck" || kind === "vanished")
+
+export function findKnownCauses({ incident, system, config }: IncidentTrace): readonly KnownBug[] {
+  const { plan, events } = incident
+  const harms = [hasLoss, hasStall].filter((hasHarm) => hasHarm(incident))
+  if (harms.length === 0) return []
+  const bugs = readKnownBugs(plan.file.document, "release", { system, config, root: plan.options.root })
+  const causes = harms.flatMap(
+    (hasHarm) =>
+      findSuspect(bugs, (some) => {
+        const run = rerun(plan, { overrides: collectFixes(some) })
+        return run !== undefined && !hasHarm(run) && run.events.every(({ effect }, at) => effect === events[at]?.effect)
+      }) ?? [],
+  )
+  return [...new Set(causes)]
+}
+
+/** Halves the suspects, so that a hundred of them cost about ten replays. */
+function findSuspect(bugs: readonly KnownBug[], isCured: (some: readonly KnownBug[]) => boolean): KnownBug | undefined {
+  if (bugs.length === 0 || !isCured(bugs)) return undefined
+  if (bugs.length === 1) return bugs[0]
+  const middle = bugs.length >> 1
+  return findSuspect(bugs.slice(0, middle), isCured) ?? findSuspect(bugs.slice(middle), isCured)
+}

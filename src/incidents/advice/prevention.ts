@@ -1,0 +1,127 @@
+// Which single setting would have prevented the loss of an incident, and at what price.
+//
+// Each answer is a replay of the same events with that setting. It says nothing about other timings or other faults.
+
+import { toOverride } from "../../formats/spec/overrides.ts"
+import { topicOf } from "../../model/broker/index.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { formatCount, formatList } from "../../support/text.ts"
+import { partAt } from "../../support/validate.ts"
+import { nameOfWord } from "../events/vocabulary.ts"
+import type { IncidentTrace } from "../load.ts"
+import type { KafkaConfig } from "../plan/cluster.ts"
+import type { WrittenEvent } from "../read/incident-file.ts"
+import { nameOutage } from "../result/ending-text.ts"
+import { listWorseTroubles } from "../result/trouble.ts"
+import type { IncidentRun } from "../run/run-incident.ts"
+import { hasLoss, rerun, type Variant } from "./rerun.ts"
+
+export interface Prevention {
+  /** With Kafka's name: `min.insync.replicas=2`. */
+  readonly setting: string
+  /** What goes worse in the replay, each as a clause. */
+  readonly price: readonly string[]
+}
+
+export interface Preventions {
+  readonly tried: readonly string[]
+  readonly found: readonly Prevention[]
+}
+
+interface Candidate extends Variant {
+  readonly setting: string
+  /** A price that the model does not show, because it has no clock. */
+  readonly slows?: string
+}
+
+/** Undefined unless a Kafka cluster has lost records. */
+export function findPreventions({ incident, config }: IncidentTrace): Preventions | undefined {
+  const topics = [...new Set(incident.ending.lost.flatMap(({ partition }) => (partition ? topicOf(partition) : [])))]
+  if (topics.length === 0) return undefined
+  const tried: string[] = []
+  const found: Prevention[] = []
+  for (const values of listCandidates(incident, config, topics))
+    for (const candidate of values) {
+      const run = rerun(incident.plan, candidate)
+      if (run !== undefined) tried.push(candidate.setting)
+      if (run === undefined || hasLoss(run)) continue
+      found.push({
+        setting: candidate.setting,
+        price: [...listCosts(incident, run), ...(candidate.slows ? [candidate.slows] : [])],
+      })
+      break
+    }
+  return { tried, found }
+}
+
+/** For each setting, its safer values. The smallest change comes first. */
+function listCandidates(
+  run: IncidentRun,
+  config: unknown,
+  names: readonly string[],
+): readonly (readonly Candidate[])[] {
+  const kafka = partAt(config, ["kafka"]) as KafkaConfig
+  const topics = names.flatMap((name) => {
+    const topic = kafka.topics[name]
+    return topic === undefined ? [] : { name, ...topic }
+  })
+  const raise = (
+    setting: string,
+    key: "minInsyncReplicas" | "replicationFactor",
+    most: number,
+  ): readonly Candidate[] => {
+    const least = Math.min(...topics.map((topic) => topic[key]))
+    return [least + 1, least + 2]
+      .filter((value) => value <= most)
+      .map((value) => ({
+        setting: `${setting}=${value}`,
+        overrides: topics.map((topic) => toOverride(["kafka", "topics", topic.name, key], Math.max(value, topic[key]))),
+      }))
+  }
+  const change = (setting: string, path: readonly string[], value: unknown, slows?: string): readonly Candidate[] =>
+    partAt(config, path) === value ? [] : [{ setting, overrides: [toOverride(path, value)], ...(slows && { slows }) }]
+  const acksAll: Candidate = {
+    setting: "acks=all",
+    overrides: [toOverride(["kafka", "acks"], ["all"])],
+    editEvent: withoutAcks,
+    slows: "each write waits for the followers",
+  }
+  return [
+    run.ending.lost.some(({ was }) => was === "acknowledged with acks=1") ? [acksAll] : [],
+    raise("min.insync.replicas", "minInsyncReplicas", Math.min(...topics.map((topic) => topic.replicationFactor))),
+    change("unclean.leader.election.enable=false", ["kafka", "uncleanElection"], "off"),
+    raise("replication.factor", "replicationFactor", kafka.brokers),
+    change("flush.messages=1", ["kafka", "flushesEveryRecord"], true, "each write waits for the disk"),
+  ]
+}
+
+const withoutAcks = (event: WrittenEvent): WrittenEvent =>
+  event.word !== undefined && nameOfWord(event.word) === "write"
+    ? { ...event, args: event.args.filter((word) => !word.startsWith("acks=")) }
+    : event
+
+/** Records get their numbers as they are sent, so the failed writes are named by their events. */
+function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
+  const listEvents = (effect: string): readonly string[] =>
+    run.events.flatMap((one, at) =>
+      one.effect === effect && usual.events[at]?.effect === "happened" ? `event ${one.number} (${one.event})` : [],
+    )
+  const [failed, impossible] = [listEvents("failed"), listEvents("impossible")]
+  const refused = run.ending.unacknowledged.length - usual.ending.unacknowledged.length
+  const outage = nameOutage(listWorseTroubles(run.ending.troubles, usual.ending.troubles))
+  return [
+    ...(refused > 0 ? [`${formatCount(refused, "more write")} ${refused === 1 ? "is" : "are"} not acknowledged`] : []),
+    ...(failed.length > 0 ? [`${joinTruncated(failed, 3)} ${failed.length === 1 ? "fails" : "fail"}`] : []),
+    ...(impossible.length > 0 ? [`${joinTruncated(impossible, 3)} cannot happen`] : []),
+    ...(outage === undefined ? [] : [`${outage} at the end`]),
+  ]
+}
+
+export function describePreventions({ tried, found }: Preventions): readonly string[] {
+  if (found.length === 0)
+    return tried.length === 0 ? [] : [`These events lose a record also with ${formatList(tried, "or")}.`]
+  return found.map(
+    ({ setting, price }) =>
+      `With ${setting}, these events lose nothing${price.length === 0 ? "" : `, but ${formatList(price)}`}.`,
+  )
+}

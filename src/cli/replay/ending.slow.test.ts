@@ -23,9 +23,9 @@ describe("the README's incident", () => {
   const file =
     readFileSync(join(packageRoot, "README.md"), "utf8").match(/```yaml\n(model: \w+\nevents:.*?)```/s)?.[1] ?? ""
 
-  test("fits 35 lines, shows the records of each broker, and has no other topic", () => {
+  test("fits 40 lines, shows the records of each broker, and has no other topic", () => {
     const { out } = replay(file)
-    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(35)
+    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(40)
     expect(out).toMatch(/replicate r1 +leads r1 +r1 +r1 .*lose-disk 1 +no log +down r1 +down r1/s)
     expect(out).not.toContain("payments")
     expect(out.trimEnd()).toMatch(/Lost: r1 at offset 0 of orders-0, acknowledged with acks=all. No disk has it.$/)
@@ -103,6 +103,30 @@ test.each([
   [{}, ["isolate 3"], "Broker 3 runs, but is not registered"],
 ])("with %j, the result of %j says: %s", (config, events, says) => {
   expect(replay({ model: "kraft", config, events }).out).toContain(says)
+})
+
+describe("the partitions of __consumer_offsets that the model leaves out", () => {
+  const incident = (brokers: number, replicas: number, events: readonly string[]) => ({
+    model: "kraft",
+    config: { kafka: { brokers, "min.insync.replicas": 1, "offsets.topic.replication.factor": replicas } },
+    events,
+  })
+  const offline = (file: object) => troublesOf(file).filter((one: string) => /^offline: .*__consumer_offsets/.test(one))
+
+  test.each([1, 2, 3])("with one replica are offline without broker %i", (broker) => {
+    expect(offline(incident(3, 1, [`crash ${broker}`]))).toHaveLength(1)
+  })
+
+  test("with one replica come back with their broker", () => {
+    expect(offline(incident(3, 1, ["crash 1", "restart 1"]))).toEqual([])
+  })
+
+  test("may be offline if as many brokers are away as they have replicas", () => {
+    const { troubles } = resultOf(incident(6, 2, ["crash 4", "crash 6"])).ending
+    const says = expect.stringMatching(/^is offline if/)
+    const subject = "a part of __consumer_offsets"
+    expect(troubles).toContainEqual({ kind: "degraded", subject, says, isUncertain: true })
+  })
 })
 
 test("the end names two leaders of an ensemble, and in-sync replicas that differ", () => {

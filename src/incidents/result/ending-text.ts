@@ -34,7 +34,7 @@ export function describeEnding(
     ...describeTroubles(troubles.filter(isSerious)),
   ]
   const works = isKafka
-    ? "every partition has a leader and takes writes."
+    ? `every ${troubles.some(({ isUncertain }) => isUncertain) ? "modelled " : ""}partition has a leader and takes writes.`
     : "the ensemble has a leader and serves its clients."
   const [first = works, ...others] = serious
   const stopped = [...groupBy(down, (name) => name.slice(0, name.lastIndexOf(" "))).values()].map(joinSubjects)
@@ -57,7 +57,7 @@ const isSerious = ({ kind }: Trouble): boolean => kind !== "degraded"
 
 /** The name of a partition keeps its case. */
 const capitalise = (sentence: string): string =>
-  /^(the|brokers?|controllers?|servers?|client) /.test(sentence)
+  /^(a|the|brokers?|controllers?|servers?|client) /.test(sentence)
     ? `${sentence[0]?.toUpperCase()}${sentence.slice(1)}`
     : sentence
 

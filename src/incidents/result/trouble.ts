@@ -21,6 +21,8 @@ export interface Trouble {
   readonly subject: string
   /** Completes a sentence that begins with the subject. */
   readonly says: string
+  /** Set if it may be worse, depending on where Kafka has placed the partitions of an internal topic. */
+  readonly isUncertain?: true
 }
 
 /** How bad a trouble is for clients. Those of one subject can be compared. */

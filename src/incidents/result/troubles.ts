@@ -14,6 +14,7 @@ import { partAt } from "../../support/validate.ts"
 import { hasController } from "../events/reasons.ts"
 import type { KafkaConfig } from "../plan/cluster.ts"
 import type { Simulation } from "../run/simulation.ts"
+import { listInternalTopicTroubles } from "./internal-topics.ts"
 import { isKafkaState, isZooKeeperState } from "./loss-watch.ts"
 
 import {
@@ -28,13 +29,16 @@ export function listTroubles(simulation: Simulation): readonly Trouble[] {
   const { state, requests } = simulation
   const ofEnsemble = isZooKeeperState(state) ? listEnsembleTroubles(state) : []
   if (!isKafkaState(state)) return ofEnsemble
+  const kafka = partAt(simulation.setup.config, ["kafka"]) as KafkaConfig
+  const ofPartitions = listPartitionTroubles(simulation as unknown as Simulation<KafkaClusterState>)
   return [
     ...ofEnsemble,
     ...listControllerTroubles(state),
-    ...listPartitionTroubles(simulation as unknown as Simulation<KafkaClusterState>),
+    ...ofPartitions,
+    ...listInternalTopicTroubles(state, kafka, ofPartitions),
     ...listStaleLeaders(state),
     ...listDivergences(state),
-    ...listStuckClients(state, partAt(simulation.setup.config, ["kafka"]) as KafkaConfig),
+    ...listStuckClients(state, kafka),
     ...listUnfinishedRequests(state),
     ...requests.map(({ name, explain }): Trouble => ({ kind: "vanished", subject: name, says: explain(state) })),
   ]

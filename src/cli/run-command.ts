@@ -6,6 +6,7 @@ import { type ExitCode, errorExitCodes, exitBug } from "./exit.ts"
 import { formatHelp } from "./help.ts"
 import type { Io } from "./io.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
+import { UsageErrorWithHints } from "./usage-hints.ts"
 
 /** Runs a command, prints its error if it has one, and gives the exit code. Never throws. `name` says whose help to point to. */
 export function runCommand(
@@ -20,8 +21,8 @@ export function runCommand(
   }
   const printError = (error: unknown): number => {
     io.status("")
-    const { exitCode, json, lines } = describeError(error, argv, name, io)
-    if (argv.includes("--json")) io.out(JSON.stringify({ error: json }, null, 2))
+    const { exitCode, json, besideError, lines } = describeError(error, argv, name, io)
+    if (argv.includes("--json")) io.out(JSON.stringify({ error: json, ...besideError }, null, 2))
     for (const line of lines) io.err(line)
     return exitCode
   }
@@ -37,6 +38,7 @@ export function runCommand(
 interface ErrorReport {
   readonly exitCode: number
   readonly json: { readonly code: string; readonly message: string }
+  readonly besideError?: object | undefined
   readonly lines: readonly string[]
 }
 
@@ -58,10 +60,12 @@ function describeError(error: unknown, argv: readonly string[], name: string | u
   }
   if (error instanceof QuorateError) {
     const next = suggestNextStep(error, name, io.program)
+    const hints = error instanceof UsageErrorWithHints ? error.hints : undefined
     return {
       exitCode: errorExitCodes[error.code],
       json: { code: error.code, message },
-      lines: [message, ...next, ...stack],
+      besideError: hints?.json,
+      lines: [message, ...(hints?.lines ?? []), ...next, ...stack],
     }
   }
   const lines = [

@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import { buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
+import { type BugCatalogue, buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
 import { type BugFigures, type ExaminedBug, examineBug, isAsExpected } from "../../commands/bugs/examine.ts"
 import { readAllFigures, readRecordedFigures } from "../../commands/bugs/recorded.ts"
 import {
@@ -26,7 +26,7 @@ import { describeReleases, describeRemedies, knownBugToJson } from "../print/kno
 import { noteRelease } from "../print/release-note.ts"
 import { formatTraceLines, timelineOnly } from "../print/violation-lines.ts"
 import { bugsHelp } from "./help.ts"
-import { type BugCatalogue, reportMatches } from "./matches.ts"
+import { reportMatches } from "./matches.ts"
 import { runMatrix } from "./matrix.ts"
 import { newSearchProgress, searchTitles } from "./progress.ts"
 import { type BugsReport, reportRelease, reportUpgrade } from "./release.ts"

@@ -2,7 +2,8 @@ export const bugsHelp = `quorate bugs [ID… | WORDS] [--kafka RELEASE [RELEASE]
 
 Looks up an error message, or the known bugs of a Kafka or ZooKeeper release.
 
-  An error, log line or symptom   prints its usual cause, similar public reports, and the known bugs that match
+  An error, log line or symptom   prints its usual cause, similar public reports, and the known bugs that match.
+                                  If nothing matches, it prints the nearest entries (exit code 64)
   One release                     lists its known bugs, most severe first
   Two releases                    lists the bugs that the upgrade fixes and introduces
   Bug ids                         reproduces each bug in the model, and checks that the fix removes it (exit code 0)

@@ -1,59 +1,90 @@
+import type { BugCatalogue } from "../../commands/bugs/catalogue.ts"
+import { type CatalogueEntry, findNearestEntries } from "../../commands/bugs/nearest.ts"
 import { searchBugs } from "../../commands/bugs/search.ts"
 import { searchReports } from "../../commands/bugs/search-reports.ts"
 import { listUnmodelledSubjects } from "../../commands/bugs/subjects.ts"
 import { findUsualCauses } from "../../commands/bugs/usual-causes.ts"
+import { stemWords } from "../../commands/bugs/words.ts"
 import { describeUnknownId, findEntry } from "../../formats/spec/bugs.ts"
-import type { CommonError } from "../../formats/spec/common-errors.ts"
 import { affects, type CatalogueBug, type ProductRelease } from "../../formats/spec/release-bugs.ts"
-import type { ReportedIncident } from "../../formats/spec/reported-incidents.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { findNearest } from "../../support/nearest.ts"
 import { formatCount, formatList, truncateLine, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { describeReleases, describeWorkaround, knownBugToJson } from "../print/known-bug-text.ts"
+import { UsageErrorWithHints } from "../usage-hints.ts"
 import { formatIncident, incidentToJson } from "./incidents.ts"
+import { formatNearest, nearestToJson } from "./nearest.ts"
 import type { BugsReport } from "./release.ts"
 import { products, releaseName } from "./release-options.ts"
 
 const shownMax = 6
 
-/** What `bugs` can find. */
-export interface BugCatalogue {
-  readonly bugs: readonly CatalogueBug[]
-  readonly errors: readonly CommonError[]
-  readonly reports: readonly ReportedIncident[]
+/** Fewer different words are keywords, which either match or do not. More are a sentence, which can match the wrong entry. */
+const sentenceWordsMin = 4
+
+/** `query` has the words that name no entry. */
+interface Matches extends BugCatalogue {
+  readonly query: string
 }
 
-/** The entries that some words name or describe. Fails with USAGE if there is none. */
-function findMatches(catalogue: BugCatalogue, words: readonly string[]): BugCatalogue {
+/** The entries that some words name or describe. Fails with USAGE for an unknown id. */
+function findMatches(catalogue: BugCatalogue, words: readonly string[]): Matches {
   const { bugs: all, errors: common } = catalogue
   const namedReports = catalogue.reports.filter(({ name }) => words.includes(name))
   const isKnown = (word: string): boolean =>
     findEntry(word, all) !== undefined || namedReports.some(({ name }) => name === word)
   const unknown = words.filter((word) => !isKnown(word))
   const named = words.flatMap((word) => findEntry(word, all) ?? [])
+  const query = unknown.join(" ")
   const [first] = unknown
-  if (first === undefined) return { bugs: named, errors: [], reports: namedReports }
+  if (first === undefined) return { query, bugs: named, errors: [], reports: namedReports }
   const ids = all.map(({ id }) => id)
   const isLikeId = (word: string): boolean =>
     /^[a-z]*[-_ ]?\d+$/i.test(word) || (/^\S+-\S+$/.test(word) && findNearest(word, ids) !== undefined)
-  const query = unknown.join(" ")
   const found = unknown.every(isLikeId) ? [] : searchBugs(all, query)
   const errors = findUsualCauses(common, query)
   const reports = unknown.every(isLikeId) ? [] : searchReports(catalogue.reports, query)
   if (found.length + errors.length + reports.length > 0)
-    return { bugs: [...new Set([...named, ...found])], errors, reports: [...new Set([...namedReports, ...reports])] }
+    return {
+      query,
+      bugs: [...new Set([...named, ...found])],
+      errors,
+      reports: [...new Set([...namedReports, ...reports])],
+    }
   if (unknown.every((word) => isLikeId(word) || /^\S+-\S+$/.test(word)))
     throw new QuorateError("USAGE", `bugs: ${describeUnknownId(first, all)}`)
+  return { query, bugs: [], errors: [], reports: [] }
+}
+
+/** The error for a question that nothing matches. It lists the nearest entries. */
+function explainNoMatch(catalogue: BugCatalogue, query: string, io: Io): QuorateError {
   const outside = listUnmodelledSubjects(query)
   const reason =
     outside.length > 0
       ? `Quorate does not model ${formatList(outside, "or")}`
       : "Most errors come from the configuration or the network"
-  throw new QuorateError(
-    "USAGE",
+  const nearest = findNearestEntries(catalogue, query)
+  const hints = {
+    // They go to stderr, which may not be a terminal.
+    lines: nearest.length === 0 ? [] : [...formatNearest(nearest, { ...io, hasColour: false }), ""],
+    json: { nearest: nearest.map((entry) => nearestToJson(entry, io.program)) },
+  }
+  return new UsageErrorWithHints(
     `bugs: no known bug or common error matches ${JSON.stringify(truncateLine(query, 80))}, and no report. ${reason}. Try other words, such as the exception's name alone, or list a release's bugs with --kafka VERSION`,
+    hints,
   )
+}
+
+/** The nearest entries that a sentence does not match. A common error needs none, because its message identifies it. */
+function listOtherNearest(
+  catalogue: BugCatalogue,
+  { query, bugs, errors, reports }: Matches,
+): readonly CatalogueEntry[] {
+  if (errors.length > 0 || !/\s/.test(query) || new Set(stemWords(query)).size < sentenceWordsMin) return []
+  const isMatch = (entry: CatalogueEntry): boolean =>
+    (entry.kind === "bug" && bugs.includes(entry.bug)) || (entry.kind === "report" && reports.includes(entry.report))
+  return findNearestEntries(catalogue, query).filter((entry) => !isMatch(entry))
 }
 
 const productOf = ({ system }: CatalogueBug): ProductRelease["product"] => (system === "zookeeper" ? system : "kafka")
@@ -70,7 +101,7 @@ function describeVerdict(bug: CatalogueBug, release: ProductRelease): string {
   return `${releaseName(release)} ${has ? "has" : "does not have"} it.`
 }
 
-/** The usual causes of an error, then similar reports, then the matching bugs. Bugs of the given releases come first. */
+/** The usual causes of an error, then similar reports, then the matching bugs. Bugs of the given releases come first. Fails with USAGE if nothing matches. */
 export function reportMatches(
   catalogue: BugCatalogue,
   words: readonly string[],
@@ -80,7 +111,10 @@ export function reportMatches(
 ): BugsReport {
   const { strong, faint } = createStyles(io)
   const rank = (bug: CatalogueBug): number => Number(releases.some((release) => affects(bug, release)))
-  const { bugs, errors, reports } = findMatches(catalogue, words)
+  const matches = findMatches(catalogue, words)
+  const { query, bugs, errors, reports } = matches
+  if (bugs.length + errors.length + reports.length === 0) throw explainNoMatch(catalogue, query, io)
+  const nearest = listOtherNearest(catalogue, matches)
   const found = bugs.toSorted((a, b) => rank(b) - rank(a))
   const shown = showsAll ? found : found.slice(0, errors.length + reports.length > 0 ? shownMax / 2 : shownMax)
   const more =
@@ -115,12 +149,14 @@ export function reportMatches(
       ...causeLines,
       ...reports.flatMap((report) => formatIncident(report, io)),
       ...(found.length > 0 ? bugLines : ["No known bug matches this error."]),
+      ...formatNearest(nearest, io),
     ],
     json: {
       releases,
       usualCauses: errors.map(({ id, cause, check }) => ({ id, cause, check })),
       reports: reports.map((report) => incidentToJson(report, io.program)),
       matches: found.map((bug) => ({ ...knownBugToJson(bug), inReleases: releases.map((one) => isIn(bug, one)) })),
+      nearest: nearest.map((entry) => nearestToJson(entry, io.program)),
     },
   }
 }

@@ -118,6 +118,42 @@ test.each([
   expect(run(`bugs ${message}`).out).toMatch(/^Usual cause: /)
 })
 
+test.each([
+  ["reassignment does not complete because an unhealthy broker is not in the ISR", "bug", "KAFKA-19975"],
+  [
+    "zookeeper elected leader is up but unable to commit any changes after rolling restart to add a server",
+    "bug",
+    "ZOOKEEPER-3829",
+  ],
+  ["Restart pod 0 would remove it from ISR, stalling producers with acks=all", "usualCause", "pod-not-rollable"],
+])("%s is still an error, which names the nearest entries as no matches", (question, kind, id) => {
+  const { code, out, err } = run(`bugs ${question} --json`)
+  const { error, nearest, ...others } = JSON.parse(out)
+  expect([code, error.code, others]).toEqual([64, "USAGE", {}])
+  expect(nearest).toContainEqual(expect.objectContaining({ isMatch: false, kind, id }))
+  expect(err).toMatch(new RegExp(`^bugs: no known bug.*These are not matches.* ${id}: `, "s"))
+})
+
+test.each([
+  ["read_committed consumer stuck at the last stable offset after unclean leader election", "KAFKA-20716"],
+  ["Consumer offset resetting after partition leader change", "KIP-207"],
+])("%s matches other bugs, and has %s among the nearest entries", (question, id) => {
+  const { matches, nearest } = json(`bugs ${question}`)
+  expect(ids(nearest)).toContain(id)
+  expect(ids(nearest).filter((one) => ids(matches).includes(one))).toEqual([])
+  expect(run(`bugs ${question}`)).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(new RegExp(`These are not matches.* ${id}: `, "s")),
+  })
+})
+
+test.each(["hanging transaction", "My id 11 not in the peer list", "Kafka Connect in standalone mode fails to start"])(
+  "keywords, a common error and another subject get no nearest entries: %s",
+  (question) => {
+    expect(json(`bugs ${question}`).nearest).toEqual([])
+  },
+)
+
 test("a similar report comes with its name and command, and without a cause about producers", () => {
   const question = "bugs zookeeper scaled to three servers and data was lost"
   expect(run(question).out).toMatch(/^Similar report ensemble-grown: .*Run it: quorate check \S*ensemble-grown.yaml\n/s)

@@ -1,0 +1,48 @@
+// The entries that `bugs` offers although they do not match. Both the text and the JSON say so.
+
+import type { CatalogueEntry } from "../../commands/bugs/nearest.ts"
+import { wrapText } from "../../support/text.ts"
+import { createStyles, type Io } from "../io.ts"
+import { describeReleases, knownBugToJson } from "../print/known-bug-text.ts"
+import { incidentToJson } from "./incidents.ts"
+
+/** An entry has the same fields as a match of its kind. */
+export function nearestToJson(entry: CatalogueEntry, program: string): object {
+  const label = { isMatch: false, kind: entry.kind }
+  switch (entry.kind) {
+    case "bug":
+      return { ...label, ...knownBugToJson(entry.bug) }
+    case "usualCause":
+      return { ...label, id: entry.error.id, cause: entry.error.cause, check: entry.error.check }
+    case "report":
+      return { ...label, ...incidentToJson(entry.report, program) }
+  }
+}
+
+function describeEntry(entry: CatalogueEntry, program: string): readonly [name: string, says: string, more: string] {
+  switch (entry.kind) {
+    case "bug":
+      return [entry.bug.id, entry.bug.says, describeReleases(entry.bug)]
+    case "usualCause":
+      return [`Common error ${entry.error.id}`, entry.error.cause, `What to check: ${entry.error.check}`]
+    case "report":
+      return [`Report ${entry.report.name}`, entry.report.happened, `To see it: ${program} bugs ${entry.report.name}`]
+  }
+}
+
+export function formatNearest(entries: readonly CatalogueEntry[], io: Io): readonly string[] {
+  if (entries.length === 0) return []
+  const { strong, faint } = createStyles(io)
+  const heading = "Nearest entries. These are not matches: they share only some of your words, and may be unrelated."
+  return [
+    "",
+    ...wrapText(heading, io.width),
+    ...entries.flatMap((entry) => {
+      const [name, says, more] = describeEntry(entry, io.program)
+      return [
+        ...wrapText(`${strong(name)}: ${says}`, io.width, "  ", "    "),
+        ...(more === "" ? [] : wrapText(more, io.width, "    ").map(faint)),
+      ]
+    }),
+  ]
+}

@@ -6,6 +6,7 @@ import type { TimelineStyle } from "../../formats/trace/timeline-table.ts"
 import type { IncidentTrace } from "../load.ts"
 import { describeRace, splitRace } from "../read/race-text.ts"
 import type { RunEvent } from "../run/run-incident.ts"
+import { focusTimeline } from "./timeline-focus.ts"
 
 type TimelineParts = TraceParts &
   Pick<TimelineStyle, "isBroken" | "unsettledAfter" | "stepOfLoss"> & { readonly model: Model<object> }
@@ -22,7 +23,7 @@ function formatHeading({ number, event, effect, race }: RunEvent): string {
 }
 
 export function selectParts(trace: IncidentTrace, violation: IncidentViolation | undefined): TimelineParts {
-  const { model, data, property, incident } = trace
+  const { data, property, incident } = trace
   const { length = data.steps.length, where = data.where ?? {}, healing, loop, unsettledAfter } = violation ?? {}
   const events = incident.events.map(
     (event): EventHeading => ({
@@ -34,14 +35,13 @@ export function selectParts(trace: IncidentTrace, violation: IncidentViolation |
   const [steps, later] = [data.steps.slice(0, length), data.steps.slice(length)]
   const isBroken = violation !== undefined
   return {
-    model,
+    ...focusTimeline(trace, where, isBroken),
     property: property.name,
     steps,
     later,
     healing,
     loop,
     unsettledAfter,
-    where,
     events,
     isBroken,
     stepOfLoss: incident.firstLoss?.step,

@@ -52,6 +52,26 @@ test("the line of a late message has no gap, and leads from its sender to its re
   expect(down).toEqual(Array(9).fill(track))
 })
 
+test("a description begins further right if a step number has more than two digits", () => {
+  const indentAfter = (number: number): number => {
+    const step = {
+      number,
+      part: "steps",
+      kind: "fault",
+      says: "crash",
+      isMinor: false,
+      arrows: [],
+      summary: {},
+    } as const
+    const svg = renderSvg(
+      { lanes: [], facts: [], start: {}, steps: [step] },
+      { says: "", isBroken: false, verdict: "" },
+    )
+    return Number(/x="(\d+)" y="\d+">crash</.exec(svg)?.[1])
+  }
+  expect([9, 99, 100, 1000].map(indentAfter)).toEqual([40, 40, 49, 58])
+})
+
 test("no text becomes markup", () => {
   expect(drawn("KIP-101", "<script>&\u0000")).toContain("<title>&#60;script&#62;&#38; </title>")
 })

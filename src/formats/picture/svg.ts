@@ -12,8 +12,8 @@ import {
 } from "./caption.ts"
 import type { DrawnStep, TraceDiagram } from "./picture.ts"
 
-/** Sizes in pixels. `letter` is a generous mean width of a letter, because the reader's font is unknown. */
-const size = { margin: 14, number: 40, words: 352, lane: 116, line: 16, arrow: 19, letter: 8 } as const
+/** Sizes in pixels. `letter` is a generous mean width of a letter, because the reader's font is unknown. So is `digit`. */
+const size = { margin: 14, digit: 9, words: 352, lane: 116, line: 16, arrow: 19, letter: 8 } as const
 
 /** The diagram has a background of its own, so it is legible on any page. The colours are those of `--html`. */
 const style = `<style>
@@ -41,6 +41,7 @@ interface Row {
 export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCaption): string {
   const { lanes, facts, start, steps } = picture
   const width = size.words + Math.max(lanes.length, 2) * size.lane + size.margin
+  const indent = measureNumbers(steps)
   const drawHeadings = (headings: readonly string[] = []): readonly Row[] =>
     headings.flatMap((heading) => [gap(6), drawTextRow(heading, size.margin, width, "strong soft label")])
   const title = stackRows([
@@ -52,7 +53,7 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
   const known = (names: readonly string[]): readonly string[] => names.filter((name) => start[name])
   const body = stackRows([
     overlayRows(
-      drawDescription("At the start", formatFacts(known(facts), start), "strong", picture.startNotes),
+      drawDescription("At the start", formatFacts(known(facts), start), "strong", indent, picture.startNotes),
       drawStatesRow(known(lanes), start, lanes),
     ),
     ...steps.flatMap((step, index) => [
@@ -67,7 +68,7 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
             ),
           ]),
       ...drawHeadings(step.headings),
-      drawStepRow(step, picture, isMarkedStep(step, picture, caption) ? width : 0),
+      drawStepRow(step, picture, indent, isMarkedStep(step, picture, caption) ? width : 0),
     ]),
     ...drawHeadings(picture.ending?.headings),
     ...(caption.isBroken && picture.endlessWait
@@ -92,14 +93,26 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
   ].join("\n")
 }
 
+/** Where the descriptions begin: one letter after the longest step number. */
+function measureNumbers(steps: readonly DrawnStep[]): number {
+  const digits = Math.max(2, String(steps.at(-1)?.number ?? 0).length)
+  return size.margin + digits * size.digit + size.letter
+}
+
 /** `brokenWidth` is the width of the red band behind a step that violates the property, and 0 for other steps. */
-function drawStepRow(step: DrawnStep, picture: TraceDiagram<DrawnStep>, brokenWidth: number): Row {
+function drawStepRow(step: DrawnStep, picture: TraceDiagram<DrawnStep>, indent: number, brokenWidth: number): Row {
   const { lanes, facts } = picture
   const isBreaking = brokenWidth > 0
   const classes = isBreaking ? "strong bad" : step.isMinor ? "soft" : "strong"
   const says = step.isMinor && step.arrows.length > 0 && !isBreaking ? "" : step.says
   const { height, elements } = overlayRows(
-    drawDescription(says, formatFacts(listChangedColumns(step, facts, picture), step.summary), classes, step.notes),
+    drawDescription(
+      says,
+      formatFacts(listChangedColumns(step, facts, picture), step.summary),
+      classes,
+      indent,
+      step.notes,
+    ),
     stackRows([
       ...step.arrows.map((arrow) => drawArrowRow(arrow, lanes)),
       drawStatesRow(listChangedColumns(step, lanes, picture), step.summary, lanes),
@@ -137,14 +150,20 @@ function drawWaitingLines(
 }
 
 /** A line for each thing that happened, and then the facts that it changed. */
-const drawDescription = (says: string, facts: string, classes: string, notes: readonly string[] = []): Row =>
+const drawDescription = (
+  says: string,
+  facts: string,
+  classes: string,
+  indent: number,
+  notes: readonly string[] = [],
+): Row =>
   stackRows([
     gap(2),
-    ...says.split("; ").map((part) => drawTextRow(part, size.number, size.words, classes)),
-    drawTextRow(facts, size.number, size.words, "soft"),
+    ...says.split("; ").map((part) => drawTextRow(part, indent, size.words, classes)),
+    drawTextRow(facts, indent, size.words, "soft"),
     ...notes
-      .flatMap((note) => breakText(note, (size.words - size.number) / size.letter))
-      .map((line) => drawTextRow(line, size.number, size.words, "small soft")),
+      .flatMap((note) => breakText(note, Math.floor((size.words - indent) / size.letter)))
+      .map((line) => drawTextRow(line, indent, size.words, "small soft")),
   ])
 
 function drawTextRow(words: string, left: number, right: number, classes: string): Row {

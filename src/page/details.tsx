@@ -14,8 +14,13 @@ export function Details({ picture, selected, children }: DetailsProps) {
   const step = steps[selected - 1]
   const summary = step?.summary ?? start
   const changes = Object.entries(step?.changes ?? {})
+  const event = steps
+    .slice(0, selected)
+    .flatMap(({ headings = [] }) => headings)
+    .at(-1)
   return (
     <section class="details" aria-live="polite" aria-label="The selected step">
+      {event !== undefined && step?.part === "steps" && <p class="event-name">{event}</p>}
       <h2>{step === undefined ? "At the start" : `Step ${step.number}: ${step.says}`}</h2>
       {step !== undefined && <p class="code">{step.name}</p>}
       {children}

@@ -51,6 +51,7 @@ export function Diagram({ picture, name = "", selected, broken, onSelect }: Diag
             onSelect={onSelect}
           />
         ))}
+        <EventHeadings headings={picture.ending?.headings} />
       </ol>
     </section>
   )
@@ -74,9 +75,11 @@ function StepRow({ id, picture, step, before, isSelected, isBroken, onSelect }: 
   const { lanes, facts, start } = picture
   const was = before?.summary ?? start
   const heading = (before?.part ?? "steps") === step.part ? undefined : headings[step.part]
-  const classes = [step.kind, step.isMinor ? "minor" : "", isBroken ? "broken" : ""].join(" ")
+  const classes = [step.kind, step.isMinor ? "minor" : "", isBroken || step.isMarked ? "broken" : ""].join(" ")
+  const mark = step.isMarked ? "!" : marks[step.kind]
   return (
     <>
+      <EventHeadings headings={step.headings} />
       {heading !== undefined && <li class="heading">{heading}</li>}
       <Row
         number={step.number}
@@ -85,7 +88,7 @@ function StepRow({ id, picture, step, before, isSelected, isBroken, onSelect }: 
         onSelect={onSelect}
         says={step.says}
         classes={classes}
-        mark={isBroken ? "✗" : marks[step.kind]}
+        mark={isBroken ? "✗" : mark}
         facts={<Facts names={facts} now={step.summary} was={was} />}
         notes={step.notes}
       >
@@ -95,6 +98,19 @@ function StepRow({ id, picture, step, before, isSelected, isBroken, onSelect }: 
           <LaneStates lanes={lanes} now={step.summary} was={was} />
         </LaneArea>
       </Row>
+    </>
+  )
+}
+
+/** The events of an incident. */
+function EventHeadings({ headings = [] }: { readonly headings: readonly string[] | undefined }) {
+  return (
+    <>
+      {headings.map((text) => (
+        <li class="heading event" key={text}>
+          {text}
+        </li>
+      ))}
     </>
   )
 }

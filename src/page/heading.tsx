@@ -6,6 +6,8 @@ interface HeadingProps {
   readonly children?: preact.ComponentChildren
 }
 
+const isLoss = (note: string): boolean => /^Lost( too)?: /.test(note)
+
 /** What a page is about, and what became of it. */
 export function Heading({ page: { says, verdict, isBroken, notes, source }, children }: HeadingProps) {
   return (
@@ -14,7 +16,7 @@ export function Heading({ page: { says, verdict, isBroken, notes, source }, chil
       <h1>{says}</h1>
       {children}
       {notes.map((note) => (
-        <p class="note" key={note}>
+        <p class={isLoss(note) ? "note lost" : "note"} key={note}>
           {note}
         </p>
       ))}
@@ -23,7 +25,22 @@ export function Heading({ page: { says, verdict, isBroken, notes, source }, chil
   )
 }
 
-/** The same for a run of the reader's own. */
+/** The verdict and the losses again, for a page that opens far below its heading. */
+export function Outcome({ page: { verdict, isBroken, notes } }: { readonly page: TracePage }) {
+  return (
+    <>
+      <p class={`verdict ${isBroken ? "bad" : ""}`}>{verdict}</p>
+      {notes.some(isLoss) && <h3>At the end</h3>}
+      {notes.filter(isLoss).map((note) => (
+        <p class="note lost" key={note}>
+          {note}
+        </p>
+      ))}
+    </>
+  )
+}
+
+/** The heading of a run of the reader's own. */
 export function OwnHeading({ broken }: { readonly broken: readonly ExplorerViolation[] }) {
   return (
     <header aria-live="polite">

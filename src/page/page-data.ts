@@ -13,8 +13,12 @@ export interface TracePage {
   readonly says: string
   /** `violated`, `fixed` and so on. */
   readonly verdict: string
-  /** Whether the last step violates the property. */
+  /** Whether the property is violated. */
   readonly isBroken: boolean
+  /** If so, the number of the step that violates it. Only an incident goes on after that. */
+  readonly violatingStep: number
+  /** The number of the step that is selected at first; 0 is the start. */
+  readonly openingStep: number
   /** More to say of the verdict, a sentence each. */
   readonly notes: readonly string[]
   /** The file or the scenario that the trace comes from. */

@@ -90,6 +90,40 @@ test("a run of the reader's own can be saved, and replayed", async () => {
   expect([code, out]).toEqual([0, expect.stringContaining("1 step ran as recorded")])
 })
 
+/** Writes the page of an incident with these events. */
+function pageOfEvents(name: string, events: readonly string[]): string {
+  const file = join(folder, `${name}.yaml`)
+  const config = { kafka: { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1 } }
+  writeFileSync(file, JSON.stringify({ model: "kraft", config, events }))
+  return pageOf(file)
+}
+
+/** Waits until the selected step is in the window. */
+const seeSelectedStep = (page: Page) =>
+  page.waitForFunction(`document.querySelector(".step.selected").getBoundingClientRect().bottom <= innerHeight`)
+
+test("the page of an incident opens at the violation, under its event, and has the later steps too", async () => {
+  const events = ["crash 2", "write", "crash 1", "restart 2", "elect-unclean", "restart 1"]
+  await reading(pageOfEvents("unclean", events), async (page) => {
+    const [, step, all] = /is violated at step (\d+) of (\d+)/.exec(await textOf(page, "header")) ?? []
+    expect(await textOf(page, ".position")).toBe(`Step ${step} of ${all}`)
+    await seeSelectedStep(page)
+    expect(await textOf(page, ".step.selected .mark")).toBe("✗")
+    expect(await textOf(page, ".details .event-name")).toBe("Event 5: elect-unclean")
+    expect(await textOf(page, `.event:has(~ #step-${all}):is(#step-${step} ~ *)`)).toBe("Event 6: restart 1")
+    expect(await page.$$(".heading.event")).toHaveLength(events.length)
+    for (const part of ["header", ".details"]) expect(await textOf(page, `${part} .lost`)).toMatch(/^Lost: r1 /)
+  })
+})
+
+test("the page of an allowed loss opens at that loss, and marks no violation", async () => {
+  await reading(pageOfEvents("disks", ["write", "crash 1", "crash 2", "lose-disk 1", "lose-disk 2"]), async (page) => {
+    expect(await textOf(page, ".step.selected .caption")).toMatch(/^\d+!.*r1 is lost$/)
+    await seeSelectedStep(page)
+    expect(await textOf(page, "main")).not.toContain("✗")
+  })
+})
+
 test("a history has a lane for each client, and the answers that contradict each other", async () => {
   const file = join(folder, "history.html")
   const { code } = quorate(packageRoot, ["judge", join(packageRoot, "examples/lost-record.ndjson"), "--html", file])

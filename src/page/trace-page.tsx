@@ -3,7 +3,7 @@ import type { Step } from "../engine/index.ts"
 import { Choices } from "./choices.tsx"
 import { Details } from "./details.tsx"
 import { Diagram } from "./diagram.tsx"
-import { Heading, OwnHeading } from "./heading.tsx"
+import { Heading, Outcome, OwnHeading } from "./heading.tsx"
 import type { TracePage } from "./page-data.ts"
 import { SaveRun } from "./save-run.tsx"
 import { useKeys } from "./use-keys.ts"
@@ -14,7 +14,7 @@ export function TraceView({ page }: { readonly page: TracePage }) {
   const run = useRun(page)
   const { steps } = run.picture
   const last = steps.length
-  const [selected, setSelected] = useState(0)
+  const [selected, setSelected] = useState(page.openingStep)
   const [isExploring, setExploring] = useState(last === 0)
   const go = (number: number): void => setSelected(Math.min(Math.max(number, 0), last))
   const choices = useMemo(
@@ -27,6 +27,11 @@ export function TraceView({ page }: { readonly page: TracePage }) {
   }
 
   useKeys(selected, last, go)
+  const isAtOpening = run.own === undefined && selected > 0 && selected === page.openingStep
+  useEffect(() => {
+    // In the middle of the window, the steps that have led to it are visible too.
+    if (isAtOpening) document.getElementById(`step-${selected}`)?.scrollIntoView({ block: "center" })
+  }, [run.picture])
   useEffect(() => {
     document.getElementById(`step-${selected}`)?.scrollIntoView({ block: "nearest" })
   }, [selected, run.picture])
@@ -53,7 +58,7 @@ export function TraceView({ page }: { readonly page: TracePage }) {
               type="button"
               onClick={() => {
                 run.reset()
-                setSelected(0)
+                setSelected(page.openingStep)
               }}
             >
               Back to the trace
@@ -66,6 +71,7 @@ export function TraceView({ page }: { readonly page: TracePage }) {
       <div class="columns">
         <Diagram picture={run.picture} selected={selected} broken={run.broken} onSelect={go} />
         <Details picture={run.picture} selected={selected}>
+          {isAtOpening && <Outcome page={page} />}
           {isExploring && choices === undefined && <p>This page does not have the model, so it cannot run it.</p>}
           {choices !== undefined && (
             <Choices

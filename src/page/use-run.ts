@@ -21,11 +21,10 @@ export interface RunControl extends ShownRun {
   readonly reset: () => void
 }
 
-export function useRun({ picture, isBroken, says, model }: TracePage): RunControl {
+export function useRun({ picture, isBroken, violatingStep: number, says, model }: TracePage): RunControl {
   const written = useMemo((): ShownRun => {
-    const number = picture.steps.length
     return { picture, broken: isBroken ? [{ number, name: model.property, says }] : [], own: undefined }
-  }, [picture, isBroken, says, model])
+  }, [picture, isBroken, number, says, model])
   const [shown, setShown] = useState(written)
   // Building a model takes a moment, so it waits until somebody wants to run it.
   const known = useRef<{ readonly explorer: Explorer | undefined }>(null)

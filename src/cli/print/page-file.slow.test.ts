@@ -51,6 +51,8 @@ test("text from users stays text", () => {
     says: hostile,
     verdict: hostile,
     isBroken: true,
+    violatingStep: 1,
+    openingStep: 0,
     notes: [hostile],
     source: hostile,
     picture: {

@@ -1,5 +1,5 @@
 import type { Model, Step, Where } from "../../engine/index.ts"
-import { drawIncident, type IncidentParts } from "../../formats/picture/incident.ts"
+import { drawIncident, drawWholeIncident, type IncidentParts } from "../../formats/picture/incident.ts"
 import { formatItf } from "../../formats/picture/itf.ts"
 import { formatMermaid } from "../../formats/picture/mermaid.ts"
 import { drawDiagram, type TraceDiagram } from "../../formats/picture/picture.ts"
@@ -67,9 +67,25 @@ const describeViolation = (trace: DrawnTrace): readonly string[] =>
     ? formatWhereAndWhy(buildTimeline(trace.model, trace), Number.POSITIVE_INFINITY).map((line) => line.trim())
     : []
 
-/** The page of a trace. */
+/** The page of a trace. That of an incident has many routine steps, so it opens at the violation, or else at the loss. */
 export function buildTracePage(trace: DrawnTrace): TracePage {
-  const { model, system, config, property, where, says, source, isBroken, verdict, notes } = trace
+  const {
+    model,
+    system,
+    config,
+    property,
+    where,
+    says,
+    source,
+    isBroken,
+    verdict,
+    notes,
+    events,
+    stepOfLoss = 0,
+  } = trace
+  const picture = (events ? drawWholeIncident : drawDiagram)(model, trace)
+  const violatingStep = picture.steps.length - (trace.later?.length ?? 0)
+  const highlight = isBroken ? violatingStep : stepOfLoss
   return {
     kind: "trace",
     title: `${property} · Quorate`,
@@ -78,7 +94,9 @@ export function buildTracePage(trace: DrawnTrace): TracePage {
     isBroken,
     notes: [...describeViolation(trace), ...notes],
     source,
-    picture: drawDiagram(model, { ...trace, events: undefined }),
+    picture,
+    violatingStep,
+    openingStep: events ? highlight : 0,
     model: { system: system.name, config, property, where, ...(system.extension && { needsModule: true }) },
     stored: toStoredForm(system.name, config),
   }

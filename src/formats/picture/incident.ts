@@ -11,29 +11,42 @@ export interface IncidentParts extends TraceParts {
   readonly ending?: readonly string[] | undefined
 }
 
+/** An incident as a diagram with all its steps, also those after a violation, each under its event. */
+export function drawWholeIncident<S extends object>(model: Model<S>, parts: IncidentParts): TraceDiagram {
+  const whole = drawDiagram(model, { ...parts, steps: [...parts.steps, ...(parts.later ?? [])], events: undefined })
+  return { ...whole, ...addEvents(whole.steps, parts) }
+}
+
 /** An incident as a diagram: each event with the steps that matter, also after a violation, and how it has ended. */
 export function drawIncident<S extends object>(model: Model<S>, parts: IncidentParts): TraceDiagram {
-  const { steps, later = [], healing, events = [], isBroken, stepOfLoss, loss, ending = [] } = parts
+  const { steps, later = [], events = [], isBroken } = parts
   const whole = drawDiagram(model, { ...parts, steps: [...steps, ...later] })
-  const isMarked = (number: number): boolean =>
-    number === stepOfLoss || (isBroken === true && !healing && number === steps.length)
   const hidden = isBroken && steps.length <= (events[0]?.after ?? 0) ? 0 : (events[0]?.after ?? 0)
   const matters = (step: DiagramStep): boolean =>
-    isMarked(step.number) || (step.number > hidden && (!step.isMinor || step.arrows.some(({ late }) => late)))
-  const waiting = [...events]
-  const shown = whole.steps.filter(matters).map((step) => {
-    const headings = waiting
-      .splice(0, waiting.filter(({ after }) => after < step.number).length)
-      .map(({ text }) => text)
-    const says = step.number === stepOfLoss ? `${step.says}; ${loss}` : step.says
-    return { ...step, says, headings, isMarked: isMarked(step.number) }
-  })
+    isMarked(step, parts) || (step.number > hidden && (!step.isMinor || step.arrows.some(({ late }) => late)))
+  const shown = whole.steps.filter(matters)
   const start = whole.steps[hidden - 1]?.summary ?? whole.start
   return {
     ...whole,
     ...findLanes([start, ...shown.map(({ summary }) => summary)], shown),
     start,
-    steps: shown,
-    ending: { headings: waiting.map(({ text }) => text), sentences: ending },
+    ...addEvents(shown, parts),
   }
+}
+
+const isMarked = ({ number }: DiagramStep, { steps, healing, isBroken, stepOfLoss }: IncidentParts): boolean =>
+  number === stepOfLoss || (isBroken === true && !healing && number === steps.length)
+
+/** Gives some steps the headings of their events, and marks the violation and the loss. */
+function addEvents(some: readonly DiagramStep[], parts: IncidentParts): Pick<TraceDiagram, "steps" | "ending"> {
+  const { events = [], stepOfLoss, loss, ending = [] } = parts
+  const waiting = [...events]
+  const steps = some.map((step) => {
+    const headings = waiting
+      .splice(0, waiting.filter(({ after }) => after < step.number).length)
+      .map(({ text }) => text)
+    const says = step.number === stepOfLoss ? `${step.says}; ${loss}` : step.says
+    return { ...step, says, headings, isMarked: isMarked(step, parts) }
+  })
+  return { steps, ending: { headings: waiting.map(({ text }) => text), sentences: ending } }
 }

@@ -69,7 +69,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   [
     "wire",
     "support node node-forge zstddec cross-spawn",
-    "The protocols, the recording client, and the listener, relay, port allocator, process groups and orphan guard",
+    "The protocols, the types of Kafka's settings, the recording client, and the listener, relay, port allocator, process groups and orphan guard",
   ],
   [
     "adapters",

@@ -2,11 +2,13 @@ import { systems } from "../../properties/systems.ts"
 import { buildVariants } from "../../src/cli/list/variants.ts"
 import { listScenarioNames, scenarioFile } from "../../src/formats/spec/find-scenario.ts"
 import type { KnownSetting, System } from "../../src/formats/spec/system.ts"
+import { kafkaSettings, type SettingRow, topicSettings } from "../../src/model/broker/known-settings/table.ts"
 import { groupBy } from "../../src/support/collections.ts"
 import { normaliseName } from "../../src/support/nearest.ts"
 import { type SchemaShape, shapeOf, shapesAt } from "../../src/support/shape.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { readDocument } from "../../src/support/yaml/document.ts"
+import { loadTable, type SettingScope } from "../../src/wire/kafka/settings/catalogue.ts"
 
 const topicSection = "kafka.topics.*"
 
@@ -34,6 +36,10 @@ export function generateLibraryTypes(): ReadonlyMap<string, string> {
     "Kafka's and ZooKeeper's keys, by model and section.",
     systems.flatMap(settingMembers),
   )
+  add("unused-settings", "UnusedSettings", "Kafka's keys that are accepted, and only named in the result.", [
+    ...block("kafka:", unusedMembers(kafkaSettings, "broker")),
+    ...block("topic:", unusedMembers(topicSettings, "topic")),
+  ])
   for (const system of systems) {
     const name = choiceTypeNames[system.name]
     if (name !== undefined) add(`${system.name}-choices`, name, "The choice of each action.", choiceMembers(system))
@@ -67,11 +73,20 @@ function settingMembers({ name, config, knownSettings = [] }: System): readonly 
   )
 }
 
-function settingMember({ name, is = "", values, gather }: KnownSetting, shape: SchemaShape): string {
+/** A prefix becomes the names in spec/settings that have it, because no interface would fit an index signature. */
+function unusedMembers(rows: readonly SettingRow[], scope: SettingScope): readonly string[] {
+  const defined = loadTable(scope).map(({ name }) => name)
+  const names = rows
+    .filter(({ unused }) => unused !== undefined)
+    .flatMap(({ name }) => (name.endsWith("*") ? defined.filter((one) => one.startsWith(name.slice(0, -1))) : name))
+  return [...new Set(names)].map((name) => `"${name}"?: string | number | boolean`)
+}
+
+function settingMember({ name, is = "", values, gather, unused }: KnownSetting, shape: SchemaShape): string {
   if (gather !== undefined) return `[key: \`${name.replace("#", `\${number}`)}\`]: string | number`
   const types =
     values === undefined ? shapesAt(shape, is.split(".")).flatMap(typesOfShape) : Object.keys(values).map(typeOfWord)
-  return `"${name}"?: ${union(types)}`
+  return `"${name}"?: ${union([...types, ...(unused?.values ?? []).map(typeOfWord)])}`
 }
 
 function typesOfShape({ type = "unknown", enum: words, items = {} }: SchemaShape): readonly string[] {
@@ -81,7 +96,7 @@ function typesOfShape({ type = "unknown", enum: words, items = {} }: SchemaShape
 }
 
 function typeOfWord(word: string): string {
-  if (word === "*") return "number | string"
+  if (word === "*" || word === "#") return "number | string"
   if (/^(true|false|-?\d+)$/.test(word)) return `${word} | "${word}"`
   // Class names are listed in lower case, and written in any.
   return /\.|assignor/.test(word) ? "string" : `"${word}"`

@@ -40,7 +40,7 @@ test("a setup has the budgets of the general scenario, and each state has its cl
     broken: (state) => (seen.add(brokersOf(state).length) ? null : {}),
   })
   const setup = { model: "kraft", config: { kafka: { brokers: 5 } }, properties: [watch] } as const
-  expect(assertScenario(setup, { numRuns: 10 })).toMatchObject({ runs: 10, notes: [] })
+  expect(assertScenario(setup, { numRuns: 10 })).toMatchObject({ runs: 10, notes: [expect.stringMatching(/^Assumed/)] })
   expect([...seen]).toEqual([5])
   const { budgets } = defineScenario({ extends: "kraft" }).config as { budgets: { brokerCrashes: number } }
   expect(toScenario("test", setup as never).config).toMatchObject({

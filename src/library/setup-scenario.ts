@@ -9,9 +9,17 @@ import type { AnyArbitrary } from "../engine/random/portable-arbitrary.ts"
 import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import { profileIn, profilePath } from "../formats/spec/configuration.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
+import {
+  collectFacts,
+  combineSettings,
+  describeAssumptions,
+  describeUnused,
+  listAssumptions,
+} from "../formats/spec/given-settings.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
 import type { System } from "../formats/spec/system.ts"
+import type { IncidentPlan } from "../incidents/plan/plan.ts"
 import { isRecord } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { partAt } from "../support/validate.ts"
@@ -32,7 +40,8 @@ export const isSetup = (given: unknown): given is SimulationSetup => isRecord(gi
 
 export function toScenario(caller: string, setup: SimulationSetup): Scenario {
   const { model, rules, properties } = setup
-  const { system, config } = buildCluster(caller, setup)
+  const { ample, settings } = buildCluster(caller, setup)
+  const { system, config } = ample
   const general = readDocument(findScenario(generalScenarios[model]).path).data as Readonly<Record<string, unknown>>
   const { otherBudgets, knownDefects, allowedLosses, run } = general
   const budgets = Object.entries(partAt(general, ["config", "budgets"]) ?? {}).filter(
@@ -41,17 +50,27 @@ export function toScenario(caller: string, setup: SimulationSetup): Scenario {
   const keys = { ...omitDefaults(system, config), budgets: Object.fromEntries(budgets) }
   const definition = { model, config: keys, rules, properties, otherBudgets, knownDefects, allowedLosses, run }
   const scenario = defineScenario(definition as never) as unknown as Scenario
-  return { ...scenario, notes: [...readWrittenSetup(setup).notes, ...scenario.notes] }
+  // The scenario has only the model's own keys, so it cannot tell what the user has written.
+  const facts = collectFacts(config, settings)
+  const assumed = describeAssumptions(listAssumptions(system, facts))
+  const notes = [
+    ...readWrittenSetup(setup).notes,
+    ...describeUnused(settings.given),
+    ...combineSettings(system, facts).notes,
+    ...assumed,
+    ...scenario.notes.filter((note) => !scenario.assumed?.includes(note)),
+  ]
+  return { ...scenario, notes, assumed }
 }
 
-function buildCluster(caller: string, setup: SimulationSetup): Pick<Scenario, "system" | "config"> {
+function buildCluster(caller: string, setup: SimulationSetup): IncidentPlan {
   if (!Object.hasOwn(generalScenarios, setup.model) || partAt(setup.config, ["budgets"]) !== undefined)
     throw new QuorateError(
       "USAGE",
       `${caller}: a setup has the model kraft, cluster or zookeeper, and no budgets. Build anything else with defineScenario`,
     )
   try {
-    return prepare({ ...setup, properties: [] }, noExtras).plan.ample
+    return prepare({ ...setup, properties: [] }, noExtras).plan
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     throw new QuorateError(error.code, error.message.replaceAll(/^simulate\b/gm, caller), { cause: error })

@@ -14,6 +14,7 @@ import type { ClusterChoices } from "./generated/cluster-choices.ts"
 import type { KraftChoices } from "./generated/kraft-choices.ts"
 import type { BundledScenarios } from "./generated/scenarios.ts"
 import type { RealSettings } from "./generated/settings.ts"
+import type { UnusedSettings } from "./generated/unused-settings.ts"
 import type { ZooKeeperChoices } from "./generated/zookeeper-choices.ts"
 import type { cluster, clusterConfig, kraftCluster, kraftClusterConfig, zooKeeper, zooKeeperConfig } from "./models.ts"
 
@@ -53,8 +54,15 @@ type Written<Value, Path extends string> = Value extends readonly (infer Item)[]
   : Value extends object
     ? string extends keyof Value
       ? Readonly<Record<string, Written<Value[keyof Value], `${Path}.*`>>> | readonly string[]
-      : WrittenSection<Value, Path, Path extends keyof RealSettings ? RealSettings[Path] : unknown>
+      : WrittenSection<Value, Path, Path extends keyof RealSettings ? RealSettings[Path] : unknown> & UnusedIn<Path>
     : Value | (Value extends "on" | "off" ? boolean : Value extends `${infer N extends number}` ? N : never)
+
+/** The settings that a cluster accepts without using them. */
+type UnusedIn<Path> = Path extends `${"kraft" | "cluster"}.kafka`
+  ? Readonly<UnusedSettings["kafka"]> & { readonly "auto.leader.rebalance.enable"?: boolean | "true" | "false" }
+  : Path extends `${"kraft" | "cluster"}.kafka.topics.*`
+    ? Readonly<UnusedSettings["topic"]>
+    : unknown
 
 type WrittenSection<Section, Path extends string, Real> = {
   readonly [Key in keyof Section]: Written<Section[Key], `${Path}.${Key & string}`> | Real[Key & keyof Real]

@@ -52,7 +52,7 @@ function modulesOf(entry: string, imports: RegExp): readonly string[] {
 const atOnce = /^(?:import|(?:import .*|export .*|\}) from) "(\.[^"]+)";$/gm
 const everNeeded = /\b(?:import[ (]|from )"(\.[^"]+)"/g
 const talksToServers = (module: string): boolean =>
-  /^src\/(wire\/(?!url)|real-servers\/|commands\/(lockstep\/real\/|test\/(run\/|kafka\/|zookeeper\/|.*\bworkload\b)))/.test(
+  /^src\/(wire\/(?!url|kafka\/settings\/)|real-servers\/|commands\/(lockstep\/real\/|test\/(run\/|kafka\/|zookeeper\/|.*\bworkload\b)))/.test(
     module,
   )
 

@@ -6,6 +6,7 @@ import { checkDocument, partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { profileChoices, ruleChoices } from "./choices.ts"
 import { findUnmetCondition } from "./conditions.ts"
+import { collectFacts, combineSettings, describeUnused, type GivenSetting } from "./given-settings.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { findUnsupportedFeatures, type UnsupportedFeatures } from "./newer-features.ts"
 import type { NormalisedDocument } from "./normalise.ts"
@@ -40,6 +41,8 @@ export interface ResolvedConfiguration {
   readonly set: readonly Override[]
   /** The settings for all topics, which also apply to the topics that are added later. */
   readonly defaults: readonly SharedDefault[]
+  /** What the document and the overrides have set, under the names that they use. */
+  readonly given: readonly GivenSetting[]
   readonly profile?: Profile
   /** The release as it was written, such as `3.5.9`. The configuration has only the name of its profile. */
   readonly release?: string | undefined
@@ -54,13 +57,25 @@ export interface ResolvedConfiguration {
 export function readConfiguration(
   document: SpecDocument & Partial<NormalisedDocument>,
   system: System,
+  options: ConfigurationOptions = {},
+): ResolvedConfiguration {
+  const read = readWithProfile(document, system, options)
+  // A stored trace has each value already.
+  if (options.isComplete) return read
+  const { overrides, notes } = combineSettings(system, collectFacts(read.config, read, options.implied))
+  return { ...read, config: applyOverrides(system, read.config, overrides), notes: [...read.notes, ...notes] }
+}
+
+function readWithProfile(
+  document: SpecDocument & Partial<NormalisedDocument>,
+  system: System,
   {
-    overrides: given = [],
+    overrides: asked = [],
     implied = [],
     code = "BAD_SPEC",
     root = packageRoot,
     isComplete = false,
-  }: ConfigurationOptions = {},
+  }: ConfigurationOptions,
 ): ResolvedConfiguration {
   const conflicts = (document.conflicts ?? []).map((one) => ({ ...one, says: `${formatPath(one.path)}: ${one.says}` }))
   if (conflicts.length > 0) throw inputError(code, document.file, conflicts)
@@ -74,9 +89,10 @@ export function readConfiguration(
   const {
     overrides,
     defaults,
+    given,
     notes: ofOverrides,
-  } = normaliseOverrides(system, config, given, document.defaults, written)
-  const notes = [...(document.notes ?? []), ...ofOverrides]
+  } = normaliseOverrides(system, config, asked, document, written)
+  const notes = [...(document.notes ?? []), ...ofOverrides, ...describeUnused(given)]
   const at = profilePath(system)
   const setsProfile = at !== undefined && overrides.some((one) => covers(one, at))
   const ofVersions = isComplete && setsProfile ? namedByProfiles(system, root) : []
@@ -90,7 +106,7 @@ export function readConfiguration(
   })
   const isChosen = (path: DataPath) => setFor(path) !== undefined || (!isComplete && isWritten(path))
   const name = at === undefined ? undefined : partAt(changed, at)
-  const plain = { config: changed, notes, written: config, set: overrides, defaults, isChosen }
+  const plain = { config: changed, notes, written: config, set: overrides, defaults, given, isChosen }
   if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return plain
   const named = resolveProfile(root, name, system)
   if (typeof named === "string") {

@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { groupBy } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
 import { bugSchema, outOfScopeSchema } from "./bugs.ts"
 import { profileSchema } from "./profiles.ts"
@@ -45,12 +46,21 @@ export function buildJsonSchemas(
 const configurations = (systems: readonly System[]): Readonly<Record<string, object>> =>
   Object.fromEntries(systems.map((system) => [system.name, configuration(system)]))
 
-/** Editors also accept the real names of the settings that have a counterpart, such as `cleanup.policy` under `kafka`. */
+/** Editors also accept the real names of settings, such as `cleanup.policy` under `kafka`. */
 function configuration({ about, config, knownSettings = [] }: System): object {
   const schema = { description: about, ...toEditorSchema(config) }
   for (const { name, in: part, is, gather } of knownSettings) {
     const keys = partAt(schema, ["properties", part, "properties"]) as Record<string, object> | undefined
     if (keys && is && !gather) keys[name] ??= { description: `Sets ${is}` }
+  }
+  const unused = knownSettings.filter((one) => one.unused !== undefined && one.is === undefined)
+  for (const [part, settings] of groupBy(unused, (one) => one.in)) {
+    const path = part.split(".").flatMap((key) => (key === "*" ? ["additionalProperties"] : ["properties", key]))
+    const section = partAt(schema, path) as { readonly properties?: object } | undefined
+    const names = settings.map(({ name }) => name).filter((name) => !Object.hasOwn(section?.properties ?? {}, name))
+    const pattern = `^(${names.join("|").replaceAll(".", "\\.").replaceAll("*", ".+")})$`
+    const description = "A setting of Kafka that this model does not use. The result names it."
+    if (section) Object.assign(section, { patternProperties: { [pattern]: { description } } })
   }
   return schema
 }

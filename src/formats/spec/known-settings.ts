@@ -1,6 +1,7 @@
-import { normaliseName } from "../../support/nearest.ts"
+import { cached, isRecord } from "../../support/collections.ts"
+import { findNearest, normaliseName } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
-import { findPathsTo, type SchemaShape } from "../../support/shape.ts"
+import { findPathsTo, keysAt, type SchemaShape } from "../../support/shape.ts"
 import type { KeyHint } from "../../support/validate.ts"
 import type { KnownSetting, System } from "./system.ts"
 
@@ -16,22 +17,46 @@ export function findKnownSetting(
   part: DataPath,
   name: string,
 ): FoundSetting | undefined {
-  const here = settings.filter((setting) => isIn(setting, part))
   const number = /\.(\d{1,9})$/.exec(name)?.[1] ?? ""
   const wanted = number === "" ? name : `${name.slice(0, -number.length)}#`
-  const setting = here.find((one) => isCalled(one, wanted))
+  const setting = listCalled(settings, wanted).find((one) => isIn(one, part))
   return setting === undefined ? undefined : { setting, number }
 }
 
-/** Whether a name means a setting, whatever its case and punctuation. */
-export const isCalled = ({ name }: KnownSetting, written: string): boolean =>
-  name.endsWith("*")
-    ? normaliseName(written).startsWith(normaliseName(name.slice(0, -1)))
-    : normaliseName(name) === normaliseName(written)
+/** A model has hundreds of settings, and a trace has as many keys. */
+const normalisedNames = new WeakMap<readonly KnownSetting[], readonly string[]>()
+
+/** The settings that a name means in any part, whatever its case and punctuation. */
+export function listCalled(settings: readonly KnownSetting[], written: string): readonly KnownSetting[] {
+  const names = cached(normalisedNames, settings, () => settings.map(({ name }) => normaliseName(name)))
+  const wanted = normaliseName(written)
+  return settings.filter((_, index) => {
+    const name = names[index] ?? ""
+    return name.endsWith("*") ? wanted.startsWith(name.slice(0, -1)) : name === wanted
+  })
+}
 
 function isIn(setting: KnownSetting, part: DataPath): boolean {
   const keys = setting.in.split(".")
   return keys.length === part.length && keys.every((key, index) => key === "*" || key === part[index])
+}
+
+/** Whether a key is accepted without being used. A map, or a word that only begins like a prefix, is no setting of the real system. */
+export function isUnused({ name, unused }: KnownSetting, key: string, value: unknown): boolean {
+  if (unused === undefined || isRecord(value)) return false
+  if (name.endsWith("*")) return key.toLowerCase().replaceAll(/[-_]/g, ".").startsWith(name.slice(0, -1))
+  return unused.values?.includes(String(value).toLowerCase()) ?? true
+}
+
+/** The real name that a misspelt key most likely means, unless one of the model's `own` keys is nearer. */
+export function suggestSetting(
+  settings: readonly KnownSetting[],
+  key: string,
+  own: readonly string[] = [],
+): string | undefined {
+  const names = settings.map(({ name }) => name).filter((name) => !/[*#]$/.test(name))
+  const nearest = findNearest(key, [...own, ...names])
+  return nearest === undefined || own.includes(nearest) ? undefined : `did you mean ${nearest}?`
 }
 
 /** The path of our setting, for one that was found in a part: a `*` in both is the same topic. Other `*` stay. */
@@ -44,7 +69,9 @@ export function resolveSettingPath({ is = "", in: where }: KnownSetting, part: D
 export function translateValue({ values }: KnownSetting, value: unknown): unknown {
   if (values === undefined) return value
   if (Array.isArray(value)) return value.flatMap((one) => values[String(one).toLowerCase()] ?? one)
-  return values[String(value).toLowerCase()] ?? values["*"]
+  const word = String(value).toLowerCase()
+  if (Object.hasOwn(values, word)) return values[word]
+  return (/^\d+$/.test(word) ? values["#"] : undefined) ?? values["*"]
 }
 
 /** Whether the value that a key has already includes the translated value of a setting, as `idempotent` includes `retries`. */
@@ -63,7 +90,13 @@ export const newKeyHints =
     const ours = usual ?? all[0]
     if (usual?.length === 1) return `write it directly under config, as config.${key}`
     if (usual !== undefined && !usual.includes("*")) return `did you mean ${formatPath(usual)}?`
-    const elsewhere = settings.find((one) => isCalled(one, key))
+    const called = listCalled(settings, key)
+    const elsewhere = called.find(({ is, unused }) => is !== undefined || unused === undefined)
     if (elsewhere !== undefined) return elsewhere.is === undefined ? elsewhere.says : `write it under ${elsewhere.in}`
-    return ours === undefined ? undefined : `did you mean ${formatPath(ours).replace("*", "NAME")}?`
+    if (ours !== undefined) return `did you mean ${formatPath(ours).replace("*", "NAME")}?`
+    const [unused] = called
+    if (unused !== undefined) return `${unused.says}; it is accepted under ${unused.in.replace("*", "NAME")}`
+    const part = path.slice(0, -1)
+    const inPart = settings.filter((one) => isIn(one, part))
+    return suggestSetting(inPart, key, keysAt(shape, part))
   }

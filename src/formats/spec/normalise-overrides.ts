@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from "node:util"
 import { isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { joinTruncated } from "../../support/nearest.ts"
+import { findNearest, joinTruncated } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
-import { type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
-import { isIncluded, resolveSettingPath, translateValue } from "./known-settings.ts"
+import type { GivenSetting } from "./given-settings.ts"
+import { isIncluded, isUnused, resolveSettingPath, suggestSetting, translateValue } from "./known-settings.ts"
 import { ensureFieldsAt, normaliseDocument } from "./normalise.ts"
 import { OverrideError } from "./override-error.ts"
 import { covers, findSetter, type Override, toOverride } from "./overrides.ts"
@@ -25,25 +26,27 @@ export interface NormalisedOverrides {
   readonly notes: readonly string[]
   /** The defaults for the topics that further overrides add. */
   readonly defaults: readonly SharedDefault[]
+  /** What the file and the overrides have set together. */
+  readonly given: readonly GivenSetting[]
   /** The texts of each override that a later one undoes, and of that one. Only a command line has an order that can mean this. */
   readonly replaced: readonly { readonly earlier: string; readonly later: string }[]
 }
 
 /**
  * Overrides as they were meant: their paths may have the names of topics and of Kafka's own settings in them. A setting for all
- * topics applies, in any order, to each topic for which no other override has a value. `defaults` are those of the file, and
- * `written` is its configuration as the user wrote it.
+ * topics applies, in any order, to each topic for which no other override has a value. `defaults` and `given` are those of the
+ * file, and `written` is its configuration as the user wrote it.
  */
 export function normaliseOverrides(
   system: System,
   config: unknown,
   overrides: readonly Override[],
-  defaults: readonly SharedDefault[] = [],
+  { defaults = [], given = [] }: Partial<Pick<NormalisedOverrides, "defaults" | "given">> = {},
   written: unknown = {},
 ): NormalisedOverrides {
   if (typeof overrides.every !== "function" || !overrides.every((one) => Array.isArray(one?.path)))
     throw new QuorateError("USAGE", 'overrides: expected a list such as [parseOverride("kafka.brokers=5")]')
-  const reader = new OverrideReader(system, config, defaults, written)
+  const reader = new OverrideReader(system, config, { defaults, given }, written)
   for (const one of overrides) reader.read(one)
   return reader.finish()
 }
@@ -71,11 +74,12 @@ class OverrideReader {
   /** The overrides for all topics. They wait until the topics are known. */
   #shared: readonly Override[] = []
   #defaults: readonly SharedDefault[]
+  #given: readonly GivenSetting[]
 
   constructor(
     { config: schema, knownSettings = [] }: System,
     config: unknown,
-    defaults: readonly SharedDefault[],
+    { defaults, given }: Pick<NormalisedOverrides, "defaults" | "given">,
     written: unknown,
   ) {
     this.#written = written
@@ -83,6 +87,7 @@ class OverrideReader {
     this.#settings = knownSettings
     this.#config = structuredClone(config) as Record<string, unknown>
     this.#defaults = defaults
+    this.#given = given
   }
 
   read(given: Override): void {
@@ -91,7 +96,9 @@ class OverrideReader {
       this.#overrides.push(given)
       return
     }
-    const one = this.#normaliseValue(this.#translate(given))
+    const translated = this.#translate(given)
+    if (translated === undefined) return
+    const one = this.#normaliseValue(translated)
     if (one.setting !== undefined && one.path.includes("*")) {
       this.#noteReplaced(this.#shared, one)
       this.#shared = [...this.#shared.filter(({ path }) => !covers(one, path)), one]
@@ -119,6 +126,7 @@ class OverrideReader {
         ...this.#notes,
       ],
       defaults: [...this.#shared, ...this.#defaults],
+      given: this.#given,
       replaced: this.#replaced,
     }
   }
@@ -130,15 +138,37 @@ class OverrideReader {
     return isGiven || shapesAt(this.#shape, path).every((shape) => shape.default !== value) ? value : undefined
   }
 
-  #translate(one: Override): Translated {
+  /** Undefined for a setting that the model does not use. */
+  #translate(one: Override): Translated | undefined {
     const definition = { shape: this.#shape, settings: this.#settings, config: this.#config, value: one.value }
-    const { path, found } = resolveSetPath(formatPath(one.path), definition)
-    if (found === undefined) return { ...one, path }
+    const { path, found, key = "" } = resolveSetPath(formatPath(one.path), definition)
+    if (found === undefined) {
+      this.#checkSpelling(one, path)
+      return { ...one, path }
+    }
     const { setting } = found
+    const given = { at: [...path, key], setting, value: one.value }
+    if (isUnused(setting, key, one.value)) {
+      this.#given = [...this.#given, given]
+      return undefined
+    }
     const value = setting.gather === undefined ? translateValue(setting, one.value) : undefined
     if (setting.is === undefined || value === undefined)
       throw refusal(one, `expected a known key, found ${formatPath(one.path)}; ${setting.says}`)
-    return { ...one, path: resolveSettingPath(setting, path), value, setting }
+    const sets = resolveSettingPath(setting, path)
+    this.#given = [...this.#given, { ...given, sets }]
+    return { ...one, path: sets, value, setting }
+  }
+
+  /** A misspelt real name has dots, so it would be reported as a path whose first word is unknown. */
+  #checkSpelling(one: Override, path: DataPath): void {
+    const known = path.findIndex((_, end) => shapesAt(this.#shape, path.slice(0, end + 1)).length === 0)
+    if (known < 0 || known === path.length - 1) return
+    const key = path.slice(known).join(".")
+    const suggestion = suggestSetting(this.#settings, key, keysAt(this.#shape, path.slice(0, known)))
+    const isSection = known === 0 && findNearest(String(path[0]), keysAt(this.#shape, [])) !== undefined
+    if (suggestion !== undefined && !(isSection && path.length === 2))
+      throw refusal(one, `expected a known key, found ${key}; ${suggestion}`)
   }
 
   /** Normalises a value as if a scenario file had it at this path. A whole section brings its own defaults. */
@@ -153,7 +183,7 @@ class OverrideReader {
         some.length === at.length && typeof value === "number" ? text.slice(text.indexOf("=") + 1).trim() : undefined,
     }
     const shape = { type: "object", properties: { config: this.#shape } }
-    const { data, conflicts, defaults, notes } = normaliseDocument(document, shape, this.#settings)
+    const { data, conflicts, defaults, given, notes } = normaliseDocument(document, shape, this.#settings)
     const [conflict] = conflicts
     if (conflict !== undefined) throw refusal(one, `${formatPath(conflict.path.slice(1))}: ${conflict.says}`)
     const meant = partAt(data, at)
@@ -165,6 +195,7 @@ class OverrideReader {
       )
     const isReplaced = (shared: SharedDefault): boolean => covers(one, membersPath(shared).slice(0, -1))
     this.#defaults = [...defaults, ...this.#defaults.filter((shared) => !isReplaced(shared))]
+    if (one.setting === undefined) this.#given = [...this.#given.filter(({ at }) => !covers(one, at)), ...given]
     this.#notes.push(...notes)
     return { ...one, value: meant }
   }

@@ -55,7 +55,7 @@ describe("Kafka's own words are understood", () => {
     [kafka("acks: [1, -1]"), { acks: ["1", "all"] }],
     [kafka("enable.idempotence: true"), { producer: "idempotent" }],
     [kafka("retries: 0"), { producer: "givesUp" }],
-    [kafka("retries: 2147483647"), { producer: "retries" }],
+    [kafka("retries: 2147483647"), { producer: "idempotent" }],
     [kafka("broker.count: 5"), { brokers: 5 }],
     [kafka("version: 2.0"), { profile: "kafka-2.0" }],
   ])("%j", (text, expected) => {
@@ -121,10 +121,7 @@ describe("what can mean one thing is understood", () => {
 
 describe("what cannot is refused with what to write instead", () => {
   test.each([
-    [
-      kafka("log.retention.ms: 1"),
-      "s.yaml:5:5: config.kafka.log.retention.ms: expected a known key, found log.retention.ms; `budgets.retentions` says",
-    ],
+    [kafka("retries: many"), "write `producer`, which is givesUp"],
     [kafka("enable.idempotence: perhaps"), "write `producer`, which is idempotent, retries"],
     [kafka("producer: idempotent", "enable.idempotence: false"), "expected one value for kafka.producer"],
     [
@@ -177,7 +174,7 @@ describe("--set", () => {
       const { config: changed, notes } = read("", set)
       const { topics } = (changed as ClusterConfig).kafka
       expect(Object.values(topics).map((topic) => topic.minInsyncReplicas)).toEqual([3, 3])
-      expect(notes).toEqual([`--set ${set} is for all topics: orders, payments`])
+      expect(notes).toEqual([`--set ${set} is for all topics: orders, payments`, expect.stringMatching(/^Assumed/)])
     }
     expect(Object.keys(topicsWith("kafka.topics=[a]", "min.insync.replicas=1"))).toEqual(["a"])
   })
@@ -195,7 +192,7 @@ describe("--set", () => {
     ["brokers=4", "--set brokers=4: expected a known key, found brokers; did you mean kafka.brokers?"],
     ["kafka.brokers=three", 'kafka.brokers: expected a whole number from 1 to 12, found "three"'],
     ["kafka.brokers=4,kafka.clients=1", "write --set before each setting"],
-    ["log.retention.ms=1", "found log.retention.ms; `budgets.retentions` says"],
+    ["log.retension.ms=1", "found log.retension.ms; did you mean log.retention.ms?"],
     ["kafka.enable.idempotence=perhaps", "write `producer`, which is idempotent, retries"],
     [`kafka.topics.${"a.".repeat(100_000)}b=1`, "expected a path of at most 400 characters"],
   ])("%.60s is refused", (set, says) => {
@@ -216,10 +213,15 @@ describe("the words of operators without ZooKeeper", () => {
   })
 
   test.each([
-    ["controller.quorum.voters=1@a:9093", "`kraft.controllers` says how many controllers there are"],
-    ["broker.session.timeout.ms=9000", "`budgets.sessionExpiries` says how often a running broker is fenced"],
-    ["zookeeper.connect=a:2181", "the model `kraft` has no ZooKeeper; write `model: cluster`"],
-  ])("%s is refused with what to write instead", (set, says) => {
-    expect(() => kraft(set)).toThrow(says)
+    ["controller.quorum.voters=1@a:9093", "controller.quorum.voters: the size of the quorum is `kraft.controllers`"],
+    ["broker.session.timeout.ms=9000", "broker.session.timeout.ms: the model has no clock"],
+  ])("%s is named as not covered", (set, says) => {
+    expect(kraft(set).notes[0]).toContain(`The result does not cover ${says}`)
+  })
+
+  test("zookeeper.connect is refused with what to write instead", () => {
+    expect(() => kraft("zookeeper.connect=a:2181")).toThrow(
+      "the model `kraft` has no ZooKeeper; write `model: cluster`",
+    )
   })
 })

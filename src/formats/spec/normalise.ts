@@ -5,7 +5,8 @@ import { type DataPath, formatPath, type InputProblem } from "../../support/prob
 import { keysAt, type SchemaShape, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
-import { findKnownSetting, isIncluded, resolveSettingPath, translateValue } from "./known-settings.ts"
+import type { GivenSetting } from "./given-settings.ts"
+import { findKnownSetting, isIncluded, isUnused, resolveSettingPath, translateValue } from "./known-settings.ts"
 import {
   copyBuiltInMembers,
   describeUnusedDefault,
@@ -26,6 +27,8 @@ export interface NormalisedDocument extends SpecDocument {
   readonly conflicts: readonly SettingConflict[]
   /** They also apply to the topics that an override adds later. */
   readonly defaults: readonly SharedDefault[]
+  /** Each value under `config`. The data lacks those that the model does not use. */
+  readonly given: readonly GivenSetting[]
   readonly notes: readonly string[]
 }
 
@@ -39,7 +42,7 @@ export function normaliseDocument(
   shape: SchemaShape,
   settings: readonly KnownSetting[],
 ): NormalisedDocument {
-  if (!isRecord(document.data)) return { ...document, conflicts: [], defaults: [], notes: [] }
+  if (!isRecord(document.data)) return { ...document, conflicts: [], defaults: [], given: [], notes: [] }
   return new Normaliser(document, shape, settings).document()
 }
 
@@ -75,6 +78,7 @@ class Normaliser {
   readonly #borrowed: AliasedSetting[] = []
   readonly #defaults: (SharedDefault & Placed)[] = []
   readonly #conflicts: SettingConflict[] = []
+  readonly #given: GivenSetting[] = []
   /** By path, as JSON: where the user wrote the value that was moved to that path. */
   readonly #origins = new Map<string, DataPath>()
 
@@ -98,6 +102,7 @@ class Normaliser {
       typed: (path) => this.#written.typed(this.#origin(path)),
       conflicts: this.#conflicts,
       defaults: this.#defaults.map(({ path, value }) => ({ path: path.slice(1), value })),
+      given: this.#given,
       notes: unused.map((one) => describeUnusedDefault(formatPath(one.from.slice(1)), one)),
     }
   }
@@ -120,11 +125,19 @@ class Normaliser {
       if (value === undefined) continue
       const known = at[0] === top ? findKnownSetting(this.#settings, at.slice(1), key) : undefined
       const isOwn = isOpen || own.includes(key)
-      if (known?.setting.is !== undefined && !isOwn) this.#borrow(known.setting, at, { ...known, key, value, from })
-      else if (at.join() === top && known === undefined && !isOwn && this.#isInSection(key))
+      const spelled = isOwn ? key : own.find((one) => normaliseName(one) === normaliseName(key))
+      const part = at.slice(1)
+      const given = { at: [...part, key], value }
+      if (known !== undefined && spelled === undefined && isUnused(known.setting, key, value))
+        this.#given.push({ ...given, setting: known.setting })
+      else if (known?.setting.is !== undefined && !isOwn) {
+        this.#given.push({ ...given, setting: known.setting, sets: resolveSettingPath(known.setting, part) })
+        this.#borrow(known.setting, at, { ...known, key, value, from })
+      } else if (at.join() === top && known === undefined && !isOwn && this.#isInSection(key))
         dotted.push({ key, value, from })
       else {
-        const name = isOwn ? key : (own.find((one) => normaliseName(one) === normaliseName(key)) ?? key)
+        const name = spelled ?? key
+        if (at[0] === top && !isRecord(value)) this.#given.push({ ...given, sets: [...part, name] })
         const meant = known === undefined ? value : (translateValue(known.setting, value) ?? value)
         this.#assign(fields, [...at, name], { value: meant, from })
       }

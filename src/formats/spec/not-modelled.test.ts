@@ -7,6 +7,15 @@ import { buildScenario } from "./scenario.ts"
 const read = (text: string, ...set: readonly string[]) =>
   buildScenario(parseText(`about: Mine\n${text}`, "mine.yaml"), systems, set.map(parseOverride))
 
+/** A setting in its place gets a note, and any other key an error. */
+function listMessages(text: string, ...set: readonly string[]): string {
+  try {
+    return read(text, ...set).notes.join("\n")
+  } catch (error) {
+    return String(error)
+  }
+}
+
 test.each([
   ["tiered storage", "config: { kafka: { topics: { orders: { remote.storage.enable: true } } } }"],
   ["tiered storage", "config: { kafka: { topics: { orders: { local.retention.ms: 1000 } } } }"],
@@ -18,7 +27,7 @@ test.each([
   ["share groups", "config: { budgets: { share.version: 1 } }"],
 ])("%s is named as not modelled: %s", (feature, text) => {
   for (const model of ["cluster", "kraft"])
-    expect(() => read(`model: ${model}\n${text}`)).toThrow(new RegExp(`${feature} (is|are) not modelled`))
+    expect(listMessages(`model: ${model}\n${text}`)).toMatch(new RegExp(`${feature} (is|are) not modelled`))
 })
 
 test.each([
@@ -27,7 +36,7 @@ test.each([
   ["tiered storage", "kraft.remote.log.storage.system.enable=true"],
   ["share groups", "kafka.share.auto.offset.reset=earliest"],
 ])("%s is named as not modelled: --set %s", (feature, set) => {
-  expect(() => read("model: kraft", set)).toThrow(new RegExp(`${feature} (is|are) not modelled`))
+  expect(listMessages("model: kraft", set)).toMatch(new RegExp(`${feature} (is|are) not modelled`))
 })
 
 test("a topic can have a name that begins like such a setting", () => {

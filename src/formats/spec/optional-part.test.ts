@@ -48,8 +48,7 @@ test("Kafka's names size the internal topics", () => {
 test.each([
   ["cluster", ["transactional.id=x", "kafka.profile=0.10"], /transactions came with that release \(KIP-98\)/],
   ["cluster", ["transaction.version=2"], /came with Kafka 4.0, which has no ZooKeeper/],
-  ["kraft", ["transaction.timeout.ms=1"], /there is no clock; `budgets.transactionTimeouts`/],
-  ["kraft", ["group.id=g"], /there is one group/],
+  ["transactions", ["transaction.timeout.ms=1"], /there is no clock; `budgets.transactionTimeouts`/],
   ["kraft", ["transaction.state.log.replication.factor=4"], /expected at most 3, the number of brokers/],
   ["kraft", ["transactional.id=x", "kafka.topics=[__transaction_state]"], /under transactions.stateTopic/],
   ["kraft", ["transactional.id=x", "kafka.topics={a: {exists: false}}"], /a topic that exists at the start/],
@@ -63,6 +62,7 @@ test("a note names the budgets that have no effect with or without transactions"
     "No effect without transactions: budgets.producerStarts",
   ])
   expect(read("kraft", "", "transactional.id=x", "budgets.retentions=1").notes).toEqual([
+    expect.stringMatching(/^Assumed/),
     "No effect with transactions: budgets.retentions",
   ])
 })

@@ -6,12 +6,13 @@ import { shapeOf } from "../../support/shape.ts"
 import { describeIssues, partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
 import { listProfileOverrides, profileIn, profilePath } from "./configuration.ts"
+import { collectFacts, combineSettings, type GivenSetting, listUnused } from "./given-settings.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
 import { type NormalisedDocument, normaliseDocument } from "./normalise.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { otherBudgets } from "./other-budgets.ts"
-import { plainSchemas } from "./plain-config.ts"
+import { plainConfig, plainSchemas } from "./plain-config.ts"
 import { resolveProfile } from "./profiles.ts"
 import type { System } from "./system.ts"
 
@@ -28,11 +29,16 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
     base.init(instance, definition)
     const { parse } = instance._zod
     instance._zod.parse = (payload, context) => {
-      const { data, conflicts } = normaliseConfig(system, payload.value)
+      const { data, conflicts, given } = normaliseConfig(system, payload.value)
       for (const { path, says } of conflicts)
         payload.issues.push({ code: "custom", path: path.slice(1), message: says, input: payload.value })
+      // A configuration has no notes that could name such a setting.
+      for (const { at, because } of listUnused(given).filter(({ matters }) => matters)) {
+        const message = `expected a setting that the model uses; ${because}. defineScenario accepts it, with a note`
+        payload.issues.push({ code: "custom", path: [...at], message, input: payload.value })
+      }
       payload.value = partAt(data, ["config"])
-      payload.value = withOtherBudgets(system, withProfile(payload, system))
+      payload.value = withCombined(system, withOtherBudgets(system, withProfile(payload, system)), given)
       return parse(payload, context)
     }
     rewordErrors(instance, system)
@@ -45,6 +51,20 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
 function normaliseConfig({ name, config: schema, knownSettings = [] }: System, config: unknown): NormalisedDocument {
   const shape = { type: "object", properties: { config: shapeOf(schema) } }
   return normaliseDocument(createDocument({ config }, name), shape, knownSettings)
+}
+
+/** The input with what follows from several settings together. */
+function withCombined(system: System, written: unknown, given: readonly GivenSetting[]): unknown {
+  if (!given.some(({ setting }) => setting?.combine)) return written
+  const { data: config } = plainConfig(system.config).safeParse(written)
+  if (config === undefined) return written
+  const name = profileIn(system, config)
+  const named = name === null ? "" : resolveProfile(packageRoot, name, system)
+  const facts = collectFacts(config, { given, profile: typeof named === "string" ? undefined : named.profile })
+  return combineSettings(system, facts).overrides.reduce<unknown>(
+    (data, { path, value }) => withValue(data, path, value),
+    written,
+  )
 }
 
 function withOtherBudgets(system: System, written: unknown): unknown {

@@ -80,7 +80,9 @@ describe("a release", () => {
   ])("of %s: %s takes %s", (model, given, name, isNoted) => {
     const { system, config, notes } = configured(model, given)
     expect(profileIn(system, config)).toBe(name)
-    expect(notes).toEqual(isNoted ? [`${given} behaves as ${name}, the last profile at or before it`] : [])
+    expect(notes.filter((note) => !note.startsWith("Assumed"))).toEqual(
+      isNoted ? [`${given} behaves as ${name}, the last profile at or before it`] : [],
+    )
   })
 
   test.each([

@@ -10,7 +10,8 @@ import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { type AllowedLosses, checkAllowedLosses, isUnbudgeted } from "./allowed-losses.ts"
 import { findUserChoices, type UserChoices } from "./chosen.ts"
-import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
+import { notesOnUnreleased, profileIn, readConfiguration } from "./configuration.ts"
+import { collectFacts, describeAssumptions, hasRealName, listAssumptions } from "./given-settings.ts"
 import { collectFixes, isSetBy, type KnownBug, readKnownBugs } from "./known-bugs.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { customModelPrefix, lookUpSystem, withOrigin } from "./model-origin.ts"
@@ -35,6 +36,8 @@ export interface Scenario {
   readonly config: unknown
   /** Notes on how the configuration was interpreted, such as which profile was used for a release. */
   readonly notes: readonly string[]
+  /** The notes among those that name the defaults which differ from Kafka's. */
+  readonly assumed?: readonly string[]
   readonly model: Model<object>
   /** The properties that the scenario selects. `allProperties` has every property of the system. */
   readonly properties: readonly Property<object>[]
@@ -96,6 +99,10 @@ export function buildScenario(
   checkAllowedLosses(document, allowedLosses, system, config, variations)
   if (!isAll) checkPropertyNames(document, properties, names)
   const selected = selectByNames(system, config, listed, propertyNames)
+  const facts = collectFacts(config, configuration, variations.flat(2))
+  // A scenario in the model's own terms explores the protocol, and stands for no particular cluster.
+  const isRealCluster = configuration.given.some(hasRealName) || profileIn(system, configuration.written) !== null
+  const assumed = isRealCluster ? describeAssumptions(listAssumptions(system, facts)) : []
   return {
     file: document.file,
     about: written.about,
@@ -103,6 +110,7 @@ export function buildScenario(
     config,
     notes: [
       ...notes,
+      ...assumed,
       ...notesOnNoEffect(
         system,
         config,
@@ -116,6 +124,7 @@ export function buildScenario(
       ...(system.notes?.(config, model) ?? []),
       ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),
     ],
+    assumed,
     model,
     properties: selected,
     allProperties: properties,

@@ -2,13 +2,15 @@ import { normaliseName } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { keysAt, type SchemaShape, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
-import { type FoundSetting, findKnownSetting, isCalled } from "./known-settings.ts"
+import { type FoundSetting, findKnownSetting, listCalled } from "./known-settings.ts"
 import type { KnownSetting } from "./system.ts"
 
 /** What the text before the `=` of a `--set` leads to: a place in the configuration, or a setting of the real system in a part of it. */
 interface Target {
   readonly path: DataPath
   readonly found?: FoundSetting
+  /** The name of that setting as it was written. */
+  readonly key?: string
 }
 
 /** What a search for a path goes by. */
@@ -46,8 +48,8 @@ function isFor({ path, found }: Target, { shape, value }: Definition): boolean {
 
 /** A setting of the real system without the part that it belongs to: `--set min.insync.replicas=1`. */
 function findSettingAnywhere(text: string, settings: readonly KnownSetting[]): Target | undefined {
-  const setting = settings.find((one) => !one.in.includes("*") && isCalled(one, text))
-  return setting === undefined ? undefined : { path: setting.in.split("."), found: { setting, number: "" } }
+  const setting = listCalled(settings, text).find((one) => !one.in.includes("*"))
+  return setting === undefined ? undefined : { path: setting.in.split("."), found: { setting, number: "" }, key: text }
 }
 
 function listTargets(words: readonly string[], at: DataPath, definition: Definition): readonly Target[] {
@@ -63,7 +65,7 @@ function listTargets(words: readonly string[], at: DataPath, definition: Definit
       const isItem = index === 0 && /^\d+$/.test(name) && shapesAt(shape, at).some(({ items }) => items !== undefined)
       return key !== undefined || isItem ? listTargets(words.slice(index + 1), [...at, key ?? name], definition) : []
     }),
-    ...(found === undefined ? [] : [{ path: at, found }]),
+    ...(found === undefined ? [] : [{ path: at, found, key: words.join(".") }]),
   ]
 }
 

@@ -13,7 +13,7 @@ export interface KnownSetting {
   readonly in: string
   /** The path of our setting, where one has exactly this meaning. */
   readonly is?: string
-  /** Maps real values to the model's, if they differ. Unlisted values have no counterpart, unless there is a `*` entry. */
+  /** Maps real values to the model's, if they differ. Unlisted values have no counterpart, unless there is a `*` entry, or `#` for whole numbers. */
   readonly values?: Readonly<Record<string, unknown>>
   /** By value of our setting: another value that includes it. An idempotent producer also retries, so the two do not conflict. */
   readonly includedIn?: Readonly<Record<string, string>>
@@ -21,8 +21,31 @@ export interface KnownSetting {
   readonly implies?: (value: unknown) => Readonly<Record<string, unknown>>
   /** Combines `server.1`, `server.2` and so on into one value. Returns `undefined` if there is no counterpart. */
   readonly gather?: (byNumber: Readonly<Record<string, unknown>>) => unknown
+  /** Set if the setting is accepted although the model does not use it. With `is`, this applies only to the listed `values`. */
+  readonly unused?: { readonly matters: boolean; readonly because: string; readonly values?: readonly string[] }
+  /** What follows from this setting together with others and with the release: values by dotted path, and notes. */
+  readonly combine?: (facts: SettingFacts) => {
+    readonly set?: Readonly<Record<string, unknown>>
+    readonly notes?: readonly string[]
+  }
+  /** The value that the model has for this setting, if the user has left it open and the real default is another. */
+  readonly assume?: (facts: SettingFacts) => { readonly value: unknown; readonly inKafka: unknown } | undefined
   /** What it means here, or what to write instead. */
   readonly says: string
+}
+
+/** What a setting can depend on. Paths are dotted, such as `kafka.producer`. */
+export interface SettingFacts {
+  /** The value at a path of the complete configuration. */
+  at(path: string): unknown
+  /** The value that the user gave under a real name, in lower case. */
+  written(name: string): string | undefined
+  /** Whether the user gave the value at a path, under any name. */
+  isGiven(...path: readonly string[]): boolean
+  /** Whether the user gave it under the model's own key. */
+  hasOwnKey(path: string): boolean
+  /** Whether the release is older than this one. Without a profile, it is the latest. */
+  isBefore(release: string): boolean
 }
 
 /** A setting or a budget that the real system has only since some release. */

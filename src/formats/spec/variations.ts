@@ -5,6 +5,7 @@ import { type DataPath, type InputProblem, inputError } from "../../support/prob
 import { partAt } from "../../support/validate.ts"
 import { findUnmetCondition } from "./conditions.ts"
 import type { ResolvedConfiguration } from "./configuration.ts"
+import { collectFacts, combineSettings, listUnused } from "./given-settings.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
 import type { NormalisedDocument } from "./normalise.ts"
 import { describeContradiction, normaliseOverrides } from "./normalise-overrides.ts"
@@ -43,12 +44,19 @@ export function readVariations(
   document: NormalisedDocument,
   vary: z.infer<typeof varySchema>,
   system: System,
-  { written, config, set, profile, defaults }: ResolvedConfiguration,
+  { written, config, set, profile, defaults, given }: ResolvedConfiguration,
 ): Variations {
   const problems: InputProblem[] = []
   const checkAsWritten = (settings: VaryAlternative, at: DataPath): void => {
     const result = attempt(() => {
-      const { overrides, replaced } = normaliseOverrides(system, written, settings, document.defaults)
+      const {
+        overrides,
+        replaced,
+        given: own,
+      } = normaliseOverrides(system, written, settings, { defaults: document.defaults })
+      const [unused] = listUnused(own)
+      if (unused !== undefined)
+        throw new OverrideError(`${unused.at.at(-1)}: expected a setting that the model uses; ${unused.because}`)
       if (replaced[0] !== undefined) throw new OverrideError(describeContradiction(replaced[0]))
       applyOverrides(system, written, structuredClone(overrides))
     })
@@ -58,7 +66,12 @@ export function readVariations(
   }
   const read = (values: Readonly<Record<string, unknown>>, at: DataPath): readonly VaryAlternative[] => {
     checkAsWritten(toOverrides(values), at)
-    const result = attempt(() => normaliseOverrides(system, config, toOverrides(values), defaults).overrides)
+    const result = attempt(() => {
+      const { overrides, given: all } = normaliseOverrides(system, config, toOverrides(values), { defaults, given })
+      const changed = all.some(({ setting }) => setting?.combine) ? tryOverrides(system, config, overrides) : undefined
+      if (changed === undefined) return overrides
+      return [...overrides, ...combineSettings(system, collectFacts(changed, { given: all, profile })).overrides]
+    })
     return result instanceof QuorateError ? [] : [result]
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))

@@ -9,6 +9,7 @@ import {
   type ResolvedConfiguration,
   readConfiguration,
 } from "../spec/configuration.ts"
+import type { GivenSettings } from "../spec/given-settings.ts"
 import { normaliseDocument } from "../spec/normalise.ts"
 import { isSwitchedOff } from "../spec/optional-part.ts"
 import { type Override, parseOverrides } from "../spec/overrides.ts"
@@ -44,7 +45,7 @@ export function readTraceConfig(
   data: TraceData,
   system: System,
   { overrides, root, implied: byEvents = [] }: TraceConfigOptions,
-): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen" | "release"> & { readonly recorded: unknown } {
+): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen" | "release"> & GivenSettings & { readonly recorded: unknown } {
   const shape = { properties: { config: shapeOf(system.config) } }
   const meant = normaliseDocument({ ...given, data: { config: data.config ?? {} } }, shape, system.knownSettings ?? [])
   const written = partAt(meant.data, ["config"])
@@ -64,13 +65,21 @@ export function readTraceConfig(
     isComplete: baseline !== undefined,
   } as const
   const recorded = readConfiguration(document, system, how)
-  const { config, notes, isChosen, release } =
-    overrides.length === 0 ? recorded : readConfiguration(document, system, { ...how, overrides })
+  const {
+    config,
+    notes,
+    isChosen,
+    given: settings,
+    profile,
+    release,
+  } = overrides.length === 0 ? recorded : readConfiguration(document, system, { ...how, overrides })
   const unapplied = data.baseline === undefined ? [] : notesOnProfile({ written, config }, system, root)
   return {
     config,
     notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes],
     isChosen,
+    given: settings,
+    profile,
     release,
     recorded: recorded.config,
   }

@@ -3,11 +3,12 @@
 // The events need no budgets: the model gets more of each than they can spend. A trace of the run then gets those that it has spent.
 
 import { type Action, budgetLeft, type Model } from "../../engine/index.ts"
+import { collectFacts, type GivenSettings } from "../../formats/spec/given-settings.ts"
 import { otherBudgets } from "../../formats/spec/other-budgets.ts"
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { toOverrides } from "../../formats/spec/variations.ts"
-import { buildTrace, type Trace } from "../../formats/trace/read.ts"
+import { buildTrace, listsEvents, type Trace } from "../../formats/trace/read.ts"
 import { readTraceConfig } from "../../formats/trace/read-config.ts"
 import { budgetMax } from "../../model/budgets.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
@@ -16,6 +17,7 @@ import { partAt } from "../../support/validate.ts"
 import { type DrivenState, InvalidEvent, nameOfWord, needsOf, type Settings } from "../events/vocabulary.ts"
 import { atPlace, type FirstLeader, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
 import { type AppliedEvent, applyEvent, startSimulation } from "../run/simulation.ts"
+import { describeAssumed } from "./assumed.ts"
 import { completeCluster, type KafkaConfig, placeLeaders, planSpareBrokers } from "./cluster.ts"
 import { chooseGrain, hasKey, type WrittenConfig } from "./grain.ts"
 import { planTopics } from "./topics.ts"
@@ -38,8 +40,10 @@ export interface IncidentPlan {
   readonly ample: Trace
   /** Whether the file has written the value at a path of the configuration. */
   isChosen(path: DataPath): boolean
-  /** The release that the file or `--set` names, as it was written. */
-  readRelease(): string | undefined
+  /** What the file and the overrides have set, under the names that they use. */
+  readonly settings: GivenSettings
+  /** The release that they name, as it was written. */
+  readonly release: string | undefined
   /** The steps that lead to the settled cluster before the first event. */
   readonly start: AppliedEvent
   /** The same cluster with only the budgets that a run has spent up to this state, and those that the file names. */
@@ -55,7 +59,8 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     : { document: given.asTrace, infersTopics: false }
   const data = document.data as Trace["data"]
   const read = (set: readonly Override[]) => readTraceConfig(document, data, system, { overrides: set, root })
-  const { config, isChosen: isSet } = read([])
+  const inFile = read([])
+  const { config, isChosen: isSet } = inFile
   const isChosen = (path: DataPath): boolean => isSet(path) || partAt(data.config, path) !== undefined
   const written = { config, isChosen }
   const { grain, actions } = chooseGrain(given, written)
@@ -69,6 +74,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...grain,
     ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...mergeNeeds(file, config),
+    ...(isKafka && hasWeakWrite(file) && { "kafka.acks": kafka.acks }),
     ...(needsReassignmentNode(file, () => read(overrides).config) && { "kafka.reassignsThroughZooKeeper": true }),
     ...options.needs,
   }
@@ -78,15 +84,20 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...(isKafka ? planSpareBrokers(file, kafka, isChosen) : []),
     ...planLeader(file, written),
   ]
+  const asSet = isKafka && overrides.length > 0 ? read(overrides) : inFile
   // Kafka creates a missing topic by default, but most incidents mean a write to a deleted topic to fail.
-  const createsTopics =
-    isKafka && (overrides.length === 0 ? isSet : read(overrides).isChosen)(["kafka", "autoCreateTopics"])
+  const createsTopics = isKafka && asSet.isChosen(["kafka", "autoCreateTopics"])
   const budgets = [...listBudgets(file, actions), ...(createsTopics ? ["missingTopicsCreated"] : [])]
   const unused = describeUnusedSettings(file, written, budgets)
+  const hasDefaults = isKafka && listsEvents(file.document) && data.baseline === undefined
   const build = (amountOf: (budget: string) => number): Trace => {
     const amounts = budgets.map((name) => toOverride(["budgets", name], amountOf(name)))
     const trace = buildTrace(document, systems, overrides, root, [...needs, ...amounts])
-    return { ...trace, notes: [...trace.notes, ...notes, ...unused, ...describeUnusedSteps(file, trace.model)] }
+    const assumed = hasDefaults ? describeAssumed(file, collectFacts(trace.config, asSet)) : []
+    return {
+      ...trace,
+      notes: [...trace.notes, ...assumed, ...notes, ...unused, ...describeUnusedSteps(file, trace.model)],
+    }
   }
   const ample = build(() => budgetMax)
   const model = ample.model as Model<DrivenState>
@@ -98,7 +109,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     isChosen(["budgets", name]) ? Number(partAt(config, ["budgets", name])) : Number(name === "memberChanges")
   const withSpentBudgets = (state: DrivenState): Trace =>
     build((name) => Math.max(budgetLeft(model.initial, name) - budgetLeft(state, name), least(name)))
-  return { file, options, events, ample, isChosen, readRelease: () => read(overrides).release, start, withSpentBudgets }
+  return { file, options, events, ample, isChosen, settings: asSet, release: asSet.release, start, withSpentBudgets }
 }
 
 function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings): IncidentFile {
@@ -122,6 +133,15 @@ function mergeNeeds({ events, laterWords = [], vocabulary }: IncidentFile, confi
       needs[path] = typeof value === "number" ? Math.max(value, Number(needs[path] ?? 0)) : value
   return needs
 }
+
+/** A write with acks=1 or acks=0 is a setting of its producer, which is then not idempotent by default. */
+const hasWeakWrite = ({ events }: IncidentFile): boolean =>
+  events.some(
+    (event) =>
+      event.step === undefined &&
+      nameOfWord(event.word) === "write" &&
+      event.args.some((one) => /^acks=[01]$/.test(one)),
+  )
 
 /** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper, where it outlives the controller. */
 const needsReassignmentNode = ({ events }: IncidentFile, readConfig: () => unknown): boolean =>

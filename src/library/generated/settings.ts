@@ -13,13 +13,15 @@ export interface RealSettings {
     "retries"?: 0 | "0" | number | string
     "replica.selector.class"?: string
     "max.in.flight.requests.per.connection"?: number
-    "auto.offset.reset"?: "earliest" | "latest"
+    "auto.offset.reset"?: "earliest" | "latest" | "none"
+    "log.flush.interval.messages"?: 1 | "1" | number | string
     "version"?: string
+    "auto.leader.rebalance.enable"?: false | "false" | true | "true"
     "transactional.id"?: string
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
     "transaction.state.log.replication.factor"?: number
     "transaction.state.log.min.isr"?: number
     "offsets.topic.replication.factor"?: number
@@ -35,7 +37,7 @@ export interface RealSettings {
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
     "transaction.state.log.replication.factor"?: number
     "transaction.state.log.min.isr"?: number
     "offsets.topic.replication.factor"?: number
@@ -61,14 +63,15 @@ export interface RealSettings {
     "retries"?: 0 | "0" | number | string
     "replica.selector.class"?: string
     "max.in.flight.requests.per.connection"?: number
-    "auto.offset.reset"?: "earliest" | "latest"
+    "auto.offset.reset"?: "earliest" | "latest" | "none"
+    "log.flush.interval.messages"?: 1 | "1" | number | string
     "version"?: string
     "eligible.leader.replicas.version"?: 0 | "0" | 1 | "1"
     "transactional.id"?: string
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1" | 2 | "2"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
     "transaction.state.log.replication.factor"?: number
     "transaction.state.log.min.isr"?: number
     "offsets.topic.replication.factor"?: number
@@ -84,7 +87,7 @@ export interface RealSettings {
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1" | 2 | "2"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
     "transaction.state.log.replication.factor"?: number
     "transaction.state.log.min.isr"?: number
     "offsets.topic.replication.factor"?: number
@@ -102,14 +105,14 @@ export interface RealSettings {
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1" | 2 | "2"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
   }
   "transactions.transactions": {
     "transactional.id"?: string
     "isolation.level"?: "read_committed" | "read_uncommitted"
     "transaction.version"?: 0 | "0" | 1 | "1" | 2 | "2"
     "transaction.partition.verification.enable"?: false | "false" | true | "true"
-    "enable.auto.commit"?: true | "true"
+    "enable.auto.commit"?: false | "false" | true | "true"
   }
   "consumer-groups.consumers.*": {
     "group.instance.id"?: string

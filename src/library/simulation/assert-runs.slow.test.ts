@@ -161,7 +161,10 @@ test("a suite has the notes of its setup, and as many runs as fast-check's globa
   fc.configureGlobal({ ...before, numRuns: 7 })
   try {
     const { runs, notes } = assertRuns(clusterRuns({ model: "kraft", config: { kafka } }), { seed: 1 })
-    expect([runs, notes]).toEqual([7, [expect.stringContaining("min.insync.replicas")]])
+    expect([runs, notes]).toEqual([
+      7,
+      [expect.stringContaining("min.insync.replicas"), expect.stringMatching(/^Assumed/)],
+    ])
   } finally {
     fc.configureGlobal(before)
   }

@@ -1,3 +1,14 @@
+// Maps the modelled settings of `known-settings/table.ts` to the keys of a cluster. The other rows of that table are only named.
+
+import { assumeOffsetReset, shareOffsetReset } from "./known-settings/consumer.ts"
+import { assumeIdempotence, assumeInFlight, assumeRetries, resolveProducer } from "./known-settings/producer.ts"
+import { listUnusedKeys, topicSettings } from "./known-settings/table.ts"
+import {
+  assumeMinInsyncReplicas,
+  assumeReplicationFactor,
+  inheritMinInsyncReplicas,
+} from "./known-settings/topic-defaults.ts"
+
 const switchValues = { true: "on", false: "off" } as const
 
 /** What people write for all brokers, or for clients. */
@@ -6,11 +17,14 @@ const inKafka = [
   {
     name: "min.insync.replicas",
     is: "kafka.topics.*.minInsyncReplicas",
+    combine: inheritMinInsyncReplicas,
+    assume: assumeMinInsyncReplicas,
     says: "each topic has its `minInsyncReplicas`; this is the default of topics without one",
   },
   {
     name: "default.replication.factor",
     is: "kafka.topics.*.replicationFactor",
+    assume: assumeReplicationFactor,
     says: "each topic has its `replicationFactor`; this is the default of topics without one",
   },
   {
@@ -47,13 +61,17 @@ const inKafka = [
     // Kafka's producer retries unless `retries` is 0.
     values: { true: "idempotent", false: "retries" },
     includedIn: { retries: "givesUp" },
+    combine: resolveProducer,
+    assume: assumeIdempotence,
     says: "write `producer`, which is idempotent, retries (resends without sequence numbers) or givesUp (retries=0)",
   },
   {
     name: "retries",
     is: "kafka.producer",
-    values: { "0": "givesUp", "*": "retries" },
+    values: { "0": "givesUp", "#": "retries" },
     includedIn: { retries: "idempotent" },
+    combine: resolveProducer,
+    assume: assumeRetries,
     says: "write `producer`, which is givesUp (retries=0), retries or idempotent",
   },
   {
@@ -68,6 +86,7 @@ const inKafka = [
   {
     name: "max.in.flight.requests.per.connection",
     is: "kafka.produceRequests",
+    assume: assumeInFlight,
     implies: (requests: unknown) => (Number(requests) > 1 ? { pipelining: true } : {}),
     says: "write `produceRequests`, the number of partitions to which a client sends at the same time, and `pipelining: true` for several requests to one partition",
   },
@@ -75,49 +94,19 @@ const inKafka = [
     name: "auto.offset.reset",
     is: "kafka.offsetReset",
     values: { latest: "latest", earliest: "earliest" },
+    combine: shareOffsetReset,
+    assume: assumeOffsetReset,
+    unused: { values: ["none"], matters: true, because: "a consumer without a valid position always resets it" },
     says: "write `offsetReset`, which is latest or earliest",
   },
   {
     name: "log.flush.interval.messages",
+    is: "kafka.flushesEveryRecord",
+    values: { "1": true, "#": false },
     says: "write `flushesEveryRecord: true` for the value 1; with any other, a power failure can cost the last records",
   },
   { name: "version", is: "kafka.profile", says: "write the release as `profile`" },
-  {
-    name: "inter.broker.protocol.version",
-    says: "write the release as `profile`: brokers of different versions are not modelled",
-  },
 ] as const
-
-/** Names without a counterpart, by what decides here instead. */
-type DecidedElsewhere = Readonly<Record<string, readonly string[]>>
-
-const decidedElsewhere: DecidedElsewhere = {
-  "list the ids of all brokers in `brokerIds`, such as [0, 1, 2]": ["broker.id", "node.id"],
-  "racks are not modelled": ["broker.rack"],
-  "there is no clock; `budgets.slowFollowers` says how often a leader removes a slow follower from the ISR": [
-    "replica.lag.time.max.ms",
-  ],
-  "there is no clock; a request may time out at any moment": ["request.timeout.ms", "delivery.timeout.ms"],
-  "`budgets.retentions` says how often a replica deletes its oldest record": [
-    "log.retention.hours",
-    "log.retention.minutes",
-    "log.retention.ms",
-    "log.retention.bytes",
-  ],
-  "`budgets.preferredElections` says how often a partition is given back to its preferred leader; the model `cluster` also has `autoLeaderRebalance`":
-    ["auto.leader.rebalance.enable"],
-  "`budgets.controlledShutdowns` says how often a broker does a controlled shutdown": ["controlled.shutdown.enable"],
-  "`budgets.topicsDeleted` says how often a topic is deleted": ["delete.topic.enable"],
-}
-
-/** Features whose settings stand with brokers, topics and clients alike. */
-const notModelled: DecidedElsewhere = {
-  "tiered storage is not modelled": [
-    ...["remote.*", "local.retention.*", "log.local.retention.*", "rsm.config.*", "rlmm.config.*"],
-    ...["tiered.*", "confluent.tier.*"],
-  ],
-  "share groups are not modelled": ["share.*", "group.share.*"],
-}
 
 /** What people write for one topic. */
 const inTopics = [
@@ -127,45 +116,35 @@ const inTopics = [
   },
   { name: "num.partitions", is: "kafka.topics.*.partitions", says: "write `partitions`" },
   { name: "replicas", is: "kafka.topics.*.replicationFactor", says: "write `replicationFactor`" },
-  { name: "retention.ms", says: "`budgets.retentions` sets how often a replica deletes its oldest record" },
-  { name: "retention.bytes", says: "`budgets.retentions` sets how often a replica deletes its oldest record" },
-  {
-    name: "cleanup.policy",
-    says: "only the model `compaction` compacts logs; here, `budgets.retentions` lets replicas delete old records",
-  },
 ] as const
 
-const withZooKeeper: DecidedElsewhere = {
-  "`zookeeper.servers` says how many ZooKeeper servers there are": ["zookeeper.connect"],
-  "there is no clock; `budgets.sessionExpiries` says how often a session expires": ["zookeeper.session.timeout.ms"],
-  "the model `cluster` has ZooKeeper; write `model: kraft` for a cluster without it": [
-    "process.roles",
-    "controller.quorum.voters",
-    "controller.quorum.bootstrap.servers",
-  ],
-}
+/** These settings show that the file has the wrong model. */
+const refuse = (says: string, ...names: readonly string[]) => names.map((name) => ({ name, says, in: "kafka" }))
 
-const withoutZooKeeper: DecidedElsewhere = {
-  "`kraft.controllers` says how many controllers there are; they matter with `kraft.grain` raft or voters": [
+const rebalance = { name: "auto.leader.rebalance.enable", in: "kafka" } as const
+
+const withZooKeeper = [
+  {
+    ...rebalance,
+    is: "kafka.autoLeaderRebalance",
+    values: { true: true, false: false },
+    says: "write `autoLeaderRebalance`, which is true or false",
+  },
+  ...refuse(
+    "the model `cluster` has ZooKeeper; write `model: kraft` for a cluster without it",
     "process.roles",
     "controller.quorum.voters",
     "controller.quorum.bootstrap.servers",
-    "controller.listener.names",
-  ],
-  "there is no clock; `budgets.electionTimeouts` says how often a controller times out on a slow leader": [
-    "controller.quorum.election.timeout.ms",
-    "controller.quorum.fetch.timeout.ms",
-  ],
-  "there is no clock; `budgets.sessionExpiries` says how often a running broker is fenced": [
-    "broker.session.timeout.ms",
-    "broker.heartbeat.interval.ms",
-  ],
-  "the model `kraft` has no ZooKeeper; write `model: cluster` for a cluster with it": [
-    "zookeeper.connect",
-    "zookeeper.session.timeout.ms",
-  ],
-  "write the release as `profile`": ["metadata.version"],
-}
+    "eligible.leader.replicas.version",
+  ),
+]
+
+const onRequest = "the model `kraft` elects a preferred leader only on request"
+
+const withoutZooKeeper = [
+  { ...rebalance, unused: { matters: true, because: onRequest }, says: onRequest },
+  ...refuse("the model `kraft` has no ZooKeeper; write `model: cluster` for a cluster with it", "zookeeper.connect"),
+]
 
 /** The feature that `kafka-features` switches on and off. */
 const eligibleLeaderReplicas = {
@@ -176,23 +155,19 @@ const eligibleLeaderReplicas = {
   says: "write `kraft.eligibleLeaderReplicas`, which is on or off",
 } as const
 
-const inPart = (decided: DecidedElsewhere, part = "kafka") =>
-  Object.entries(decided).flatMap(([says, names]) => names.map((name) => ({ name, says, in: part })))
-
 /**
  * Kafka's names of settings, and what they are in a scenario. Names that differ from ours in dots and capitals only need no
  * entry, such as `replication.factor` in a topic.
  */
 const settings = [
   ...inKafka.map((setting) => ({ ...setting, in: "kafka" })),
-  ...inPart(decidedElsewhere),
-  ...inPart(notModelled),
-  ...inPart(notModelled, "kafka.topics.*"),
   ...inTopics.map((setting) => ({ ...setting, in: "kafka.topics.*" })),
 ]
 
+const unused = [...listUnusedKeys("kafka"), ...listUnusedKeys("kafka.topics.*", topicSettings)]
+
 /** The same for a cluster with ZooKeeper. */
-export const settingsWithZooKeeper = [...settings, ...inPart(withZooKeeper)]
+export const settingsWithZooKeeper = [...settings, ...withZooKeeper, ...unused]
 
 /** The same for a cluster with KRaft. */
-export const settingsWithKraft = [...settings, ...inPart(withoutZooKeeper), eligibleLeaderReplicas]
+export const settingsWithKraft = [...settings, ...withoutZooKeeper, eligibleLeaderReplicas, ...unused]

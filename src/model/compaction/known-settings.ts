@@ -1,3 +1,5 @@
+import { kafkaSettings, topicSettings, withOtherKeys } from "../broker/known-settings/table.ts"
+
 const policies = {
   compact: ["compact"],
   delete: ["delete"],
@@ -33,11 +35,13 @@ const withoutClock = {
 const mapToKey = (key: string, ...names: string[]): { name: string; is: string; says: string }[] =>
   names.map((name) => ({ name, is: `kafka.${key}`, says: `write \`${key}\`` }))
 
-/** Kafka's names for the settings of a compacted topic. */
-export const compactionSettings = [
+const own = [
   ...mapToKey("cleanupPolicy", "cleanup.policy", "log.cleanup.policy").map((one) => ({ ...one, values: policies })),
   ...mapToKey("replicationFactor", "replication.factor", "default.replication.factor"),
   ...mapToKey("minInsyncReplicas", "min.insync.replicas"),
   ...mapToKey("transactionVersion", "transaction.version"),
   ...Object.entries(withoutClock).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
 ].map((setting) => ({ ...setting, in: "kafka" }))
+
+/** Kafka's names for the settings of a compacted topic. */
+export const compactionSettings = withOtherKeys(own, ["kafka"], [...kafkaSettings, ...topicSettings])

@@ -1,3 +1,4 @@
+import { withOtherKeys } from "../broker/known-settings/table.ts"
 import { assignorNames } from "./config.ts"
 
 const classes = {
@@ -43,12 +44,11 @@ const decidedElsewhere = {
   "there is no clock; `budgets.offsetExpiries` of the model consumer-groups says how many offsets can expire": [
     "offsets.retention.minutes",
   ],
-  "there is one group, and it needs no name": ["group.id"],
   "to commit only what was processed, write `enable.auto.commit: false`": ["enable.auto.offset.store"],
 }
 
 /** Kafka's names. Under `group` or `kafka`, the setting of a consumer applies to all that do not have their own. */
-export const groupSettings = [
+const own = [
   {
     name: "group.instance.id",
     in: "consumers.*",
@@ -71,6 +71,9 @@ export const groupSettings = [
     ...Object.entries(decidedElsewhere).flatMap(([says, names]) => names.map((name) => ({ name, in: part, says }))),
   ]),
 ]
+
+/** The same with the other settings of Kafka, which a result only names. */
+export const groupSettings = withOtherKeys(own, ["kafka", "group", "consumers.*"])
 
 export const newerGroupFeatures = [
   {

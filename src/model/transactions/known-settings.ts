@@ -1,9 +1,19 @@
+import { assumeIsolation } from "../broker/known-settings/consumer.ts"
+import { kafkaSettings, listUnusedKeys, withOtherKeys } from "../broker/known-settings/table.ts"
+import {
+  assumeOffsetsReplicas,
+  assumeStateMinimum,
+  assumeStateReplicas,
+  keepStateMinimum,
+} from "../broker/known-settings/topic-defaults.ts"
+
 const inTransactions = [
   { name: "transactional.id", is: "transactions.transactionalId", says: "write `transactions.transactionalId`" },
   {
     name: "isolation.level",
     is: "transactions.isolationLevel",
     values: { read_committed: "read_committed", read_uncommitted: "read_uncommitted" },
+    assume: assumeIsolation,
     says: "write `transactions.isolationLevel`, which is read_committed or read_uncommitted",
   },
   {
@@ -22,11 +32,16 @@ const inTransactions = [
     name: "enable.auto.commit",
     is: "transactions.application",
     values: { true: "auto-commit" },
+    unused: {
+      values: ["false"],
+      matters: true,
+      because: "`transactions.application` says how an application commits its offsets",
+    },
     says: "write `transactions.application`, which is auto-commit, commits-offsets (with commitSync) or exactly-once",
   },
 ] as const
 
-/** Names without a counterpart, by what decides here instead. */
+/** The names for which the model `transactions` has something else to write. */
 const decidedElsewhere: Readonly<Record<string, readonly string[]>> = {
   "there is no clock; `budgets.transactionTimeouts` says how often the coordinator aborts a slow transaction": [
     "transaction.timeout.ms",
@@ -36,51 +51,62 @@ const decidedElsewhere: Readonly<Record<string, readonly string[]>> = {
   "there is no clock; `budgets.idExpiries` says how often the coordinator deletes a transactional id": [
     "transactional.id.expiration.ms",
   ],
-  "two-phase commit is not modelled": ["transaction.two.phase.commit.enable"],
-  "there is one group, and it needs no name; `transactions.application` says what its consumers do": ["group.id"],
   "write `model: consumer-groups`; here `transactions.application` adds a group whose partition moves in one step": [
     "group.protocol",
     "group.coordinator.rebalance.protocols",
   ],
-  "each internal topic is modelled with one partition": [
-    "transaction.state.log.num.partitions",
-    "offsets.topic.num.partitions",
-  ],
-  "segments and incremental log loading are not modelled": [
-    "transaction.state.log.segment.bytes",
-    "transaction.state.log.load.buffer.size",
-  ],
 }
 
 const ofInternalTopics = [
-  ["transaction.state.log.replication.factor", "transactions.stateTopic.replicationFactor"],
-  ["transaction.state.log.min.isr", "transactions.stateTopic.minInsyncReplicas"],
-  ["offsets.topic.replication.factor", "transactions.offsetsTopic.replicationFactor"],
-] as const
+  {
+    name: "transaction.state.log.replication.factor",
+    is: "transactions.stateTopic.replicationFactor",
+    assume: assumeStateReplicas,
+  },
+  {
+    name: "transaction.state.log.min.isr",
+    is: "transactions.stateTopic.minInsyncReplicas",
+    combine: keepStateMinimum,
+    assume: assumeStateMinimum,
+  },
+  {
+    name: "offsets.topic.replication.factor",
+    is: "transactions.offsetsTopic.replicationFactor",
+    assume: assumeOffsetsReplicas,
+  },
+]
 
 /** People write these beside Kafka's other settings, or in the section of transactions. */
 const inBothParts = <Setting extends object>(settings: readonly Setting[]): (Setting & { readonly in: string })[] =>
   ["kafka", "transactions"].flatMap((part) => settings.map((setting) => ({ ...setting, in: part })))
 
-const shared = [
-  ...inTransactions,
-  ...Object.entries(decidedElsewhere).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
-]
+/** The rows of Kafka's table that also stand in the section of transactions. */
+const unused = listUnusedKeys(
+  "transactions",
+  kafkaSettings.filter(({ name }) => /^(transaction|offsets\.|group\.(id|protocol)$)/.test(name)),
+)
 
 /** Kafka's names for the settings of transactions and groups, in a cluster with replicas. */
-export const settingsOnReplicas = inBothParts([
-  ...shared,
-  ...ofInternalTopics.map(([name, is]) => ({ name, is, says: `write \`${is}\`` })),
-])
+export const settingsOnReplicas = [
+  ...inBothParts([
+    ...inTransactions,
+    ...ofInternalTopics.map((setting) => ({ ...setting, says: `write \`${setting.is}\`` })),
+  ]),
+  ...unused,
+]
 
 /** The same for the model `transactions`. */
-export const settingsOnOneLog = inBothParts([
-  ...shared,
-  ...ofInternalTopics.map(([name]) => ({
-    name,
-    says: "the model `transactions` has no replicas; write `model: kraft` or `model: cluster`",
-  })),
-])
+export const settingsOnOneLog = withOtherKeys(
+  inBothParts([
+    ...inTransactions,
+    ...Object.entries(decidedElsewhere).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
+    ...ofInternalTopics.map(({ name }) => ({
+      name,
+      says: "the model `transactions` has no replicas; write `model: kraft` or `model: cluster`",
+    })),
+  ]),
+  ["kafka", "transactions"],
+)
 
 /** The same with ZooKeeper. */
 export const settingsBeforeKip890 = settingsOnReplicas.map((setting) =>

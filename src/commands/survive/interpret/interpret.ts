@@ -1,3 +1,4 @@
+import { isHarmless } from "../../../model/broker/known-settings/table.ts"
 import { groupBy } from "../../../support/collections.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
@@ -137,11 +138,13 @@ const noteTexts = (notes: Readonly<Interpretation["notes"]>): readonly string[] 
     return escapeControlCharacters(places.length === 0 ? says : `${joinTruncated(places, 1)}: ${says}`)
   })
 
+/** A report has room for only a few names, so those that can matter come first. */
 const listIgnoredSettings = ({ kafka, ensembles }: ClusterParts): readonly string[] => [
   ...new Set(
     [...kafka, ...ensembles.flat()]
       .flatMap(({ settings }) => settings)
       .filter(({ name, suppliedBy }) => !isUsed(name) && suppliedBy === undefined)
+      .toSorted((a, b) => Number(isHarmless(a.name)) - Number(isHarmless(b.name)))
       .map(({ written, name }) => escapeControlCharacters(written ?? name)),
   ),
 ]

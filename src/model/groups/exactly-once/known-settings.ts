@@ -1,3 +1,4 @@
+import { withOtherKeys } from "../../broker/known-settings/table.ts"
 import { settingsOnOneLog } from "../../transactions/known-settings.ts"
 import { groupSettings } from "../known-settings.ts"
 
@@ -5,7 +6,6 @@ const ofGroup = [
   "group.protocol",
   "group.instance.id",
   "group.max.size",
-  "group.id",
   "partition.assignment.strategy",
   "session.timeout.ms",
   "heartbeat.interval.ms",
@@ -19,7 +19,7 @@ const fixed = {
 }
 
 /** Kafka's names, as far as the application leaves them open. */
-export const exactlyOnceSettings = [
+const own = [
   ...groupSettings.filter(({ name }) => ofGroup.includes(name)),
   ...settingsOnOneLog.filter(({ name }) => name.startsWith("transaction.")),
   { name: "listener", in: "group", is: "consumers.*.listener", says: "write `listener` of a consumer" },
@@ -33,3 +33,6 @@ export const exactlyOnceSettings = [
     Object.entries(fixed).map(([name, says]) => ({ name, in: part, says })),
   ),
 ]
+
+/** The same with the other settings of Kafka, which a result only names. */
+export const exactlyOnceSettings = withOtherKeys(own, ["kafka", "group", "consumers.*"])

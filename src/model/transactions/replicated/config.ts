@@ -16,7 +16,18 @@ const internalTopic = (about: string) =>
         .max(7)
         .optional()
         .describe("The number of replicas. Default: 3, or all brokers if there are fewer."),
-      minInsyncReplicas: countSchema(1, 7, 2, "min.insync.replicas. It is never more than the number of replicas."),
+      minInsyncReplicas: countSchema(
+        1,
+        7,
+        2,
+        "min.insync.replicas. It is never more than the number of replicas, except with `minMayExceedReplicas`.",
+      ),
+      minMayExceedReplicas: z
+        .boolean()
+        .optional()
+        .describe(
+          "Whether `minInsyncReplicas` applies even if the topic has fewer replicas. Before Kafka 3.7, the topic then takes no write. Kafka's own name for the minimum sets this.",
+        ),
       startIndex: z
         .int()
         .min(0)

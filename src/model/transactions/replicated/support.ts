@@ -21,11 +21,17 @@ export const logOf = (replica: Replica): LeaderLog => ({
 /** The internal topics of a cluster, and what its brokers give to plain consumers. Null without transactions. */
 export function transactionSupport({ kafka, transactions: rules }: ReplicatedConfig): TransactionSupport | null {
   if (rules === undefined) return null
-  const topic = ({ replicationFactor = Math.min(3, kafka.brokers), ...rest }: typeof rules.stateTopic) => ({
+  const topic = ({
+    replicationFactor = Math.min(3, kafka.brokers),
+    minMayExceedReplicas,
+    ...rest
+  }: typeof rules.stateTopic) => ({
     ...rest,
     partitions: 1,
     replicationFactor,
-    minInsyncReplicas: Math.min(rest.minInsyncReplicas, replicationFactor),
+    minInsyncReplicas: minMayExceedReplicas
+      ? rest.minInsyncReplicas
+      : Math.min(rest.minInsyncReplicas, replicationFactor),
     exists: true,
   })
   return {

@@ -1,0 +1,119 @@
+// What a user has set, under which names, and what follows from that once the release is known.
+//
+// 1. A configuration alone cannot say this, because it has defaults, and several of Kafka's names lead to one key.
+// 2. Notes name a setting that is not used, but never its value, which can be a password.
+
+import { groupBy } from "../../support/collections.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import type { DataPath } from "../../support/problem.ts"
+import { partAt } from "../../support/validate.ts"
+import { covers, type Override, toOverride } from "./overrides.ts"
+import type { Profile } from "./profiles.ts"
+import type { KnownSetting, SettingFacts, System } from "./system.ts"
+import { compareVersions } from "./versions.ts"
+
+/** One value of a file or of an override. */
+export interface GivenSetting {
+  /** Where it was written, with the key as the user spelled it. */
+  readonly at: DataPath
+  /** The key that it sets, with `*` for all topics. Absent if the model does not use it. */
+  readonly sets?: DataPath
+  /** Absent for a key of the model itself. */
+  readonly setting?: KnownSetting
+  readonly value: unknown
+}
+
+/** The settings of a configuration, with its release. */
+export interface GivenSettings {
+  /** A later one outranks an earlier one. */
+  readonly given: readonly GivenSetting[]
+  readonly profile?: Profile | undefined
+}
+
+/** A value that nobody has set, where the real system has another default. */
+export interface Assumption {
+  readonly name: string
+  readonly value: unknown
+  readonly inKafka: unknown
+}
+
+const matches = (pattern: DataPath, path: DataPath): boolean =>
+  pattern.length === path.length && pattern.every((key, index) => key === "*" || key === path[index])
+
+/** `others` count as given too, such as the alternatives under `vary`. */
+export function collectFacts(
+  config: unknown,
+  { given, profile }: GivenSettings,
+  others: readonly Override[] = [],
+): SettingFacts {
+  return {
+    at: (path) => partAt(config, path.split(".")),
+    written(name) {
+      const last = given.findLast(({ setting }) => setting?.name === name && !setting.in.includes("*"))
+      return last && String(last.value).trim().toLowerCase()
+    },
+    isGiven: (...path) =>
+      given.some(({ sets }) => sets !== undefined && matches(sets, path)) || others.some((one) => covers(one, path)),
+    hasOwnKey: (path) => given.some(({ sets, setting }) => setting === undefined && sets?.join(".") === path),
+    isBefore: (release) => profile !== undefined && compareVersions(profile.version, release) < 0,
+  }
+}
+
+/** The changes that follow from several settings together, and from the release. */
+export function combineSettings(
+  { knownSettings = [] }: System,
+  facts: SettingFacts,
+): { readonly overrides: readonly Override[]; readonly notes: readonly string[] } {
+  const outcomes = [...new Set(knownSettings.flatMap(({ combine }) => combine ?? []))].map((combine) => combine(facts))
+  return {
+    overrides: outcomes
+      .flatMap(({ set = {} }) => Object.entries(set))
+      .filter(([path, value]) => facts.at(path) !== value)
+      .map(([path, value]) => toOverride(path.split("."), value)),
+    notes: outcomes.flatMap(({ notes = [] }) => notes),
+  }
+}
+
+/** Whether a value was written under a name of the real system. */
+export const hasRealName = ({ at, setting }: GivenSetting): boolean =>
+  setting !== undefined || String(at.at(-1)).includes(".")
+
+export function listAssumptions({ knownSettings = [] }: System, facts: SettingFacts): readonly Assumption[] {
+  const byName = new Map(knownSettings.flatMap(({ name, assume }) => (assume ? [[name, assume] as const] : [])))
+  return [...byName].flatMap(([name, assume]) => {
+    const assumed = assume(facts)
+    return assumed === undefined ? [] : { name, ...assumed }
+  })
+}
+
+/** One note for all assumptions, if there are any. */
+export function describeAssumptions(assumptions: readonly Assumption[]): readonly string[] {
+  const parts = assumptions.map(
+    ({ name, value, inKafka }, index) => `${name}=${value} (${index === 0 ? "Kafka's default is " : ""}${inKafka})`,
+  )
+  return parts.length === 0 ? [] : [`Assumed: ${parts.join(", ")}`]
+}
+
+/** The settings that the model does not use, each with the reason. */
+export const listUnused = (
+  given: readonly GivenSetting[],
+): readonly (GivenSetting & NonNullable<KnownSetting["unused"]>)[] =>
+  given.flatMap((one) => (one.sets === undefined && one.setting?.unused ? { ...one, ...one.setting.unused } : []))
+
+/** One note for each reason. All that can matter are named, however many they are. */
+export function describeUnused(given: readonly GivenSetting[]): readonly string[] {
+  const unused = listUnused(given)
+  const namesOf = (some: readonly GivenSetting[]): readonly string[] => [
+    ...new Set(some.map(({ at }) => escapeControlCharacters(String(at.at(-1))))),
+  ]
+  const harmless = namesOf(unused.filter(({ matters }) => !matters))
+  const byReason = groupBy(
+    unused.filter(({ matters }) => matters),
+    ({ because }) => because,
+  )
+  return [
+    ...[...byReason].map(([because, same]) => `The result does not cover ${namesOf(same).join(", ")}: ${because}`),
+    ...(harmless.length === 0 ? [] : [`No effect on the result: ${joinTruncated(harmless)}`]),
+  ]
+}

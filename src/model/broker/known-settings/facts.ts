@@ -1,0 +1,26 @@
+/** What a setting can depend on. Paths are dotted, such as `kafka.producer`. */
+export interface SettingFacts {
+  /** The value at a path of the complete configuration. */
+  at(path: string): unknown
+  /** The value that the user gave under one of Kafka's names, in lower case. */
+  written(name: string): string | undefined
+  /** Whether the user gave the value at a path, under any name. */
+  isGiven(...path: readonly string[]): boolean
+  /** Whether the user gave it under the model's own key. */
+  hasOwnKey(path: string): boolean
+  /** Whether the release is older than this one. Without a profile, it is the latest. */
+  isBefore(release: string): boolean
+}
+
+/** What follows from a setting together with others. */
+export interface SettingOutcome {
+  /** Values by path. */
+  readonly set?: Readonly<Record<string, unknown>>
+  readonly notes?: readonly string[]
+}
+
+/** A value that the user left open, and for which Kafka has another default. */
+export interface AssumedValue {
+  readonly value: unknown
+  readonly inKafka: unknown
+}

@@ -117,7 +117,7 @@ describe.each(["kraft", "cluster"])("in %s, a loss is prevented by", (model) => 
 
   test.each([
     [{}, [["write acks=1", "crash 1"]], { "acks=all": "waits for the followers" }],
-    [{}, ["write", all("crash"), all("lose-tail")], { "flush.messages=1": "waits for the disk" }],
+    [{}, ["write", all("crash"), all("lose-tail")], { "log.flush.interval.messages=1": "waits for the disk" }],
     [{ ...twoReplicas, "default.replication.factor": 1 }, ["write", "lose-disk 1"], { "replication.factor=2": "" }],
     [
       { brokers: 2, ...twoReplicas, "unclean.leader.election.enable": true },

@@ -91,7 +91,7 @@ function listCandidates(
     raise("min.insync.replicas", "minInsyncReplicas", Math.min(...topics.map((topic) => topic.replicationFactor))),
     change("unclean.leader.election.enable=false", ["kafka", "uncleanElection"], "off"),
     raise("replication.factor", "replicationFactor", kafka.brokers),
-    change("flush.messages=1", ["kafka", "flushesEveryRecord"], true, "each write waits for the disk"),
+    change("log.flush.interval.messages=1", ["kafka", "flushesEveryRecord"], true, "each write waits for the disk"),
   ]
 }
 

@@ -64,7 +64,9 @@ export function check(
     ? decideGoalVerdict(report, stopped !== undefined)
     : decideVerdict(readEngineVerdict(report, stopped, request), doubts)
   const hasRareRules = outcome.searched?.report.rareRules !== undefined
-  const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasRareRules))
+  // Input without effect may be the cause of these doubts.
+  const hasIdleChecks = hasRareRules || doubts.some(({ kind }) => kind === "unexercisedProperty")
+  const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasIdleChecks))
   const result: Omit<CheckResult, "seconds"> = {
     ...outcome,
     scenario: noteUnsearchedAlternatives(outcome),

@@ -27,7 +27,7 @@ export function listInternalTopicTroubles(
     const judge = (missing: number): "offline" | "below-min-isr" | undefined => {
       const left = replicas - missing
       const kind = left <= 0 ? "offline" : left < Math.min(minInsyncReplicas, replicas) ? "below-min-isr" : undefined
-      const same = kind && { kind, subject: partitionName(topic, 0), says: "" }
+      const same: Trouble | undefined = kind && { kind, subject: partitionName(topic, 0), says: "" }
       return same && listWorseTroubles([same], modelled).length > 0 ? kind : undefined
     }
     const subject = `a part of ${topic}`

@@ -1,8 +1,9 @@
+import { join } from "node:path"
 import { type AffectedReleases, hasBug, parseAffected } from "./affected.ts"
 import { type EvidenceKind, findEvidenceKind } from "./bug-evidence.ts"
 import type { Bug, OutOfScopeBug } from "./bugs.ts"
 import { worstFirst } from "./impact.ts"
-import { hiddenBy, type SpecRule } from "./rules.ts"
+import { hiddenBy, readRules, type SpecRule } from "./rules.ts"
 import { compareVersions } from "./versions.ts"
 
 export type ReleaseMode = "kraft" | "zookeeper"
@@ -71,6 +72,12 @@ export function listMentionedBugs(rule: SpecRule): readonly CatalogueBug[] {
     }),
   )
   return [...hidden, ...changes]
+}
+
+/** The same for some rules of the package, in the order of their ids. */
+export function readMentionedBugs(root: string, ids: readonly string[]): readonly CatalogueBug[] {
+  const rules = new Map(readRules(join(root, "spec/rules")).map((rule) => [rule.id, rule]))
+  return ids.flatMap((id) => rules.get(id) ?? []).flatMap(listMentionedBugs)
 }
 
 /** The only mode of Kafka that has a bug, if the other one does not. */

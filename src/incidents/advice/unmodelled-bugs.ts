@@ -1,9 +1,7 @@
 // The bugs of a release that the events of an incident may trigger, but that the model does not show. The rules list them under `hides`.
 
-import { join } from "node:path"
-import { affects, type CatalogueBug, listMentionedBugs } from "../../formats/spec/release-bugs.ts"
+import { affects, type CatalogueBug, readMentionedBugs } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
-import { readRules } from "../../formats/spec/rules.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import type { IncidentTrace } from "../load.ts"
 
@@ -27,8 +25,7 @@ export function listUnmodelledBugs({ incident, system, model }: IncidentTrace): 
       actions.flatMap((one) => (one.kind === kind && one.cites) || []),
     ),
   )
-  const rules = new Map(readRules(join(incident.plan.options.root, "spec/rules")).map((rule) => [rule.id, rule]))
-  const bugs = [...cited].flatMap((id) => rules.get(id) ?? []).flatMap(listMentionedBugs)
+  const bugs = readMentionedBugs(incident.plan.options.root, [...cited])
   return [...new Map(bugs.filter((bug) => affects(bug, release)).map((bug) => [bug.id, bug])).values()]
 }
 

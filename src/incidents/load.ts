@@ -2,7 +2,7 @@
 // events spend, and with a property. So everything that takes a trace takes an incident.
 
 import { trackerIfLarge } from "../engine/incremental/step-tracker.ts"
-import { isNotice, type Property } from "../engine/index.ts"
+import { isNotice, type Property, type Where } from "../engine/index.ts"
 import { replacedRules } from "../formats/spec/extension.ts"
 import { listGuaranteedProperties } from "../formats/spec/known-bugs.ts"
 import { propertiesByName } from "../formats/spec/system.ts"
@@ -16,6 +16,7 @@ import { type IncidentPlan, type PlanOptions, planIncident } from "./plan/plan.t
 import { readIncidentFile } from "./read/incident-file.ts"
 import { voterDiskExemptions, withExemptions } from "./result/exemptions.ts"
 import { findFirstLoss } from "./result/loss-watch.ts"
+import { focusTimeline, type TimelineFocus } from "./result/timeline-focus.ts"
 import { type IncidentRun, runIncident } from "./run/run-incident.ts"
 
 /** A run of an incident as a trace. */
@@ -29,6 +30,8 @@ export interface Incident extends IncidentRun {
   readonly checksAll: boolean
   /** Unknown in a run that is too long to show. */
   readonly firstLoss: ReturnType<typeof findFirstLoss>
+  /** It is passed on from here, so that the code that prints timelines does not load Kafka's models. */
+  readonly focusTimeline: (trace: IncidentTrace, where: Where, isBroken: boolean) => TimelineFocus
 }
 
 export interface LoadOptions extends PlanOptions {
@@ -91,6 +94,7 @@ export function toTrace(plan: IncidentPlan, run: IncidentRun, name: string | und
       plan,
       checksAll: file.property === undefined,
       firstLoss: run.states && findFirstLoss(run.states),
+      focusTimeline,
     },
   }
 }

@@ -5,6 +5,7 @@ import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import type { IncidentRun } from "../run/run-incident.ts"
+import type { Exemption } from "./exemptions.ts"
 import { reportsLoss } from "./loss-properties.ts"
 import type { RunLosses } from "./loss-watch.ts"
 import type { Loss } from "./losses.ts"
@@ -130,3 +131,6 @@ export function nameOutage(troubles: readonly Trouble[]): string | undefined {
   const [first] = troubles.filter(isSerious).toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind))
   return first && `${first.subject} ${first.subject === "the cluster" ? "has no controller" : labels[first.kind]}`
 }
+
+export const describeExemption = ({ property, says }: Exemption): string =>
+  `Allowed: ${says}. So ${property} is not counted.`

@@ -84,6 +84,3 @@ export function withExemptions(
     broken: (before: object, after: object, step: Step) => judge(property.broken(before, after, step), before, after),
   }
 }
-
-export const describeExemption = ({ property, says }: Exemption): string =>
-  `Allowed: ${says}. So ${property} is not counted.`

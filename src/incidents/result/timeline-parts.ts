@@ -6,7 +6,6 @@ import type { TimelineStyle } from "../../formats/trace/timeline-table.ts"
 import type { IncidentTrace } from "../load.ts"
 import { describeRace, splitRace } from "../read/race-text.ts"
 import type { RunEvent } from "../run/run-incident.ts"
-import { focusTimeline } from "./timeline-focus.ts"
 
 type TimelineParts = TraceParts &
   Pick<TimelineStyle, "isBroken" | "unsettledAfter" | "stepOfLoss"> & { readonly model: Model<object> }
@@ -35,7 +34,7 @@ export function selectParts(trace: IncidentTrace, violation: IncidentViolation |
   const [steps, later] = [data.steps.slice(0, length), data.steps.slice(length)]
   const isBroken = violation !== undefined
   return {
-    ...focusTimeline(trace, where, isBroken),
+    ...incident.focusTimeline(trace, where, isBroken),
     property: property.name,
     steps,
     later,

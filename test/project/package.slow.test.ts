@@ -162,7 +162,7 @@ describe("installed from npm pack, where there is nothing else", () => {
 
       expect(JSON.parse(runInProject(process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 1 })
       // So few runs cannot reach every goal of the scenario, so the check names a property.
-      const check = "check kraft --property replicas-agree --runs 5 --seed 1 --json --html kraft.html"
+      const check = "check kraft --property one-leader-per-epoch --runs 5 --seed 1 --json --html kraft.html"
       const report = runInProject(join(modules, ".bin/quorate"), ...check.split(" "), "--workers", "1")
       expect(JSON.parse(report)).toMatchObject({ verdict: "passed" })
       expect(readFileSync(join(project, "kraft.html"), "utf8")).toContain("✓ passed")

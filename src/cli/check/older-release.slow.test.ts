@@ -19,7 +19,7 @@ function check(
     prompt: ["clients", "zookeeper", "control", "fetches", "checkpoints"],
     budgets: { reassignments: 1, ...budgets },
   }
-  const properties = ["bootstrap-answers-agree", "replicas-agree"]
+  const properties = ["bootstrap-answers-agree", "isr-within-replicas"]
   const scenario = { model: "cluster", about: "x", otherBudgets: 0, config, properties, run: { runs: 40 }, ...keys }
   return run("check", fileIn(folder, "old.json", JSON.stringify(scenario)), ...words)
 }

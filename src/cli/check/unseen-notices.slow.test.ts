@@ -10,9 +10,10 @@ const check = (...options: readonly string[]) => {
 }
 
 test("an exhaustive search tells of records that are lost with acks=1, and violates no property by that", () => {
-  const { code, out } = check("--property", "acknowledged-records-survive")
+  const words = ["--property", "acknowledged-records-survive", "--set", "kafka.acks=[all, 1]"]
+  const { code, out } = check(...words)
   expect(out.replaceAll(/\s+/g, " ")).toMatch(/occur by design.* seen: a-record-with-acks-1-is-lost/)
-  expect(check("--property", "acknowledged-records-survive", "--verbose").out.replaceAll(/\s+/g, " ")).toMatch(
+  expect(check(...words, "--verbose").out.replaceAll(/\s+/g, " ")).toMatch(
     /Allowed outcomes that occurred .* How: --goal a-record-with-acks-1-is-lost/,
   )
   expect(code).toBe(0)

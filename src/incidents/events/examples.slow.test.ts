@@ -33,7 +33,7 @@ const examples: Readonly<Record<string, readonly Example[]>> = {
     ["time-out-controller 3; lose-snapshot 2", { kraft: { snapshotFlush: "later" } }],
     ["set-voters 1 1 2", { kraft: { voterIdentity: "number" } }],
     [
-      "wait delaying all to=3; time-out-controller 2 delaying all voter=3; answer-fetch-late 1 3",
+      "wait delaying all to=3; resign-controller delaying all voter=3; answer-fetch-late 1 3",
       { kraft: { laterRecords: "appended" } },
     ],
   ],

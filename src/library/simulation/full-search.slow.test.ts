@@ -116,7 +116,7 @@ describe("transactions", () => {
     () =>
       assertRuns(clusterRuns({ model: "kraft", config: { kafka, transactions }, properties }, { search }), {
         seed: 1,
-        numRuns: search === "full" ? 40 : 3,
+        numRuns: search === "full" ? 100 : 3,
       })
 
   test("a suite without a transaction is undecided", () => {

@@ -111,6 +111,11 @@ test.each([
   expect(idsOf(unmodelledBugs).includes("ZOOKEEPER-3829")).toBe(isNamed)
 })
 
+test("the release of --set outranks that of an ensemble's file", () => {
+  const file = { model: "zookeeper", config: { "zookeeper.profile": "3.5.6" }, events: ["set-members 4 1 2 3 4"] }
+  expect(run("replay", file, "--set", "zookeeper.profile=3.5.9").out).not.toContain("ZOOKEEPER-3829")
+})
+
 describe.each(["kraft", "cluster"])("in %s, a loss is prevented by", (model) => {
   const unclean = ["crash 2", "write", "crash 1", "restart 2"]
   const all = (name: string) => [1, 2, 3].map((id) => `${name} ${id}`)

@@ -84,7 +84,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...(isKafka ? planSpareBrokers(file, kafka, isChosen) : []),
     ...planLeader(file, written),
   ]
-  const asSet = isKafka && overrides.length > 0 ? read(overrides) : inFile
+  const asSet = overrides.length > 0 ? read(overrides) : inFile
   // Kafka creates a missing topic by default, but most incidents mean a write to a deleted topic to fail.
   const createsTopics = isKafka && asSet.isChosen(["kafka", "autoCreateTopics"])
   const budgets = [...listBudgets(file, actions), ...(createsTopics ? ["missingTopicsCreated"] : [])]

@@ -118,7 +118,7 @@ const inTopics = [
   { name: "replicas", is: "kafka.topics.*.replicationFactor", says: "write `replicationFactor`" },
 ] as const
 
-/** These settings show that the file has the wrong model. */
+/** Rejects the settings of the other mode: those of KRaft with ZooKeeper, and the reverse. */
 const refuse = (says: string, ...names: readonly string[]) => names.map((name) => ({ name, says, in: "kafka" }))
 
 const rebalance = { name: "auto.leader.rebalance.enable", in: "kafka" } as const

@@ -29,6 +29,8 @@ export interface GivenSettings {
   /** A later one outranks an earlier one. */
   readonly given: readonly GivenSetting[]
   readonly profile?: Profile | undefined
+  /** As it was written, such as `3.5.9`. */
+  readonly release?: string | undefined
 }
 
 /** A value that nobody has set, where the real system has another default. */

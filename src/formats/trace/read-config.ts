@@ -45,8 +45,7 @@ export function readTraceConfig(
   data: TraceData,
   system: System,
   { overrides, root, implied: byEvents = [] }: TraceConfigOptions,
-): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen" | "release"> &
-  GivenSettings & { readonly recorded: unknown } {
+): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen"> & GivenSettings & { readonly recorded: unknown } {
   const shape = { properties: { config: shapeOf(system.config) } }
   const meant = normaliseDocument({ ...given, data: { config: data.config ?? {} } }, shape, system.knownSettings ?? [])
   const written = partAt(meant.data, ["config"])

@@ -7,7 +7,7 @@ import type { IncidentTrace } from "../load.ts"
 
 /** Those of the latest faults come first, and those of requests last. Empty if the incident names no release. */
 export function listUnmodelledBugs({ incident, system, model }: IncidentTrace): readonly CatalogueBug[] {
-  const { version } = parseReleaseName(incident.plan.release ?? "") ?? {}
+  const { version } = parseReleaseName(incident.plan.settings.release ?? "") ?? {}
   if (version === undefined) return []
   const release =
     system.name === "zookeeper"

@@ -42,8 +42,6 @@ export interface IncidentPlan {
   isChosen(path: DataPath): boolean
   /** What the file and the overrides have set, under the names that they use. */
   readonly settings: GivenSettings
-  /** The release that they name, as it was written. */
-  readonly release: string | undefined
   /** The steps that lead to the settled cluster before the first event. */
   readonly start: AppliedEvent
   /** The same cluster with only the budgets that a run has spent up to this state, and those that the file names. */
@@ -69,13 +67,14 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
   const { needs: ofTopics = [], notes = [] } = isKafka
     ? planTopics(file, { topics: kafka.topics, areInferred: infersTopics, isChosen })
     : {}
+  const asSet = overrides.length > 0 ? read(overrides) : inFile
   const settings = {
     ...(data.baseline === undefined && vocabulary.needs),
     ...grain,
     ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...mergeNeeds(file, config),
     ...(isKafka && hasWeakWrite(file) && { "kafka.acks": kafka.acks }),
-    ...(needsReassignmentNode(file, () => read(overrides).config) && { "kafka.reassignsThroughZooKeeper": true }),
+    ...(needsReassignmentNode(file, asSet.config) && { "kafka.reassignsThroughZooKeeper": true }),
     ...options.needs,
   }
   const needs = [
@@ -84,7 +83,6 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...(isKafka ? planSpareBrokers(file, kafka, isChosen) : []),
     ...planLeader(file, written),
   ]
-  const asSet = overrides.length > 0 ? read(overrides) : inFile
   // Kafka creates a missing topic by default, but most incidents mean a write to a deleted topic to fail.
   const createsTopics = isKafka && asSet.isChosen(["kafka", "autoCreateTopics"])
   const budgets = [...listBudgets(file, actions), ...(createsTopics ? ["missingTopicsCreated"] : [])]
@@ -109,7 +107,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     isChosen(["budgets", name]) ? Number(partAt(config, ["budgets", name])) : Number(name === "memberChanges")
   const withSpentBudgets = (state: DrivenState): Trace =>
     build((name) => Math.max(budgetLeft(model.initial, name) - budgetLeft(state, name), least(name)))
-  return { file, options, events, ample, isChosen, settings: asSet, release: asSet.release, start, withSpentBudgets }
+  return { file, options, events, ample, isChosen, settings: asSet, start, withSpentBudgets }
 }
 
 function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings): IncidentFile {
@@ -144,10 +142,10 @@ const hasWeakWrite = ({ events }: IncidentFile): boolean =>
   )
 
 /** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper, where it outlives the controller. */
-const needsReassignmentNode = ({ events }: IncidentFile, readConfig: () => unknown): boolean =>
+const needsReassignmentNode = ({ events }: IncidentFile, config: unknown): boolean =>
   events.some(({ word }) => word !== undefined && nameOfWord(word) === "reassign") &&
   events.every(({ step }) => step === undefined) &&
-  partAt(readConfig(), ["kafka", "runningReassignment"]) === "final"
+  partAt(config, ["kafka", "runningReassignment"]) === "final"
 
 /** The model has `__consumer_offsets` only with an application. Steps of transactions would mean another one. */
 const needsOffsetsTopic = ({ events }: IncidentFile, { isChosen }: WrittenConfig): boolean =>

@@ -112,7 +112,7 @@ function inCycles(all: readonly Import[]): readonly Import[] {
 }
 
 // The linter rejects cycles everywhere, but lets those of types pass.
-test.each(["engine", "driver", "commands/check", "cli/check", "commands/chaos", "cli/chaos"])(
+test.each(["engine", "driver", "commands/check", "cli/check", "commands/chaos", "cli/chaos", "adapters"])(
   "no files of %s import each other's types",
   (part) => {
     const inside = imports.filter((ends) => ends.every((path) => isIn(path, part)))

@@ -78,8 +78,43 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   [
     "adapters",
-    "driver engine formats/picture model support wire node immer zod fast-check",
+    "engine model/up-to support node zod fast-check",
     "The oracle for other implementations: `test --adapter`",
+  ],
+  ["adapters/protocol", "", "What an adapter and Quorate say to each other, and the names of the rules"],
+  ["adapters/connect", "adapters/protocol wire", "Calls an adapter, in this process or in another"],
+  ["adapters/judge", "adapters/protocol", "The safety rules of a replicated log"],
+  ["adapters/result", "adapters/protocol", "What a run returns, with either kind of adapter"],
+  [
+    "adapters/cluster",
+    "adapters/protocol adapters/judge adapters/result driver model",
+    "Compares a whole cluster with the model",
+  ],
+  [
+    "adapters/nodes/simulate",
+    "adapters/protocol adapters/judge adapters/result immer",
+    "Turns an event into the steps of single nodes",
+  ],
+  [
+    "adapters/nodes/recovery",
+    "adapters/protocol adapters/result adapters/nodes/simulate",
+    "The liveness rules for single nodes",
+  ],
+  ["adapters/nodes/generate", "adapters/protocol adapters/nodes/simulate", "Chooses the events of a random run"],
+  [
+    "adapters/nodes/report",
+    "adapters/protocol adapters/result adapters/nodes/simulate formats/picture",
+    "The timeline of a run, and the situations that it has reached",
+  ],
+  [
+    "adapters/nodes/run",
+    "adapters/protocol adapters/result adapters/nodes/simulate adapters/nodes/recovery adapters/nodes/generate adapters/nodes/report",
+    "One run of single nodes, random or replayed",
+  ],
+  [
+    "adapters/check",
+    "adapters/protocol adapters/connect adapters/result adapters/cluster adapters/nodes",
+    "A whole check: its runs, known failures, shrinking and the report",
   ],
   ["real-servers", "wire support node", "Downloads real releases, and starts them"],
   [

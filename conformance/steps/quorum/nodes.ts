@@ -2,7 +2,7 @@
 
 import { join } from "node:path"
 import { buildAdapter, javaCommand } from "../../../examples/kafka-raft/build.ts"
-import { AdapterProgram } from "../../../src/adapters/program.ts"
+import { AdapterProgram } from "../../../src/adapters/connect/program.ts"
 import type { VoterId } from "../../../src/model/kraft/quorum/voters.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { RefusedStep } from "../runner.ts"

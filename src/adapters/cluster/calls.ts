@@ -1,6 +1,6 @@
 import * as z from "zod"
-import { type AdapterConnection, AdapterError, callAdapter, parseResult } from "../connection.ts"
-import type { ImplementationRun, LeadershipClaim, ReadResult, WriteResult } from "../types.ts"
+import { type AdapterConnection, AdapterError, callAdapter, parseResult } from "../protocol/connection.ts"
+import type { ImplementationRun, LeadershipClaim, ReadResult, WriteResult } from "../protocol/types.ts"
 import { describeAdapterEvent, formatOperation, getEventArguments, type ResolvedEvent } from "./events.ts"
 
 /** No length of `settle` is enough for every random election. A run that passes seldom pays for these calls. */

@@ -1,8 +1,8 @@
 import fc from "fast-check"
 import { upTo } from "../../model/up-to.ts"
 import { formatData } from "../../support/text.ts"
+import type { ImplementationAdapter, ImplementationEvent, QuorumSetup } from "../protocol/types.ts"
 import { sampleValues } from "../sample.ts"
-import type { ImplementationAdapter, ImplementationEvent, QuorumSetup } from "../types.ts"
 
 export type AdapterSubject = ImplementationAdapter["subject"]
 export type ResolvedEvent = ImplementationEvent<number>

@@ -1,5 +1,5 @@
-import type { AdapterRule } from "../rules.ts"
-import type { ComparisonRow } from "../types.ts"
+import type { AdapterRule } from "../protocol/rules.ts"
+import type { ComparisonRow } from "../protocol/types.ts"
 import type { ResolvedEvent } from "./events.ts"
 
 /** Runs events on an implementation, and follows it as long as it is legal. Both `start` and `perform` return the rule that it violates. */

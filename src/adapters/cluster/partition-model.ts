@@ -18,7 +18,7 @@ import type { Rules } from "../../model/rules.ts"
 import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
 import { invariant, QuorateError } from "../../support/errors.ts"
-import type { WriteResult } from "../types.ts"
+import type { WriteResult } from "../protocol/types.ts"
 import { listEventNodes, type ResolvedEvent } from "./events.ts"
 
 export interface ReferenceClusterOptions {

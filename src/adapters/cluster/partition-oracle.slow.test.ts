@@ -1,7 +1,12 @@
 import { expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { testImplementation } from "../library.ts"
-import type { ImplementationEvent, ImplementationOptions, PartitionImplementation, WriteResult } from "../types.ts"
+import { testImplementation } from "../check/library.ts"
+import type {
+  ImplementationEvent,
+  ImplementationOptions,
+  PartitionImplementation,
+  WriteResult,
+} from "../protocol/types.ts"
 import { ReferenceCluster } from "./reference-cluster.ts"
 
 const root = toyRoot()

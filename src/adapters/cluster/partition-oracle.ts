@@ -1,8 +1,8 @@
 import { invariant } from "../../support/errors.ts"
 import { formatNumber } from "../../support/text.ts"
-import type { AdapterRule } from "../rules.ts"
-import type { ComparisonRow, ImplementationRun, WriteResult } from "../types.ts"
-import { formatValues } from "../values.ts"
+import type { AdapterRule } from "../protocol/rules.ts"
+import type { ComparisonRow, ImplementationRun, WriteResult } from "../protocol/types.ts"
+import { formatValues } from "../protocol/values.ts"
 import type { AdapterCalls } from "./calls.ts"
 import {
   describeAdapterEvent,

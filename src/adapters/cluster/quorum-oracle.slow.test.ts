@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { upTo } from "../../model/up-to.ts"
-import { NodeFailure } from "../connection.ts"
-import { testImplementation } from "../library.ts"
-import type { QuorumImplementation, QuorumSetup, WriteResult } from "../types.ts"
+import { testImplementation } from "../check/library.ts"
+import { NodeFailure } from "../protocol/connection.ts"
+import type { QuorumImplementation, QuorumSetup, WriteResult } from "../protocol/types.ts"
 
 /** Raft in which an election, and the replication of a log, take one step. */
 function startQuorum({ nodes: size, seed }: QuorumSetup, mutant = ""): Required<Omit<QuorumImplementation, "stop">> {

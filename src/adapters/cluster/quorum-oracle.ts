@@ -1,10 +1,10 @@
 import { isQuorum } from "../../model/quorum/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { groupBy } from "../../support/collections.ts"
-import { QuorumHistory } from "../quorum-history.ts"
-import type { AdapterRule } from "../rules.ts"
-import type { ComparisonRow, ImplementationRun, LeadershipClaim, WriteResult } from "../types.ts"
-import { formatValues } from "../values.ts"
+import { QuorumHistory } from "../judge/quorum-history.ts"
+import type { AdapterRule } from "../protocol/rules.ts"
+import type { ComparisonRow, ImplementationRun, LeadershipClaim, WriteResult } from "../protocol/types.ts"
+import { formatValues } from "../protocol/values.ts"
 import type { AdapterCalls } from "./calls.ts"
 import {
   describeAdapterEvent,

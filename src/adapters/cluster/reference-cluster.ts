@@ -2,7 +2,7 @@ import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { formatData } from "../../support/text.ts"
 import { checkOptions } from "../../support/validate.ts"
-import type { WriteResult } from "../types.ts"
+import type { WriteResult } from "../protocol/types.ts"
 import { listEventNodes, noActiveFaults, type ResolvedEvent, updateFaults, whyEventImpossible } from "./events.ts"
 import {
   clusterSizeSchema,

@@ -1,13 +1,13 @@
-import type { AdapterConnection } from "../connection.ts"
+import type { AdapterConnection } from "../protocol/connection.ts"
+import { type AdapterRule, RuleViolation } from "../protocol/rules.ts"
+import type { ComparisonRow, ImplementationEvent, ImplementationRun } from "../protocol/types.ts"
 import {
   type AdapterRunLimits,
   addCount,
   catchFailure,
   type FinishedAdapterRun,
   newRunCounts,
-} from "../finished-run.ts"
-import { type AdapterRule, RuleViolation } from "../rules.ts"
-import type { ComparisonRow, ImplementationEvent, ImplementationRun } from "../types.ts"
+} from "../result/finished-run.ts"
 import { AdapterCalls, furtherSettlesMax } from "./calls.ts"
 import { listEventNodes, mapEventNodes, type ResolvedEvent } from "./events.ts"
 import type { SubjectOracle } from "./oracle.ts"

@@ -1,5 +1,5 @@
-import type { AdapterReport } from "../../adapters/finished-run.ts"
-import { drawNodeDiagram } from "../../adapters/nodes/diagram.ts"
+import { drawNodeDiagram } from "../../adapters/nodes/report/diagram.ts"
+import type { AdapterReport } from "../../adapters/result/finished-run.ts"
 import { formatMermaid } from "../../formats/picture/mermaid.ts"
 import { renderSvg } from "../../formats/picture/svg.ts"
 import type { Io } from "../io.ts"

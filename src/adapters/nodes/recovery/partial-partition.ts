@@ -4,10 +4,10 @@
 // both to stay available (Howard and Abraham, "Raft does not Guarantee Liveness in the face of Network Faults", 2020).
 
 import { formatCount } from "../../../support/text.ts"
-import { RuleViolation } from "../../rules.ts"
-import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulation.ts"
-import type { NodeEvent } from "../types.ts"
-import { isSureMinority } from "../voters.ts"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import { RuleViolation } from "../../protocol/rules.ts"
+import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulate/simulation.ts"
+import { isSureMinority } from "../simulate/voters.ts"
 
 /** A node may still act on a message that it got before the cut, such as a transfer of the leadership. */
 const newEpochsMax = 1

@@ -1,10 +1,10 @@
 // What each recovery asks for: a write is acknowledged, the members commit it and agree on the voters, and perhaps a leader stays.
 
 import { formatCount } from "../../../support/text.ts"
-import { RuleViolation } from "../../rules.ts"
-import { formatValues } from "../../values.ts"
-import type { SimulatedNode } from "../simulation.ts"
-import { describeVoterDispute, hasOtherVoters } from "../voters.ts"
+import { RuleViolation } from "../../protocol/rules.ts"
+import { formatValues } from "../../protocol/values.ts"
+import type { SimulatedNode } from "../simulate/simulation.ts"
+import { describeVoterDispute, hasOtherVoters } from "../simulate/voters.ts"
 import type { Goal, OpenRule, Recovery } from "./recovery.ts"
 
 /** A change of the voters may be under way, but not for so many election timeouts at a node that keeps committing. */

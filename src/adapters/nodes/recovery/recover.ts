@@ -2,10 +2,10 @@
 // Those voters then come to the leader's set of voters, the other requests succeed, and a leader stays.
 
 import { formatNumber } from "../../../support/text.ts"
-import { addCount } from "../../finished-run.ts"
-import type { EventRecord, Simulation } from "../simulation.ts"
-import type { NodeEvent } from "../types.ts"
-import { listFirstVoters } from "../voters.ts"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import { addCount } from "../../result/finished-run.ts"
+import type { EventRecord, Simulation } from "../simulate/simulation.ts"
+import { listFirstVoters } from "../simulate/voters.ts"
 import { Progress } from "./progress.ts"
 import { type Goal, Recovery } from "./recovery.ts"
 import { newRequestGoal } from "./requests.ts"

@@ -2,12 +2,12 @@
 //
 // Invariant: the nodes of the event's group always reach each other. No queue of a running node is held.
 
-import type { AdapterRule, RuleViolation } from "../../rules.ts"
-import { listGroup } from "../events.ts"
-import type { OpenLinks } from "../network.ts"
-import { exchangeMessages } from "../perform.ts"
-import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulation.ts"
-import type { NodeEvent } from "../types.ts"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import type { AdapterRule, RuleViolation } from "../../protocol/rules.ts"
+import { listGroup } from "../simulate/events.ts"
+import type { OpenLinks } from "../simulate/network.ts"
+import { exchangeMessages } from "../simulate/perform.ts"
+import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulate/simulation.ts"
 import { PartialPartition } from "./partial-partition.ts"
 
 /** The first rule that a cluster does not meet yet. */

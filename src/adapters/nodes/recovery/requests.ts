@@ -3,13 +3,13 @@
 // Invariant: a library may refuse or ignore any one request. The client retries at longer and longer intervals, and one success is enough.
 
 import { formatCount } from "../../../support/text.ts"
-import { addCount } from "../../finished-run.ts"
-import { type AdapterRule, RuleViolation } from "../../rules.ts"
-import { listMemberRequests, type MemberRequest, toMemberStep } from "../members.ts"
-import { describeRequest } from "../request-text.ts"
-import type { ClientRequest, SimulatedNode } from "../simulation.ts"
-import type { NodeEvent, NodeStatus } from "../types.ts"
-import { listRequestedRemovals, toVoterChange } from "../voters.ts"
+import type { NodeEvent, NodeStatus } from "../../protocol/node-types.ts"
+import { type AdapterRule, RuleViolation } from "../../protocol/rules.ts"
+import { addCount } from "../../result/finished-run.ts"
+import { listMemberRequests, type MemberRequest, toMemberStep } from "../simulate/members.ts"
+import { describeRequest } from "../simulate/request-text.ts"
+import type { ClientRequest, SimulatedNode } from "../simulate/simulation.ts"
+import { listRequestedRemovals, toVoterChange } from "../simulate/voters.ts"
 import type { Goal, OpenRule, Recovery } from "./recovery.ts"
 
 interface RetriedRequest {

@@ -1,0 +1,161 @@
+import { alignColumns } from "../../support/columns.ts"
+import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
+import { formatNodeTimeline } from "../nodes/report/timeline.ts"
+import { AdapterError, ProtocolError } from "../protocol/connection.ts"
+import type { NodeSettings } from "../protocol/node-types.ts"
+import type { ComparisonRow, KnownFailure } from "../protocol/types.ts"
+import type { AdapterReport, FinishedAdapterRun } from "../result/finished-run.ts"
+
+type ReportData = Omit<AdapterReport, "text">
+
+const width = 110
+
+/** What a pass cannot say if all these operations are left out, where their names do not tell. */
+const consequences: readonly { without: readonly string[]; only?: ReportData["subject"]; unchecked: string }[] = [
+  { without: ["crash", "cut"], only: "quorum", unchecked: "whether a minority acknowledges writes" },
+  { without: ["leaders"], unchecked: "whether an epoch has one leader" },
+  { without: ["committed"], unchecked: "whether acknowledged writes survive" },
+  { without: ["settle"], unchecked: "writes before a fault is noticed" },
+  { without: ["linearizableRead"], unchecked: "whether reads are stale" },
+  { without: ["crash", "powerLoss"], unchecked: "what a node stores" },
+  { without: ["powerLoss"], unchecked: "whether it syncs in time" },
+]
+
+/** What a check of single nodes leaves out unless a setting asks for it. */
+const listUnclaimed = (settings: NodeSettings, sizes: readonly number[]): readonly string[] => [
+  ...(settings.queues?.length ? [] : ["slow disks (queues)"]),
+  ...(settings.minVoters === 1 || sizes.includes(1) ? [] : ["a single voter (minVoters)"]),
+  ...(settings.preVote ? [] : ["a partly connected candidate (preVote)"]),
+  ...(settings.checkQuorum ? [] : ["a partly connected leader (checkQuorum)"]),
+]
+
+const noRaces = "No race was tried: no message was delayed, reordered or repeated, and no fault came during a write."
+const limits = {
+  partition: [noRaces],
+  quorum: [`${noRaces} An adapter with the subject "nodes" tries those; see docs/guides/implementations.md.`],
+  nodes: [],
+} as const
+
+export function formatAdapterReport(report: ReportData, settings: NodeSettings | undefined): string {
+  const { difference, notes } = report
+  const lines = difference ? formatDifference(report, difference) : formatCoverage(report, settings)
+  return [...lines, ...formatKnownFailures(report), ...notes.flatMap((note) => wrapLines(note))].join("\n")
+}
+
+function formatKnownFailures({ known, cutShort = 0, runs }: ReportData): readonly string[] {
+  if (known === undefined) return []
+  const rows = known.map((one) => [`    ${one.file}`, one.rule ?? "", describeHits(one)])
+  return [`  Known failures cut ${formatNumber(cutShort)} of ${formatCount(runs, "run")} short:`, ...alignColumns(rows)]
+}
+
+function describeHits({ reproduces, runs, cutShort }: KnownFailure): string {
+  if (!reproduces) return "does not fail with this adapter, so it was not used"
+  if (runs === 0) return "no run hit it"
+  return `hit in ${formatCount(runs, "run")}, ${formatNumber(cutShort)} cut short`
+}
+
+const wrapLines = (text: string): readonly string[] => text.split("\n").flatMap((line) => wrapText(line, width, "  "))
+
+const listCounts = (counts: Readonly<Record<string, number>> = {}): readonly string[] =>
+  Object.entries(counts).map(([name, count]) => `${name} ${formatNumber(count)}`)
+
+function formatCoverage(report: ReportData, settings: NodeSettings | undefined): readonly string[] {
+  const { verdict, subject, nodes, seed, runs, operations, seen, messages, leftOut, unused } = report
+  const lists = {
+    Ran: listCounts(operations),
+    Saw: listCounts(seen).map((text) => text.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)),
+    Delivered: listCounts(messages),
+    "Left out, because the adapter lacks them": leftOut,
+    "So not checked": consequences
+      .filter(({ without, only = subject }) => only === subject && without.every((op) => leftOut.includes(op)))
+      .map(({ unchecked }) => unchecked)
+      .concat(seen?.finishedReads === 0 ? "whether reads are stale" : [])
+      .concat(settings ? listUnclaimed(settings, nodes) : []),
+    "Ruled out by the adapter": [
+      ...(settings?.orderedLinks ? ["reordered and repeated messages"] : []),
+      ...(settings?.synchronizedClocks ? ["clock drift"] : []),
+    ],
+    "Not used by any run": unused,
+    "Never reached": report.neverReached ?? [],
+    "Seldom reached": Object.entries(report.seldomReached ?? {}).map(
+      ([name, count]) => `${name} (${formatCount(count, "run")})`,
+    ),
+    "Never had an effect, so check the adapter": report.withoutEffect ?? [],
+  }
+  const sizes = formatList(nodes.map(String))
+  const outcome = subject === "nodes" ? "no rule was violated" : `no difference from a ${subject}`
+  const { skippedRules = [], skippedEvents = [] } = report
+  const without = [
+    ...skippedRules,
+    ...(skippedEvents.length > 0 ? [`${skippedEvents.length} of the saved events`] : []),
+  ]
+  const skipped = without.length > 0 ? `, without ${formatList(without)}` : ""
+  const hasHits = report.known?.some((one) => one.runs > 0)
+  return [
+    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} node${sizes === "1" ? "" : "s"} (seed ${seed})${skipped}`,
+    ...Object.entries(lists)
+      .filter(([, items]) => items.length > 0)
+      .flatMap(([label, items]) => wrapText(`${label}: ${items.join(", ")}`, width, "  ", "    ")),
+    ...limits[subject].flatMap(wrapLines),
+  ]
+}
+
+function formatComparison(timeline: readonly ComparisonRow[]): readonly string[] {
+  const rows = timeline.map(({ event, implementation, model }, at) => [
+    at === timeline.length - 1 ? "✗" : "",
+    event,
+    implementation,
+    model,
+  ])
+  return alignColumns([["", "Event", "Your system", "Model"], ...rows])
+}
+
+function formatDifference(
+  { runs, seed }: ReportData,
+  difference: NonNullable<ReportData["difference"]>,
+): readonly string[] {
+  const { rule, explanation, detail, run, shrunkFrom, timeline, file } = difference
+  const topic = run.subject === "partition" ? `, min ISR ${run.minInsyncReplicas}, the rules of Kafka ${run.kafka}` : ""
+  const start = run.subject === "nodes" ? `, started with seed ${run.seed}` : ""
+  const shrunk = shrunkFrom > run.events.length ? `, shrunk from ${shrunkFrom}` : ""
+  // The start and each event have one row. The other rows are the retries of writes, which a saved run does not list.
+  const retryCount = timeline.length - 1 - run.events.length
+  const retries = retryCount > 0 ? ` The table also has ${formatCount(retryCount, "retry", "retries")}.` : ""
+  return [
+    `✗ ${rule}`,
+    ...wrapText(explanation, width, "  "),
+    "",
+    ...(run.subject === "nodes"
+      ? formatNodeTimeline(
+          timeline.filter((row) => "nodes" in row),
+          width,
+        )
+      : formatComparison(timeline.filter((row) => "model" in row))),
+    "",
+    ...(detail === undefined ? [] : wrapLines(detail)),
+    `  ${formatCount(run.nodes, "node")}${topic}${start}. Found in run ${runs} (seed ${seed}): ${formatCount(run.events.length, "event")}${shrunk}.${retries}`,
+    ...(file === undefined ? [] : [`  The run is in ${file}`]),
+  ]
+}
+
+/** The lines that follow the message of an adapter's error. */
+export function formatAdapterError(
+  { run, failure, buildTimeline }: FinishedAdapterRun,
+  file: string | undefined,
+  isProgram: boolean,
+): string {
+  const events = buildTimeline()
+    .slice(1)
+    .map(({ event }) => event)
+  const wasThrown =
+    failure instanceof AdapterError && failure.cause instanceof Error && !(failure.cause instanceof ProtocolError)
+  const remedy = isProgram ? 'catch it, and respond with "failure"' : "throw a NodeFailure"
+  return [
+    "",
+    `The run had ${formatCount(run.nodes, "node")}. Its events until then: ${events.join(run.subject === "nodes" ? " " : "; ") || "none"}`,
+    ...(file === undefined ? [] : [`The run is in ${file}, for ${isProgram ? "--replay" : "the option replay"}.`]),
+    ...(wasThrown
+      ? [`If this is an assertion or a panic of your library, ${remedy}. It then counts as a violation.`]
+      : []),
+  ].join("\n")
+}

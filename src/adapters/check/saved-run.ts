@@ -1,0 +1,82 @@
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { dirname, join } from "node:path"
+import * as z from "zod"
+import { isRecord } from "../../support/collections.ts"
+import { checkDocument } from "../../support/validate.ts"
+import { readDocument } from "../../support/yaml/document.ts"
+import { listCheckedOperations, listEventNodes } from "../cluster/events.ts"
+import { clusterSizeSchema } from "../cluster/partition-model.ts"
+import { nodeEventSchema } from "../nodes/run/event-schema.ts"
+import { adapterDepthMax, nodeCountSchema } from "../protocol/options.ts"
+import type { AdapterRun } from "../result/finished-run.ts"
+
+const format = "quorate-implementation/1"
+
+/** Reads, snapshots, releases and the recovery come on top of the depth. */
+const eventsMax = 4 * adapterDepthMax
+
+const node = z.union([z.int().min(1), z.literal("leader")])
+const common = z.strictObject({ skipsSettle: z.boolean().optional() })
+const event = z.discriminatedUnion("op", [
+  common.extend({
+    op: z.enum(["write", "writeAcks1", "linearizableRead", "crash", "restart", "cutFromController", "cutFromBrokers"]),
+    node,
+  }),
+  common.extend({ op: z.enum(["cut", "reassign", "writeConcurrently"]), nodes: z.array(node).min(1) }),
+  common.extend({ op: z.enum(["heal", "catchUp"]) }),
+  common.extend({ op: z.literal("setMinIsr"), count: z.int().min(1) }),
+  common.extend({ op: z.literal("setUncleanElection"), enabled: z.boolean() }),
+])
+
+const savedRun = z
+  .strictObject({
+    format: z.literal(format),
+    subject: z.enum(["partition", "quorum"]),
+    nodes: clusterSizeSchema,
+    seed: z.int(),
+    minInsyncReplicas: z.int().min(1).optional(),
+    kafka: z.string().optional(),
+    events: z.array(event).max(eventsMax),
+  })
+  .superRefine(({ subject, nodes, events }, context) => {
+    for (const [at, one] of events.entries()) {
+      const refuse = (message: string): void => context.addIssue({ code: "custom", path: ["events", at], message })
+      if (listEventNodes(one).some((id) => id !== "leader" && id > nodes)) refuse(`expected nodes from 1 to ${nodes}`)
+      const isKnown = one.op === "catchUp" ? subject === "quorum" : listCheckedOperations(subject).includes(one.op)
+      if (!isKnown) refuse(`expected an event of a ${subject}, found ${one.op}`)
+      if (one.skipsSettle && (subject === "partition" || one.op.startsWith("write")))
+        refuse("expected skipsSettle only on the faults of a quorum")
+    }
+  })
+
+const savedNodeRun = z.strictObject({
+  format: z.literal(format),
+  violated: z.string().optional(),
+  subject: z.literal("nodes"),
+  nodes: nodeCountSchema,
+  seed: z.int(),
+  events: z.array(nodeEventSchema).max(eventsMax),
+})
+
+export interface SavedAdapterRun {
+  readonly run: AdapterRun
+  /** The rule that a run of single nodes violated when a check saved it. All its events were possible then. */
+  readonly violated?: string | undefined
+}
+
+export function readSavedRun(file: string): SavedAdapterRun {
+  const document = readDocument(file, "BAD_TRACE")
+  const schema: z.ZodType<AdapterRun & { format: string; violated?: string | undefined }> =
+    isRecord(document.data) && document.data.subject === "nodes" ? savedNodeRun : savedRun
+  const { format: _, violated, ...run } = checkDocument(document, schema, { code: "BAD_TRACE" })
+  return { run, violated }
+}
+
+/** Returns the name of the file. */
+export function saveAdapterRun({ run, violated }: SavedAdapterRun, given: string | undefined): string {
+  const file = given ?? join(mkdtempSync(join(tmpdir(), "quorate-")), "difference.json")
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, `${JSON.stringify({ format, violated, ...run }, null, 2)}\n`)
+  return file
+}

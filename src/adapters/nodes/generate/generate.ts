@@ -1,0 +1,173 @@
+// Chooses the events of a random run, each once the one before it has run.
+//
+// Each run has a style of its own (swarm testing), because one bug needs many elections, and another many late messages. Of a few
+// random draws it takes the first with a new situation, unless a script is under way.
+
+import fc from "fast-check"
+import { mixHash } from "../../../engine/index.ts"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import { memberOperations, optionalOperations } from "../../protocol/steps.ts"
+import { sampleValues } from "../../sample.ts"
+import { isEventOffered, newRecovery } from "../simulate/events.ts"
+import type { Simulation } from "../simulate/simulation.ts"
+import { eventTypes } from "./event-types.ts"
+import { type EventKind, Focus } from "./focus.ts"
+import { hasAskedForVoters, pickFinishes } from "./recoveries.ts"
+import { type DrawContext, locateDraw, resolveDraw } from "./resolve.ts"
+import { listSlowMessages, newPicker } from "./roles.ts"
+import { type EventDraw, type FollowUps, type LastEvent, scripts } from "./scripts.ts"
+import { SeenSituations } from "./situations.ts"
+
+/** What a run may multiply a weight by. */
+const factors = { essential: [1, 1, 2, 2], other: [0, 0, 1, 3] } as const
+
+/** What else a run picks for itself. */
+const styles = {
+  /** How many draws compete for each event. */
+  candidates: [1, 8, 8],
+  /** For how many events a node stays down. */
+  downtime: [0, 0, 4, 12],
+  /** For how many events a queue stays held, at most. */
+  holdTime: [3, 6, 12, 24],
+  /** Whether the messages of rare types are late in most events. */
+  delaysRareTypes: [true, false, false],
+  /** After how many committed values the nodes take snapshots, as with a low threshold. */
+  snapshotEvery: [0, 1, 2],
+  /** Whether its last random event is the recovery of a bare majority. That is always so after a voter change. */
+  lastMajority: [true, false, false],
+  /** Whether it is one in which links stay cut instead, if the adapter has a claim. */
+  lastCut: [true, false, false, false, false],
+  /** For how many election timeouts a leader has to stay in the end. */
+  stay: [undefined, undefined, undefined, 2],
+} as const
+
+/** Most runs do without each of these features. All at once, they would keep a run from getting far in any direction. */
+const featureSteps: readonly { readonly ops: readonly NodeEvent["op"][]; readonly isOn: readonly boolean[] }[] = [
+  { ops: memberOperations, isOn: [true, false] },
+  { ops: ["hold", "release"], isOn: [true, false, false] },
+  { ops: ["customStep"], isOn: [true, false, false] },
+]
+
+/** The weight of a step in a run's focus. */
+const focusWeight = 12
+
+/** After one event in so many, its node goes down, unless another is. */
+const downOdds = 4
+
+/** Some events are impossible. The last one is a recovery of all nodes. */
+export function* generateEvents(simulation: Simulation, runSeed: number, count: number): Iterable<NodeEvent> {
+  const seed = mixHash(runSeed, simulation.nodes.length)
+  const pick = newPicker(seed)
+  const rated = Object.values(scripts).map((script) => ({ script, rate: pick(script.rates) }))
+  const candidateCount = pick(styles.candidates)
+  const downtime = simulation.nodes.length > 1 ? pick(styles.downtime) : 0
+  const holdTime = pick(styles.holdTime)
+  const snapshotEvery = simulation.has("snapshot") ? pick(styles.snapshotEvery) : 0
+  const endsInMajority = pick(styles.lastMajority)
+  const kinds = listEventKinds(simulation)
+  const focus = new Focus(kinds.filter(isOptional), pick)
+  const seen = new SeenSituations(simulation)
+  const delaysRareTypes = pick(styles.delaysRareTypes) && !simulation.settings.orderedLinks
+  const allUp: DrawContext = { simulation, seen, focus, runSeed: seed, delaysRareTypes, down: undefined }
+  const leftOut = featureSteps.flatMap(({ ops, isOn }) => (pick(isOn) ? [] : ops))
+  const drawAt = newDrawer(
+    kinds.filter((kind) => focus.includes(kind) || !leftOut.includes(kind.op)),
+    focus,
+    seed,
+  )
+  /** By the number of the random event after which each is due. */
+  const releases = new Map<number, NodeEvent>()
+  let followUps: FollowUps = []
+  let down = { node: 0, until: 0 }
+  let snapshotAt = 0
+  let id = 0
+
+  for (let at = 0; at < Math.max(1, count - 1); at += 1) {
+    const context = at < down.until ? { ...allUp, down: down.node } : allUp
+    const [followUp, ...later] = followUps
+    const draw = followUp
+      ? { ...drawAt(at, 0), name: undefined, ...followUp }
+      : findNewDraw(context, candidateCount, (one) => drawAt(at, one))
+    id += 1
+    const event = resolveDraw(context, draw, id)
+    const before = simulation.history.committed
+    yield event
+    const { committed } = simulation.history
+    const record = simulation.records.findLast((one) => one.event === event)
+    if (record !== undefined) focus.follow(record)
+    const last: LastEvent = {
+      draw,
+      op: event.op,
+      hasCommitted: committed !== before,
+      hasWon: record !== undefined && record.winners.length > 0,
+      isMinority: 2 * (event.peers.length + 1) <= simulation.nodes.length,
+      hasPileOfSlowMessages:
+        delaysRareTypes && simulation.nodes.some((node) => listSlowMessages(simulation, node.id).length > 1),
+      isFollowUp: followUp !== undefined,
+      isInScript: later.length > 0,
+    }
+    const chosen = rated.find(({ script, rate }) => script.follows(last) && pick([0, 1, 2, 3]) < rate)
+    followUps = chosen?.script.events(simulation, last, pick) ?? later
+    if (context === allUp && draw.seed % downOdds === 0) down = { node: event.node, until: at + 1 + downtime }
+    if (event.op === "hold") releases.set(at + holdTime, event)
+    const ending = releases.get(at)
+    if (ending !== undefined) {
+      id += 1
+      yield { id, op: "release", node: ending.node, peers: [], queue: ending.queue }
+    }
+    if (snapshotEvery === 0 || committed.length < snapshotAt + snapshotEvery) continue
+    snapshotAt = committed.length
+    id += 1
+    yield { id, op: "snapshot", node: event.node, peers: event.peers }
+  }
+  const { preVote, checkQuorum } = simulation.settings
+  if (count > 1 && (preVote || checkQuorum) && pick(styles.lastCut)) {
+    const reach = pick(["majority", "outsiders", "outsiders"] as const)
+    yield resolveDraw(allUp, { op: "recover", seed, role: "outsider", reach, cutsLinks: true }, id + 2)
+  } else if (count > 1 && (endsInMajority || hasAskedForVoters(simulation))) {
+    // A majority that still has its leader shows nothing about its elections.
+    if (pick([true, false])) yield resolveDraw(allUp, { op: "crash", seed, role: "leader" }, id + 1)
+    yield resolveDraw(allUp, { op: "recover", seed, reach: pick(["majority", "outsiders"]), cutsLinks: false }, id + 2)
+  }
+  const finishes = pickFinishes(simulation, true, pick)
+  yield { ...newRecovery(id + 3, simulation.nodes.length), idle: true, count: pick(styles.stay), ...finishes }
+}
+
+function listEventKinds(simulation: Simulation): readonly EventKind[] {
+  const { queues = [], customSteps = {} } = simulation.settings
+  return (Object.keys(eventTypes) as NodeEvent["op"][])
+    .flatMap((op): EventKind[] =>
+      op === "customStep" ? Object.keys(customSteps).map((name) => ({ op, name })) : [{ op }],
+    )
+    .filter((kind) => isEventOffered(simulation, { ...kind, queue: queues[0] }))
+}
+
+const isOptional = ({ op }: EventKind): boolean =>
+  op === "customStep" || op === "hold" || optionalOperations.some((one) => one === op)
+
+/** The first of some draws whose situation is new, or else the very first. */
+function findNewDraw(context: DrawContext, count: number, drawOf: (candidate: number) => EventDraw): EventDraw {
+  for (let candidate = 0; candidate < count; candidate += 1) {
+    const draw = drawOf(candidate)
+    if (context.seen.addEvent(locateDraw(context, draw))) return draw
+  }
+  return drawOf(0)
+}
+
+/** Gives each candidate for each event a type, by this run's weights. */
+function newDrawer(
+  kinds: readonly EventKind[],
+  focus: Focus,
+  seed: number,
+): (at: number, candidate: number) => EventDraw {
+  const mix = sampleValues(fc.nat(factors.other.length - 1), seed, kinds.length)
+  const weighted = kinds.flatMap((kind, at) => {
+    const { weight, isEssential } = eventTypes[kind.op]
+    const factor = factors[isEssential ? "essential" : "other"][mix[at] as number] as number
+    return new Array<EventKind>(Math.round(10 * (focus.includes(kind) ? focusWeight : weight * factor))).fill(kind)
+  })
+  return (at, candidate) => {
+    const own = mixHash(mixHash(seed, at), candidate)
+    return { ...newPicker(own)(weighted), seed: mixHash(own, 2) }
+  }
+}

@@ -1,0 +1,151 @@
+// Finds the nodes and messages for a random event, by the roles that they have at that moment.
+
+import { mixHash } from "../../../engine/index.ts"
+import { groupBy } from "../../../support/collections.ts"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import type { SentMessage } from "../simulate/network.ts"
+import type { Simulation } from "../simulate/simulation.ts"
+
+/** `staleLeader` still claims an old epoch. `outsider` is one of the `outsiders`. `active` took the last step. `same` and `peer` are those of the last event. `newest` has the highest id. `awaiting` has the most slow messages coming. `involved` is one that the run's focus has last dealt with. */
+export type NodeRole =
+  | "leader"
+  | "staleLeader"
+  | "formerLeader"
+  | "candidate"
+  | "outsider"
+  | "active"
+  | "same"
+  | "peer"
+  | "newest"
+  | "involved"
+  | "awaiting"
+  | "any"
+
+/** `majority` is a bare one. `outsiders` is the bare majority whose last messages are oldest, so it exposes what was committed too early. */
+export type Reach = "none" | "one" | "majority" | "outsiders" | "allButLeader" | "all"
+
+export type Picker = <T>(items: readonly T[]) => T
+
+export function findNode(
+  simulation: Simulation,
+  role: NodeRole,
+  pick: Picker,
+  involved: readonly number[],
+): number | undefined {
+  const leaders = simulation.listLeaders().map(({ id }) => id)
+  switch (role) {
+    case "leader":
+      return leaders[0]
+    case "staleLeader":
+      return leaders[1] ?? leaders[0]
+    case "formerLeader": {
+      const winners = simulation.records.flatMap((record) => record.winners)
+      return winners.findLast(({ node }) => node !== winners.at(-1)?.node)?.node
+    }
+    case "candidate":
+      return pick(simulation.nodes.filter(({ status }) => status.role === "candidate"))?.id
+    case "outsider":
+      return listOutsidersFirst(simulation)[pick([0, Math.floor(simulation.nodes.length / 2)])]
+    case "peer":
+      return pick(simulation.records.at(-1)?.event?.peers ?? [])
+    case "same":
+      return simulation.records.at(-1)?.event?.node
+    case "newest":
+      return simulation.nodes.length
+    case "involved":
+      return pick(involved)
+    case "awaiting": {
+      const counts = simulation.nodes.map(({ id }) => listSlowMessages(simulation, id).length)
+      return counts.indexOf(Math.max(...counts)) + 1
+    }
+    case "active":
+      return simulation.lastActive
+    case "any":
+      return undefined
+  }
+}
+
+function listOutsidersFirst(simulation: Simulation): readonly number[] {
+  const [leader] = simulation.listLeaders()
+  const others = simulation.nodes.filter((node) => node !== leader).sort((a, b) => a.newestReceived - b.newestReceived)
+  return [...others, ...(leader ? [leader] : [])].map(({ id }) => id)
+}
+
+export function findPeers(
+  simulation: Simulation,
+  node: number,
+  reach: Reach,
+  pick: Picker,
+  down: number | undefined,
+): readonly number[] {
+  const all = listOutsidersFirst(simulation)
+  if (reach === "allButLeader")
+    return all
+      .slice(0, -1)
+      .filter((id) => id !== node && id !== down)
+      .sort((a, b) => a - b)
+  const { voters = all } = simulation.node(node).status
+  const peers = all.filter(
+    (id) => id !== node && id !== down && (voters.includes(id) || reach === "all" || reach === "one"),
+  )
+  const half = Math.floor(voters.length / 2)
+  const count = { none: 0, one: 1, majority: half, outsiders: half, all: peers.length }[reach]
+  while (peers.length > count) peers.splice(reach === "outsiders" ? -1 : peers.indexOf(pick(peers)), 1)
+  return peers.sort((a, b) => a - b)
+}
+
+const burstMax = 16
+
+export function pickOldMessages(simulation: Simulation, node: number, pick: Picker): readonly SentMessage[] {
+  return pick([pickExchange, pickSingleMessages, pickSingleMessages])(simulation, node, pick)
+}
+
+/** The messages of rare types that a node has yet to get, and is not too far ahead for. They are in order. */
+export function listSlowMessages(simulation: Simulation, node: number): readonly SentMessage[] {
+  const { network } = simulation
+  const common = network.listCommonTypes()
+  const now = simulation.node(node).status.epoch
+  return network
+    .listArrivable(node)
+    .filter(({ fate, type, epoch }) => fate === "underWay" && epoch >= now && !common.includes(type))
+    .slice(-burstMax)
+}
+
+/** All that was sent to a node in one earlier event, in order. `choose` gets those like the last event, if there are any. */
+export function pickExchange(
+  { network, records }: Simulation,
+  node: number,
+  choose: (events: readonly NodeEvent[]) => NodeEvent | undefined,
+): readonly SentMessage[] {
+  const byEvent = groupBy(network.listArrivable(node), ({ sentIn }) => sentIn)
+  const earlier = records
+    .slice(0, -1)
+    .flatMap(({ event }) => (event !== undefined && byEvent.has(event.id) ? event : []))
+  const alike = earlier.filter(({ op }) => op === records.at(-1)?.event?.op)
+  return byEvent.get(choose(alike.length > 0 ? alike : earlier)?.id ?? -1)?.slice(0, burstMax) ?? []
+}
+
+/**
+ * Either the last message of each sender, type and epoch, or a few random ones. Each type is as likely, or heartbeats would crowd out the
+ * rest. A correct node ignores most of them, so a burst tries more than single events would.
+ */
+function pickSingleMessages({ network }: Simulation, node: number, pick: Picker): readonly SentMessage[] {
+  const all = network.listArrivable(node)
+  const late = all.filter(({ fate }) => fate === "underWay")
+  const byType = [...groupBy(pick([all, late.length > 0 ? late : all]), ({ type }) => type).values()]
+  if (byType.length === 0) return []
+  if (pick([true, false])) {
+    const alike = groupBy(pick([all, pick(byType)]), ({ from, type, epoch }) => `${from} ${type} ${epoch}`)
+    return [...alike.values()].slice(-burstMax).flatMap((some) => some.slice(-1))
+  }
+  const types = pick([byType, [pick(byType)]])
+  return Array.from({ length: pick([1, 2, 4, 8]) }, () => pick(pick(types).slice(-pick([2, 6, 40]))))
+}
+
+export function newPicker(seed: number): Picker {
+  let state = seed
+  return (items) => {
+    state = mixHash(state, 1)
+    return items[(state >>> 0) % items.length] as (typeof items)[number]
+  }
+}

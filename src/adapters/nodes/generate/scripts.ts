@@ -1,0 +1,152 @@
+// The few sequences of events that random choices make too seldom.
+
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import { isMemberOperation, memberOperations } from "../../protocol/steps.ts"
+import type { Simulation } from "../simulate/simulation.ts"
+import type { NodeRole, Picker, Reach } from "./roles.ts"
+
+/** An event before it meets a run. `seed` decides its details. */
+export interface EventDraw {
+  readonly op: NodeEvent["op"]
+  readonly seed: number
+  /** Of a custom step. */
+  readonly name?: string | undefined
+  readonly role?: NodeRole
+  readonly reach?: Reach
+  /** Its messages run their course, and a wait lasts a whole election timeout. */
+  readonly isCalm?: true
+  readonly count?: number
+  /** For `recover`: whether some links stay cut. By default, sometimes. */
+  readonly cutsLinks?: boolean
+  /** For `deliver`: the exchange of the last event that was like the one before this. */
+  readonly repeats?: true
+}
+
+/** Events that take the place of the next random ones. */
+export type FollowUps = readonly Partial<EventDraw>[]
+
+/** The event that has just run. */
+export interface LastEvent {
+  readonly draw: EventDraw
+  readonly op: NodeEvent["op"]
+  readonly hasCommitted: boolean
+  readonly hasWon: boolean
+  readonly isMinority: boolean
+  /** Whether a node has several slow messages coming. */
+  readonly hasPileOfSlowMessages: boolean
+  /** Whether it was a follow-up, and whether more of them are waiting. */
+  readonly isFollowUp: boolean
+  readonly isInScript: boolean
+}
+
+interface Script {
+  /** Each run picks from these how many of four chances the script takes. */
+  readonly rates: readonly number[]
+  follows(last: LastEvent): boolean
+  events(simulation: Simulation, last: LastEvent, pick: Picker): FollowUps
+}
+
+const varying = [0, 1, 2, 4] as const
+
+const isFree = ({ hasCommitted, isInScript }: LastEvent): boolean => !hasCommitted && !isInScript
+
+/** A leader among the other nodes shows whether a commit came too early. */
+const replaceLeader = (reach: Reach): FollowUps => [
+  { op: "elect", role: "outsider", reach: "outsiders" },
+  { op: "write", role: "leader", reach },
+]
+
+const calmly = (events: FollowUps): FollowUps => events.map((event) => ({ ...event, isCalm: true }))
+
+/** A node that has just confirmed a write must not forget it. */
+const challengeCommit = ({ has }: Simulation, _last: LastEvent, pick: Picker): FollowUps => [
+  ...pick<FollowUps>([
+    [],
+    [{ op: has("powerLoss") ? "powerLoss" : "crash", role: "peer" }],
+    [{ op: "deliver", role: "peer", reach: "none" }],
+  ]),
+  ...pick([replaceLeader("majority"), calmly(replaceLeader("majority"))]),
+]
+
+const deliverOldMessages = ({ settings }: Simulation): FollowUps => [
+  settings.orderedLinks ? { op: "flush", role: "same", reach: "one" } : { op: "deliver", role: "same", reach: "none" },
+]
+
+/** The first script that follows an event, and takes its chance, replaces the one under way. */
+export const scripts: Readonly<Record<string, Script>> = {
+  "a commit or a win without a fresh majority is the likeliest to be wrong": {
+    rates: [4],
+    follows: ({ hasCommitted, hasWon, isMinority, op }) => (hasCommitted || hasWon) && (isMinority || op === "deliver"),
+    events: challengeCommit,
+  },
+  "the slow messages to a node arrive together, perhaps while one of its queues is held": {
+    rates: [1, 1, 2],
+    follows: ({ hasPileOfSlowMessages, isInScript }) => hasPileOfSlowMessages && !isInScript,
+    events: ({ has }, _last, pick) => [
+      ...(has("dequeue") && pick([true, true, true, false]) ? [{ op: "hold", role: "awaiting" } as const] : []),
+      { op: "deliver", role: "awaiting", reach: pick(["none", "all"]) },
+    ],
+  },
+  "any commit must survive its leader": {
+    rates: [0, 1, 1, 2],
+    follows: ({ hasCommitted, isFollowUp }) => hasCommitted && !isFollowUp,
+    events: challengeCommit,
+  },
+  "a change of the voters loses its leader, or settles": {
+    rates: varying,
+    follows: (last) => isFree(last) && isMemberOperation(last.op) && last.op !== "addLearner",
+    events: ({ has }, _last, pick) =>
+      pick<FollowUps>([
+        [{ op: "recover", role: "outsider", reach: "allButLeader" }],
+        [
+          { op: "crash", role: "same" },
+          { op: "recover", reach: "majority" },
+        ],
+        [
+          { op: "elect", role: pick(["peer", "outsider"]), reach: "allButLeader" },
+          {
+            op: pick(memberOperations.filter((op) => has(op) && op !== "addLearner")),
+            reach: pick(["one", "majority"]),
+          },
+          { op: "write", role: "leader", reach: "majority" },
+          ...replaceLeader("majority"),
+        ],
+        [
+          { op: "wait", role: "leader", reach: "all", isCalm: true },
+          { op: "wait", role: "leader", reach: "all", isCalm: true },
+          pick<Partial<EventDraw>>([
+            { op: "addVoter", reach: "all", isCalm: true },
+            { op: "recover", role: "newest", reach: "majority" },
+          ]),
+        ],
+      ]),
+  },
+  "a leader with an unfinished write returns, and what is left of its first epoch fits again": {
+    rates: varying,
+    follows: (last) => isFree(last) && last.op === "write" && last.isMinority,
+    events(simulation, { draw }, pick) {
+      const comeback: FollowUps = [
+        ...replaceLeader(pick(["none", "all", "all"])),
+        { op: "elect", role: "formerLeader", reach: pick(["majority", "all"]) },
+        draw,
+      ]
+      const more = { op: "write", role: "leader", reach: "one", count: 4 } as const
+      return [...pick([comeback, calmly([more, ...comeback.with(-1, more)])]), ...deliverOldMessages(simulation)]
+    },
+  },
+  "a deposed leader gets a read, and the exchange of an earlier one": {
+    rates: varying,
+    follows: (last) => isFree(last) && last.op === "read" && !last.isFollowUp,
+    events: (simulation, _last, pick) => [
+      ...pick<FollowUps>([[], [{ op: "read", role: pick(["leader", "outsider"]), reach: "all", isCalm: true }]]),
+      ...calmly(replaceLeader("majority")),
+      { op: "read", role: "formerLeader", reach: "none" },
+      ...deliverOldMessages(simulation).map((one) => ({ ...one, ...pick([{}, { repeats: true as const }]) })),
+    ],
+  },
+  "a node that waits for responses may mistake old ones for them": {
+    rates: varying,
+    follows: (last) => isFree(last) && ["write", "read", "timeout"].includes(last.op),
+    events: deliverOldMessages,
+  },
+}

@@ -1,0 +1,30 @@
+import { groupBy } from "../../../support/collections.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
+import { formatList, truncateAlike } from "../../../support/text.ts"
+import type { NodeTimelineRow } from "../../protocol/node-types.ts"
+
+const textLengthMax = 90
+
+/** Cutting may split a surrogate pair. */
+const halfCharacters = /\p{Cs}/gu
+
+/** A line for each text of a status that has changed in a row, such as `nodes 1 and 2: log 1/1 2/1`. */
+export function listTextChanges(timeline: readonly NodeTimelineRow[], row: number): readonly string[] {
+  const changes = (timeline[row]?.nodes ?? []).flatMap(({ text = "" }, at) => {
+    const before = timeline[row - 1]?.nodes[at]?.text ?? ""
+    return text === before ? [] : [{ node: String(at + 1), text, shown: showText(text, before) }]
+  })
+  // Texts that differ only where they are cut must not seem to be one.
+  return [...groupBy(changes, ({ text }) => text).values()].map(
+    (same) => `node${same.length > 1 ? "s" : ""} ${formatList(same.map(({ node }) => node))}: ${same[0].shown}`,
+  )
+}
+
+/** A long text is cut around its first change, because a log changes at its end. */
+function showText(text: string, before: string): string {
+  const whole = escapeControlCharacters(text)
+  if (whole.length <= textLengthMax) return whole || "(no text)"
+  const [cut = ""] = truncateAlike([whole, escapeControlCharacters(before)], textLengthMax)
+  const end = `…${whole.slice(1 - textLengthMax)}`
+  return (cut.length < textLengthMax ? end : cut).replaceAll(halfCharacters, "")
+}

@@ -1,0 +1,45 @@
+import * as z from "zod"
+import type { NodeEvent } from "../../protocol/node-types.ts"
+import { memberOperations } from "../../protocol/steps.ts"
+import { eventTypes } from "../generate/event-types.ts"
+import { newNodesMax } from "../simulate/members.ts"
+
+const nodeId = z
+  .int()
+  .min(1)
+  .max(7 + newNodesMax)
+const count = z.int().min(0)
+
+/** An event in a saved run. */
+export const nodeEventSchema = z.strictObject({
+  id: z.int().min(1),
+  op: z.enum(Object.keys(eventTypes) as NodeEvent["op"][]),
+  node: nodeId,
+  peers: z.array(nodeId),
+  hops: count.max(100).optional(),
+  jitter: z.int().optional(),
+  only: z.array(z.string()).max(100).optional(),
+  target: nodeId.optional(),
+  add: z.array(nodeId).optional(),
+  remove: z.array(nodeId).optional(),
+  name: z.string().optional(),
+  queue: z.string().optional(),
+  messages: z
+    .array(z.strictObject({ from: nodeId, type: z.string(), sentIn: count, position: count }))
+    .max(100)
+    .optional(),
+  count: z.int().min(1).max(1000).optional(),
+  beforeSending: z.boolean().optional(),
+  catchUp: z.boolean().optional(),
+  expiresLeases: z.boolean().optional(),
+  idle: z.boolean().optional(),
+  reordersReads: z.boolean().optional(),
+  cut: z
+    .array(z.tuple([nodeId, nodeId]))
+    .max(100)
+    .optional(),
+  finishes: z
+    .array(z.enum(["read", "transferLeadership", ...memberOperations]))
+    .max(20)
+    .optional(),
+}) satisfies z.ZodType<NodeEvent>

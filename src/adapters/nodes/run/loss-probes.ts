@@ -1,0 +1,31 @@
+// Other endings for a run that stalls. A node that has forgotten a write often just blocks its leader, and the loss shows only
+// where such nodes are a majority on their own.
+
+import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
+import type { Simulation } from "../simulate/simulation.ts"
+import { listBareMajorities } from "../simulate/voters.ts"
+
+/** The last events with an acknowledgement, after each of which all nodes fail. */
+const acknowledgementsMax = 3
+
+export function* listLossProbes(simulation: Simulation, run: NodeRun): Iterable<NodeRun> {
+  const { events } = run
+  const { records, nodes, history } = simulation
+  if (history.acknowledged.length === 0) return
+  const nextId = Math.max(...events.map(({ id }) => id)) + 1
+  const majorities = listBareMajorities(simulation)
+  function* endEach(start: readonly NodeEvent[]): Iterable<NodeRun> {
+    for (const [node = 1, ...peers] of [...majorities, nodes.map(({ id }) => id)])
+      yield { ...run, events: [...start, { id: nextId, op: "recover", node, peers, idle: true }] }
+  }
+
+  yield* endEach(events.slice(0, -1))
+  // A later step may sync what was confirmed too early. Only a kind of fault that the run has had is repeated.
+  const op = (["powerLoss", "crash"] as const).find((fault) => events.some((event) => event.op === fault))
+  if (op === undefined) return
+  const faults = nodes.map(({ id }): NodeEvent => ({ id: nextId + id, op, node: id, peers: [] }))
+  const lengths = [...events.keys()].filter((length) =>
+    records[length]?.finished.some(({ result }) => result === "acknowledged"),
+  )
+  for (const length of lengths.slice(-acknowledgementsMax)) yield* endEach([...events.slice(0, length), ...faults])
+}

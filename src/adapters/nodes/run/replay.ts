@@ -1,0 +1,75 @@
+// Replays a saved run. A run that fails as it is saved always shows that failure. Only one that passes is completed, in three ways.
+//
+// A fix changes who leads and what is sent, so some events of a saved failure may no longer be possible. They are excused.
+
+import type { AdapterConnection } from "../../protocol/connection.ts"
+import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
+import { RuleViolation } from "../../protocol/rules.ts"
+import type { AdapterRunLimits, FinishedAdapterRun } from "../../result/finished-run.ts"
+import { newRecovery } from "../simulate/events.ts"
+import { type FinishedNodeRun, runNodes } from "./run.ts"
+
+const notes = {
+  catchUp: "A new voter was not added, so the run was repeated with time for new voters to catch up (catchUp).",
+  recovery: "The saved run ends with different voters, so a recovery was added to see whether they stay.",
+  allNodes: "The nodes of a recovery are no longer a sure majority, so it was made with all nodes.",
+} as const
+
+/** `wasViolated` says that a check has saved the run, so none of its events is a mistake in the file. */
+export const newNodeReplay =
+  (wasViolated: boolean) =>
+  async (connection: AdapterConnection, saved: NodeRun, limits: AdapterRunLimits): Promise<FinishedAdapterRun> => {
+    const finished = await completeRun(connection, saved, limits, wasViolated)
+    return {
+      ...finished,
+      excusedEvents: listExcused(finished, wasViolated).flatMap(({ id, op }) => (op === "recover" ? [] : id)),
+    }
+  }
+
+/** In another file, only an event whose node has another role is excused, and what comes after it. */
+function listExcused({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {
+  const first = wasViolated ? 0 : skipped.findIndex(({ reason }) => reason === "role")
+  return first < 0 ? [] : skipped.slice(first).flatMap(({ event, reason }) => (reason === "adapter" ? [] : event))
+}
+
+async function completeRun(
+  connection: AdapterConnection,
+  saved: NodeRun,
+  limits: AdapterRunLimits,
+  wasViolated: boolean,
+): Promise<FinishedNodeRun> {
+  let finished = await runNodes(connection, saved, limits)
+  let { events } = saved
+  const repeat = async (note: string): Promise<FinishedNodeRun> => ({
+    ...(await runNodes(connection, { ...saved, events }, limits)),
+    notes: [...finished.notes, note],
+  })
+  const recoverAll = (id: number): NodeEvent => newRecovery(id, countNodes(finished))
+
+  if (finished.failure === undefined && hasHastyAddition(finished)) {
+    events = events.map((event) => (event.op === "addVoter" ? { catchUp: true, ...event } : event))
+    finished = await repeat(notes.catchUp)
+  }
+  const recoveries = listExcused(finished, wasViolated).filter(({ op }) => op === "recover")
+  if (finished.failure === undefined && recoveries.length > 0) {
+    events = events.map((event) =>
+      recoveries.includes(event) ? { ...event, ...recoverAll(event.id), cut: undefined } : event,
+    )
+    finished = await repeat(notes.allNodes)
+  }
+  if (finished.failure !== undefined || !finished.endsWithVotersInDoubt) return finished
+  events = [...events, recoverAll(Math.max(0, ...saved.events.map(({ id }) => id)) + 1)]
+  const recovered = await repeat(notes.recovery)
+  // Any other failure in the recovery is not that of the saved run.
+  return recovered.failure instanceof RuleViolation && recovered.failure.rule === "voters-agree" ? recovered : finished
+}
+
+const countNodes = ({ records }: FinishedNodeRun): number => records.at(-1)?.statuses.length ?? 0
+
+/** Whether an addition leaves `catchUp` open, and no node has ever listed its voter. */
+function hasHastyAddition({ run, records }: FinishedNodeRun): boolean {
+  const listed = new Set(records.flatMap(({ statuses }) => statuses.flatMap(({ voters = [] }) => voters)))
+  return run.events.some(
+    ({ op, catchUp, target = 0 }) => op === "addVoter" && catchUp === undefined && !listed.has(target),
+  )
+}

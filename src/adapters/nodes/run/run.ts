@@ -1,0 +1,140 @@
+import { upTo } from "../../../model/up-to.ts"
+import { type AdapterConnection, AdapterError, callAdapter } from "../../protocol/connection.ts"
+import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
+import { RuleViolation } from "../../protocol/rules.ts"
+import {
+  type AdapterRunLimits,
+  addCount,
+  catchFailure,
+  type FinishedAdapterRun,
+  type RandomNodeRun,
+} from "../../result/finished-run.ts"
+import { generateEvents } from "../generate/generate.ts"
+import { recover } from "../recovery/recover.ts"
+import { countCoverage } from "../report/coverage.ts"
+import { buildNodeTimeline } from "../report/timeline.ts"
+import { findRequiredRole, isEventOffered, isEventPossible } from "../simulate/events.ts"
+import { performEvent } from "../simulate/perform.ts"
+import { countNameOfQueue } from "../simulate/queues.ts"
+import { type EventRecord, Simulation } from "../simulate/simulation.ts"
+import { areVotersInDoubt } from "../simulate/voters.ts"
+import { listLossProbes } from "./loss-probes.ts"
+import { listSimplerRuns } from "./simpler-runs.ts"
+
+/** An event that could not run: because the adapter lacks it, because its node has another role, or for another reason. */
+export interface SkippedEvent {
+  readonly event: NodeEvent
+  readonly reason: "adapter" | "role" | "other"
+}
+
+export interface FinishedNodeRun extends FinishedAdapterRun {
+  readonly run: NodeRun
+  readonly records: readonly EventRecord[]
+  readonly skipped: readonly SkippedEvent[]
+  readonly endsWithVotersInDoubt: boolean
+  /** The node that has failed, if the run knows it. */
+  readonly failedNode: number | undefined
+}
+
+/** Runs events on new nodes, until the first violation. */
+export async function runNodes(
+  connection: AdapterConnection,
+  planned: RandomNodeRun,
+  limits: AdapterRunLimits,
+): Promise<FinishedNodeRun> {
+  const finished = await runEvents(connection, planned, limits)
+  const { failedNode: node, run } = finished
+  const last = run.events.at(-1)
+  if (node === undefined || last === undefined || planned.randomEvents === undefined) return finished
+  // An adapter has no state to go on from after a failure. So the node crashes just before, which also ends its connections.
+  const crashes = last.op !== "crash" && last.op !== "powerLoss"
+  const instead: readonly NodeEvent[] = crashes ? [{ id: last.id, op: "crash", node, peers: [] }] : []
+  return { ...finished, detour: { ...planned, detours: new Map(planned.detours).set(last.id, instead) } }
+}
+
+/** With `splitsLastEvent`, that event sends its steps one by one. */
+async function runEvents(
+  connection: AdapterConnection,
+  planned: RandomNodeRun,
+  limits: AdapterRunLimits,
+  splitsLastEvent = false,
+): Promise<FinishedNodeRun> {
+  const { subject, nodes, seed } = planned
+  const simulation = new Simulation(connection, limits)
+  const call = async (op: string, fields = {}): Promise<void> => {
+    await callAdapter(connection, { op, fields, describe: () => op }, limits.timeout)
+  }
+  await call("start", { nodes, seed })
+  const ofBoot = await catchFailure(() => simulation.take(upTo(nodes).map((node) => ({ op: "boot", node }))))
+  // Nothing has happened yet, so the cause is the setup.
+  if (ofBoot) throw ofBoot instanceof RuleViolation ? new AdapterError("the first boot", ofBoot.message) : ofBoot
+
+  const events: NodeEvent[] = []
+  const skipped: SkippedEvent[] = []
+  const ofEvents = await catchFailure(async () => {
+    for (const event of listEvents(simulation, planned)) {
+      if (limits.shouldStop()) return
+      if (!isEventPossible(simulation, event)) {
+        skipped.push({ event, reason: explainSkip(simulation, event) })
+        continue
+      }
+      events.push(event)
+      simulation.splitsBatches = splitsLastEvent && event === planned.events.at(-1)
+      simulation.network.delayAll()
+      const record = simulation.beginEvent(event)
+      await (event.op === "recover" ? recover : performEvent)(simulation, event, record)
+    }
+  })
+  const ofCleanup = connection.has("stop") ? await catchFailure(() => call("stop")) : undefined
+  const failure = ofEvents ?? ofCleanup
+  const run = { subject, nodes, seed, events }
+  if (
+    simulation.isInBatch &&
+    !splitsLastEvent &&
+    !(failure instanceof AdapterError && failure.isTimeout) &&
+    !limits.shouldStop()
+  ) {
+    const exact = await runEvents(connection, run, limits, true).catch(() => undefined)
+    if (exact?.failure) return exact
+  }
+  const { counts, digest, records } = simulation
+  if (planned.randomEvents !== undefined) {
+    countCoverage(records, counts.coverage)
+    for (const queue of simulation.usedQueues) addCount(counts.coverage, countNameOfQueue(queue))
+  }
+  const hasNodeFailed = ofEvents instanceof RuleViolation && ofEvents.rule === "no-node-fails"
+  return {
+    run,
+    records,
+    skipped,
+    endsWithVotersInDoubt: areVotersInDoubt(simulation),
+    failedNode: hasNodeFailed && !simulation.isInBatch ? simulation.lastAsked : undefined,
+    failure,
+    counts,
+    digest,
+    notes: [],
+    listSpellings: () => [events],
+    listSimplerRuns: () => listSimplerRuns(run, records.slice(1)),
+    listLossProbes: records.at(-1)?.stall && (() => listLossProbes(simulation, run)),
+    buildTimeline: () => buildNodeTimeline(records),
+  }
+}
+
+function explainSkip(simulation: Simulation, event: NodeEvent): SkippedEvent["reason"] {
+  if (!isEventOffered(simulation, event)) return "adapter"
+  const role = simulation.nodes[event.node - 1]?.status.role
+  return role === undefined || ["any", role].includes(findRequiredRole(simulation, event)) ? "other" : "role"
+}
+
+function* listEvents(simulation: Simulation, planned: RandomNodeRun): Iterable<NodeEvent> {
+  const { events, randomEvents, seed, detours } = planned
+  yield* events
+  if (randomEvents === undefined) return
+  let last: NodeEvent | undefined
+  for (last of generateEvents(simulation, seed, randomEvents)) yield* detours?.get(last.id) ?? [last]
+  // The last recovery is tried again after each detour.
+  while (last !== undefined && detours?.has(last.id)) {
+    last = { ...last, id: last.id + 1 }
+    yield* detours.get(last.id) ?? [last]
+  }
+}

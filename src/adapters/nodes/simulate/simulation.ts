@@ -1,0 +1,336 @@
+// Sends steps to the nodes of one run, and checks the safety rules after each.
+//
+// Invariants: the steps of a batch are chosen before any of them runs, so sending them one by one gives the same run. A client's request
+// has a batch of its own, so the history knows exactly which responses came before it. The local queues that are not held run empty
+// after each batch.
+
+import type { Draft } from "immer"
+import { hashName, mixHash } from "../../../engine/index.ts"
+import { cached } from "../../../support/collections.ts"
+import { invariant } from "../../../support/errors.ts"
+import { truncateLine } from "../../../support/text.ts"
+import { QuorumHistory, type RequestStart } from "../../judge/quorum-history.ts"
+import { type AdapterConnection, AdapterError, callAdapter, formatFound } from "../../protocol/connection.ts"
+import type { NodeEvent, NodeSettings, NodeStatus } from "../../protocol/node-types.ts"
+import { parseOutput, type StepOutput } from "../../protocol/step-output.ts"
+import { describeStep, memberOperations, type NodeStep } from "../../protocol/steps.ts"
+import type { ReadResult, WriteResult } from "../../protocol/types.ts"
+import { type AdapterRunLimits, addCount, newRunCounts } from "../../result/finished-run.ts"
+import { Network, type SentMessage } from "./network.ts"
+import { LocalQueues } from "./queues.ts"
+
+export interface SimulatedNode {
+  readonly id: number
+  status: NodeStatus
+  /** Serials of messages: the newest that it has received, and the first that its last step could send. */
+  newestReceived: number
+  firstOfLastStep: number
+}
+
+export interface ClientRequest {
+  readonly id: number
+  readonly op: "write" | "read"
+  readonly node: number
+  /** Of that node, when it got the request. */
+  readonly status: NodeStatus
+  readonly start: RequestStart
+  result?: WriteResult | ReadResult
+  /** Of that node, when it responded. */
+  lastStatus?: NodeStatus
+}
+
+/** What one event has led to. */
+export interface EventRecord {
+  /** Undefined for the start. */
+  readonly event: NodeEvent | undefined
+  readonly deliveries: { readonly message: SentMessage; readonly isRepeat: boolean }[]
+  readonly winners: { readonly node: number; readonly epoch: number }[]
+  readonly begun: ClientRequest[]
+  readonly finished: ClientRequest[]
+  /** The nodes whose clocks have advanced. */
+  readonly ticked: Set<number>
+  readonly statuses: NodeStatus[]
+  /** The steps that have asked for a transfer or for other members, also those of a recovery. */
+  readonly asked: NodeStep[]
+  /** The queues that were held when the event began, with their items then. */
+  readonly held: readonly { readonly node: number; readonly name: string; readonly labels: readonly string[] }[]
+  /** The items that have entered a held queue. */
+  readonly stuck: { readonly node: number; readonly name: string; readonly label: string }[]
+  /** Set for a recovery that has waited in vain: the positions of the deliveries when that wait began, and halfway through it. */
+  stall?: { readonly firstDelivery: number; readonly middleDelivery: number }
+}
+
+const labelLengthMax = 60
+
+/** Queues count as endless once they have run so many items in a row. */
+const queuedItemsMax = 100_000
+
+function parseLabel(given: string): { readonly label: string; readonly type: string; readonly hash: number } {
+  const label = truncateLine(given.trim().replace(/\s+/g, " "), labelLengthMax) || "message"
+  const [type = ""] = label.split(" ", 1)
+  return { label, type, hash: hashName(type) }
+}
+
+export class Simulation {
+  readonly settings: NodeSettings
+  readonly has: AdapterConnection["has"]
+  readonly network: Network
+  readonly queues = new LocalQueues()
+  readonly usedQueues = new Set<string>()
+  readonly history: QuorumHistory
+  readonly limits: AdapterRunLimits
+  readonly counts = newRunCounts()
+  readonly nodes: SimulatedNode[] = []
+  readonly records: EventRecord[] = []
+  readonly requests: ClientRequest[] = []
+  /** The node that took the last step. */
+  lastActive = 1
+  /** The node of the first step in the last batch. If a batch of one step fails, it is the node that has failed. */
+  lastAsked = 1
+  stepCount = 0
+  digest = 0
+  /** Set to learn which step of a batch fails. */
+  splitsBatches = false
+  /** Set while a batch of several steps has no response. */
+  isInBatch = false
+  /** The requests that a follower may have passed on since the last repeated message. */
+  readonly #forwarded: number[] = []
+  readonly #labels = new Map<string, ReturnType<typeof parseLabel>>()
+  readonly #connection: AdapterConnection
+  #record: EventRecord
+
+  constructor(connection: AdapterConnection, limits: AdapterRunLimits) {
+    this.limits = limits
+    this.history = new QuorumHistory(limits.skipRules)
+    this.settings = connection.settings as NodeSettings
+    this.has = connection.has
+    this.network = new Network(this.settings.orderedLinks === true)
+    this.#connection = connection
+    this.#record = this.beginEvent(undefined)
+    for (const name of ["elections", "acknowledgedWrites", "overlappingWrites", "finishedReads", "snapshots"])
+      this.counts.seen.set(name, 0)
+  }
+
+  beginEvent(event: NodeEvent | undefined): EventRecord {
+    const statuses = this.nodes.map(({ status }) => status)
+    const held = this.queues.listHeld().map(({ node, name, labels }) => ({ node, name, labels: [...labels] }))
+    const lists = { deliveries: [], winners: [], begun: [], finished: [], asked: [], stuck: [] }
+    this.#record = { event, ...lists, ticked: new Set(), statuses, held }
+    this.records.push(this.#record)
+    return this.#record
+  }
+
+  node(id: number): SimulatedNode {
+    return this.nodes[id - 1] as SimulatedNode
+  }
+
+  /** Newest epoch first. */
+  listLeaders(): readonly SimulatedNode[] {
+    return this.nodes.filter(({ status }) => status.role === "leader").sort((a, b) => b.status.epoch - a.status.epoch)
+  }
+
+  /** The requests that a node has got in its present epoch, and has not responded to. */
+  listOpenRequests(id: number): readonly ClientRequest[] {
+    const { epoch } = this.node(id).status
+    return this.requests.filter(
+      ({ node, result, status }) => node === id && result === undefined && status.epoch === epoch,
+    )
+  }
+
+  tick(ids: readonly number[], count = 1): Promise<void> {
+    const ticking = this.settings.synchronizedClocks ? this.nodes.map(({ id }) => id) : ids
+    const steps: NodeStep[] = []
+    for (const node of ticking) this.#record.ticked.add(node)
+    for (let round = 0; round < count; round += 1) for (const node of ticking) steps.push({ op: "tick", node })
+    return this.take(steps)
+  }
+
+  deliver(messages: readonly SentMessage[]): Promise<void> {
+    return this.take(
+      messages.map(({ to, from, body }) => ({ op: "receive", node: to, from, message: body })),
+      messages,
+    )
+  }
+
+  async request(op: ClientRequest["op"], node: number): Promise<ClientRequest> {
+    const { status } = this.node(node)
+    const request = { id: this.requests.length + 1, op, node, status, start: this.history.beginRead() }
+    if (op === "write") {
+      this.history.beginWrite(request.id)
+      const overlaps = status.role === "leader" && this.listOpenRequests(node).some((other) => other.op === "write")
+      if (overlaps) addCount(this.counts.seen, "overlappingWrites")
+    }
+    this.requests.push(request)
+    this.#record.begun.push(request)
+    await this.take([{ op, node, request: request.id }])
+    if (status.role !== "leader" && !this.#record.finished.includes(request)) this.#forwarded.push(request.id)
+    return request
+  }
+
+  /** Asks a leader for a transfer, or for other members. A node that the step adds starts first. */
+  async ask(step: NodeStep): Promise<void> {
+    await this.bootUpTo(Math.max(step.target ?? 0, ...(step.add ?? [])))
+    this.#record.asked.push(step)
+    await this.take([step])
+  }
+
+  async bootUpTo(last: number): Promise<void> {
+    while (this.nodes.length < last) await this.take([{ op: "boot", node: this.nodes.length + 1 }])
+  }
+
+  /** `messages` has what each step delivers. */
+  take(steps: readonly NodeStep[], messages: readonly SentMessage[] = []): Promise<void> {
+    const taking = this.#takeBatch(steps, messages)
+    return this.has("dequeue") ? taking.then(() => this.runQueues()) : taking
+  }
+
+  async runQueues(): Promise<void> {
+    for (const { stepCount } = this; ; ) {
+      const steps = this.queues.listDueSteps()
+      if (steps[0] === undefined) return
+      if (this.stepCount - stepCount > queuedItemsMax)
+        throw new AdapterError(describeStep(steps[0]), "the queues never run empty, because their items add new ones")
+      await this.#takeBatch(steps, [])
+    }
+  }
+
+  async #takeBatch(steps: readonly NodeStep[], messages: readonly SentMessage[]): Promise<void> {
+    const [first] = steps
+    if (first === undefined) return
+    invariant(steps.length === 1 || !steps.some((step) => "request" in step), "a client's request shares its batch")
+    if (this.splitsBatches && steps.length > 1) {
+      for (const [at, step] of steps.entries()) await this.#takeBatch([step], messages.slice(at, at + 1))
+      return
+    }
+    const describe = (): string => (steps.length === 1 ? describeStep(first, messages[0]?.label) : "steps")
+    // A failure in the first step still shows its message.
+    this.#noteDelivery(messages[0])
+    this.lastAsked = first.node
+    this.isInBatch = steps.length > 1
+    const outputs = await callAdapter(
+      this.#connection,
+      { op: "steps", fields: { steps }, describe },
+      this.limits.timeout,
+    )
+    this.isInBatch = false
+    if (!Array.isArray(outputs) || outputs.length !== steps.length)
+      throw new AdapterError(
+        describe(),
+        `expected an array with one result for each step (${steps.length}), found ${formatFound(outputs)}`,
+      )
+    for (const [at, step] of steps.entries()) {
+      if (at > 0) this.#noteDelivery(messages[at])
+      this.stepCount += 1
+      addCount(this.counts.operations, step.name ?? step.op)
+      if (step.queue !== undefined) this.queues.get(step.node, step.queue).labels.shift()
+      if (step.op === "tick" && outputs[at] === null) this.node(step.node).firstOfLastStep = this.network.sentCount
+      else if (step.op === "crash" || step.op === "powerLoss") this.queues.clear(step.node)
+      else this.#follow(step, parseOutput(step, outputs[at]))
+    }
+  }
+
+  #noteDelivery(message: SentMessage | undefined): void {
+    if (message === undefined) return
+    const receiver = this.node(message.to)
+    const isRepeat = message.fate === "delivered"
+    this.network.markDelivered(message)
+    receiver.newestReceived = Math.max(receiver.newestReceived, message.serial)
+    this.#record.deliveries.push({ message, isRepeat })
+    addCount(this.counts.messages, message.type)
+    if (message.epoch < receiver.status.epoch) addCount(this.counts.seen, "messagesOfOldEpochs")
+    if (!isRepeat) return
+    addCount(this.counts.seen, "repeatedMessages")
+    for (const id of this.#forwarded.splice(0)) this.history.allowRepeat(id)
+  }
+
+  #follow(step: NodeStep, output: StepOutput): void {
+    const { role, epoch, voters, learners, features, recovering, text, sent, enqueued, responses } = output
+    const id = step.node
+    const status: Draft<NodeStatus> = { role, epoch, committed: output.committed ?? [], voters: voters ?? undefined }
+    if (learners?.length) status.learners = learners
+    if (features?.length) status.features = features
+    if (recovering) status.recovering = recovering
+    if (text) status.text = text
+    this.nodes[id - 1] ??= { id, status, newestReceived: -1, firstOfLastStep: 0 }
+    const node = this.node(id)
+    if (role === "leader" && voters)
+      addCount(this.counts.seen, "voterChanges", Number(voters.length !== node.status.voters?.length))
+    node.status = status
+    node.firstOfLastStep = this.network.sentCount
+    this.lastActive = id
+    this.#record.statuses[id - 1] = status
+    this.digest = mixHash(mixHash(this.digest, epoch), role.length + 16 * status.committed.length)
+    for (const message of sent ?? []) this.#send(step, message)
+    for (const item of enqueued ?? []) this.#enqueue(step, item)
+    if (role === "leader") this.#seeLeader(step, status)
+    for (const response of responses ?? []) this.#respond(step, response)
+    this.history.seeCommitted(id, status.committed)
+  }
+
+  #send(step: NodeStep, { to, label: given, message }: NonNullable<StepOutput["sent"]>[number]): void {
+    if (this.nodes[to - 1] === undefined && (step.op !== "boot" || to < 1))
+      throw new AdapterError(
+        describeStep(step),
+        `expected a message to a node from 1 to ${this.nodes.length}, found one to ${to}`,
+      )
+    const { label, type, hash } = cached(this.#labels, given, () => parseLabel(given))
+    const { epoch, role } = this.node(step.node).status
+    const sentIn = this.#record.event?.id ?? 0
+    this.network.send({
+      serial: this.network.sentCount,
+      from: step.node,
+      to,
+      label,
+      type,
+      body: message,
+      epoch,
+      role,
+      sentIn,
+      fate: "underWay",
+    })
+    this.digest = mixHash(this.digest, hash + to)
+  }
+
+  #enqueue(step: NodeStep, { queue: name, label: given }: NonNullable<StepOutput["enqueued"]>[number]): void {
+    if (!this.settings.queues?.includes(name))
+      throw new AdapterError(describeStep(step), `expected a name from the setting queues, found ${formatFound(name)}`)
+    const { label } = cached(this.#labels, given || "work", () => parseLabel(given || "work"))
+    const { labels, isHeld } = this.queues.get(step.node, name)
+    labels.push(label)
+    this.usedQueues.add(name)
+    if (isHeld) this.#record.stuck.push({ node: step.node, name, label })
+  }
+
+  #seeLeader(step: NodeStep, { epoch, voters }: NodeStatus): void {
+    if (!voters?.length && memberOperations.some(this.has))
+      throw new AdapterError(
+        describeStep(step),
+        "expected voters in a leader's status, because the adapter can change them",
+      )
+    if (this.history.hasLed(step.node, epoch)) return
+    this.#record.winners.push({ node: step.node, epoch })
+    addCount(this.counts.seen, "elections")
+    this.history.seeLeader(step.node, epoch)
+  }
+
+  #respond(step: NodeStep, { request: id, result }: NonNullable<StepOutput["responses"]>[number]): void {
+    const request = this.requests[id - 1]
+    const hasValues = typeof result === "object"
+    if (request === undefined)
+      throw new AdapterError(describeStep(step), `expected a response to a request of this run, found one to ${id}`)
+    if (request.op === "write" ? hasValues : result === "acknowledged")
+      throw new AdapterError(
+        describeStep(step),
+        `request ${id} is a ${request.op}, so its result cannot be ${formatFound(result)}`,
+      )
+    // A client takes only its first response. A node may respond again, as when it replays its log.
+    if (request.result !== undefined) return
+    request.result = result
+    request.lastStatus = this.node(request.node).status
+    this.#record.finished.push(request)
+    if (hasValues || result === "acknowledged")
+      addCount(this.counts.seen, hasValues ? "finishedReads" : "acknowledgedWrites")
+    if (hasValues) this.history.endRead(request.start, request.node, result)
+    else if (request.op === "write") this.history.endWrite(id, result)
+  }
+}

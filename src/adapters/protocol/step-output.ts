@@ -1,0 +1,94 @@
+// The check of what a step returns.
+//
+// It runs a million times in a check, so plain code accepts the valid results, and the schema only explains the others.
+// Invariant: both accept the same results.
+
+import * as z from "zod"
+import { isMap } from "../../support/text.ts"
+import { AdapterError, explainInvalid, formatFound } from "./connection.ts"
+import { describeStep, type NodeStep } from "./steps.ts"
+
+const numbers = z.array(z.number())
+
+/** Go writes an empty list as null. */
+export const outputSchema = z.strictObject({
+  role: z.enum(["leader", "candidate", "follower"]),
+  epoch: z.number(),
+  committed: numbers.nullable(),
+  voters: numbers.nullish(),
+  learners: numbers.nullish(),
+  features: z.array(z.string()).nullish(),
+  recovering: z.boolean().nullish(),
+  text: z.string().nullish(),
+  sent: z.array(z.strictObject({ to: z.number(), label: z.string(), message: z.unknown() })).nullish(),
+  enqueued: z.array(z.strictObject({ queue: z.string(), label: z.string().nullish() })).nullish(),
+  responses: z
+    .array(
+      z.strictObject({
+        request: z.number(),
+        result: z.union([z.enum(["acknowledged", "rejected", "unknown"]), numbers]),
+      }),
+    )
+    .nullish(),
+})
+
+/** A node's status after a step, and what it has sent in that step. */
+export type StepOutput = z.output<typeof outputSchema>
+
+function isListOf(list: unknown, isItem: (item: unknown) => boolean): boolean {
+  if (!Array.isArray(list)) return false
+  for (const item of list) if (!isItem(item)) return false
+  return true
+}
+
+const isAbsent = (value: unknown): boolean => value === undefined || value === null
+
+function isSentMessage(sent: unknown): boolean {
+  if (!isMap(sent) || !Number.isFinite(sent.to) || typeof sent.label !== "string") return false
+  for (const key in sent) if (key !== "to" && key !== "label" && key !== "message") return false
+  return "message" in sent
+}
+
+/** The rare fields are left to their schemas. */
+function isValidField(key: string, value: unknown): boolean {
+  switch (key) {
+    case "role":
+    case "epoch":
+    case "committed":
+      return true
+    case "voters":
+    case "learners":
+      return isAbsent(value) || isListOf(value, Number.isFinite)
+    case "text":
+      return isAbsent(value) || typeof value === "string"
+    case "sent":
+      return isAbsent(value) || isListOf(value, isSentMessage)
+    case "recovering":
+      return isAbsent(value) || typeof value === "boolean"
+    case "features":
+    case "enqueued":
+    case "responses":
+      return (
+        isAbsent(value) ||
+        (Array.isArray(value) && value.length === 0) ||
+        outputSchema.shape[key].safeParse(value).success
+      )
+    default:
+      return false
+  }
+}
+
+export function isStepOutput(output: unknown): output is StepOutput {
+  if (!isMap(output)) return false
+  const { role, epoch, committed } = output
+  if (role !== "leader" && role !== "candidate" && role !== "follower") return false
+  if (!Number.isFinite(epoch) || (committed !== null && !isListOf(committed, Number.isFinite))) return false
+  for (const key in output) if (!isValidField(key, output[key])) return false
+  return true
+}
+
+export function parseOutput(step: NodeStep, output: unknown): StepOutput {
+  if (isStepOutput(output)) return output
+  const problem = `${explainInvalid(outputSchema, output)}. The step returned ${formatFound(output)}`
+  throw new AdapterError(describeStep(step), problem)
+}

@@ -1,0 +1,71 @@
+import { AdapterError } from "../protocol/connection.ts"
+import type { NodeEvent, NodeRun, NodeTimelineRow } from "../protocol/node-types.ts"
+import { RuleViolation } from "../protocol/rules.ts"
+import type { ComparisonRow, ImplementationReport, ImplementationRun } from "../protocol/types.ts"
+
+/** A run whose events are chosen while it runs. It ends with a recovery. */
+export interface RandomNodeRun extends NodeRun {
+  readonly randomEvents?: number
+  /** By id: what takes the place of an event in which a node is known to fail. */
+  readonly detours?: ReadonlyMap<number, readonly NodeEvent[]>
+}
+
+export type AdapterRun = ImplementationRun | NodeRun
+export type AdapterEvents = readonly AdapterRun["events"][number][]
+export type AdapterRow = ComparisonRow | NodeTimelineRow
+export type AdapterReport = ImplementationReport<AdapterRun, AdapterRow>
+
+export interface AdapterRunLimits {
+  readonly timeout: number
+  readonly shouldStop: () => boolean
+  /** Only for the subject `nodes`. */
+  readonly skipRules?: readonly string[]
+  /** For how many election timeouts a recovery waits, if not for the usual time. Such a stall is only a suspicion. */
+  readonly patience?: number
+}
+
+/** The counts of a report, by name. */
+export type RunCounts = Readonly<Record<"operations" | "seen" | "messages" | "coverage", Map<string, number>>>
+
+export const newRunCounts = (): RunCounts => ({
+  operations: new Map(),
+  seen: new Map(),
+  messages: new Map(),
+  coverage: new Map(),
+})
+
+export function addCount(counts: Map<string, number>, name: string, more = 1): void {
+  counts.set(name, (counts.get(name) ?? 0) + more)
+}
+
+/** What the check, the shrinker and the report need of a run, whichever kind of adapter made it. */
+export interface FinishedAdapterRun {
+  /** Without the events that were skipped, and those after a failure. The others are the given objects. */
+  readonly run: AdapterRun
+  readonly failure: RuleViolation | AdapterError | undefined
+  readonly counts: RunCounts
+  readonly notes: readonly string[]
+  /** A hash of all that the adapter returned, if it should be deterministic. */
+  readonly digest?: number
+  /** The same events in each form that may survive the removal of others. */
+  listSpellings(): readonly AdapterEvents[]
+  /** Similar runs that are easier to read. Repeating such changes comes to an end. */
+  listSimplerRuns(): Iterable<AdapterRun>
+  buildTimeline(): readonly AdapterRow[]
+  /** Only after a stall: the same run with other endings, in which a lost write would show. */
+  readonly listLossProbes?: (() => Iterable<AdapterRun>) | undefined
+  /** Of a replay: the events that it has done without, because the nodes behave differently than when the run was saved. */
+  readonly excusedEvents?: readonly number[]
+  /** After the failure of a node in a random run: the same run, but it goes on past that event. */
+  readonly detour?: RandomNodeRun | undefined
+}
+
+export async function catchFailure(work: () => Promise<void>): Promise<FinishedAdapterRun["failure"]> {
+  try {
+    await work()
+    return undefined
+  } catch (error) {
+    if (error instanceof RuleViolation || error instanceof AdapterError) return error
+    throw error
+  }
+}

@@ -17,7 +17,13 @@ export const raftAdapter = (bug?: Bug, snapshotThreshold?: number): NodeAdapter<
       crash() {},
       powerLoss: () => disk.losePower(),
       ...(snapshotThreshold === undefined && { snapshot: () => raft.takeSnapshot() }),
-      status: () => ({ role: raft.role, epoch: disk.term, committed: raft.values, text: disk.log.text }),
+      status: () => ({
+        role: raft.role,
+        epoch: disk.term,
+        committed: raft.values,
+        text: disk.log.text,
+        raft: { ...raft.state, storedIndex: disk.storedIndex },
+      }),
     }
   },
 })

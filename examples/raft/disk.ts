@@ -25,6 +25,7 @@ export class Log {
   readonly lastIndex: number
   /** The index of the last change of the members, or that of the snapshot. */
   readonly membersIndex: number
+  readonly terms: readonly number[]
   readonly #entries: readonly Entry[]
   #text: string | undefined
 
@@ -32,6 +33,7 @@ export class Log {
     this.snapshot = snapshot
     this.lastIndex = snapshot.index + entries.length
     this.membersIndex = snapshot.index + entries.findLastIndex(({ members }) => members) + 1
+    this.terms = entries.map(({ term }) => term)
     this.#entries = entries
   }
 
@@ -59,6 +61,14 @@ export class Log {
     return new Log(this.snapshot, [...kept, ...entries])
   }
 
+  /** The last index up to which another log has the same entries. */
+  findLastSharedIndex(other: Log): number {
+    let index = this.snapshot.index
+    if (other.snapshot.index < index && other.termAt(index) !== this.snapshot.term) return other.snapshot.index
+    while (index < this.lastIndex && other.termAt(index + 1) === this.termAt(index + 1)) index += 1
+    return index
+  }
+
   /** For example, "log: snapshot(3)@1 5@2 read@2". Each term follows an @. */
   get text(): string {
     if (this.#text === undefined) {
@@ -84,6 +94,10 @@ export class Disk {
   votedFor: number | undefined
   log: Log = new Log({ index: 0, term: 0, values: [] }, [])
   #syncedLog = this.log
+
+  get storedIndex(): number {
+    return this.log === this.#syncedLog ? this.log.lastIndex : this.log.findLastSharedIndex(this.#syncedLog)
+  }
 
   sync(): void {
     this.#syncedLog = this.log

@@ -44,6 +44,7 @@ export const productionAdapter = (bug?: Bug): NodeAdapter<Message> => ({
         learners: raft.members.learners,
         features: raft.members.outgoing ? ["joint"] : [],
         text: disk.log.text,
+        raft: { ...raft.state, storedIndex: pipeline.storedIndex },
       }),
     }
   },
@@ -74,6 +75,10 @@ class Pipeline {
     this.disk.log = stored.log
     this.applied = stored.log.snapshot.values
     this.#submitted = { log: stored.log, valueCount: this.applied.length }
+  }
+
+  get storedIndex(): number {
+    return this.disk.log.findLastSharedIndex(this.#stored.log)
   }
 
   readonly send = (to: number, message: Message): void => {

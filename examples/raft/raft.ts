@@ -2,6 +2,7 @@
 // Learners, transfers, pre-vote and check-quorum follow Ongaro's thesis.
 // A node has no socket and no timer, so its owner decides when a message arrives and when time passes.
 
+import type { RaftState } from "quorate"
 import type { Bug } from "./bugs.ts"
 import { type Disk, type Entry, Log, type Snapshot } from "./disk.ts"
 import { isQuorum, listVoters, type Members } from "./members.ts"
@@ -68,6 +69,21 @@ export class Raft {
 
   get members(): Members {
     return this.#membersAt(this.#log.lastIndex)
+  }
+
+  /** For Quorate's checks of Raft's own invariants. */
+  get state(): RaftState {
+    const { snapshot, terms } = this.#log
+    const matchIndex: Record<number, number> = {}
+    if (this.role === "leader") for (const [peer, { match }] of this.#progress) matchIndex[peer] = match
+    return {
+      votedFor: this.#disk.votedFor,
+      snapshotIndex: snapshot.index,
+      snapshotTerm: snapshot.term,
+      terms,
+      commitIndex: this.#commitIndex,
+      matchIndex,
+    }
   }
 
   tick(): void {

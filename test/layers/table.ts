@@ -81,9 +81,9 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "engine model/up-to support node zod fast-check",
     "The oracle for other implementations: `test --adapter`",
   ],
-  ["adapters/protocol", "", "What an adapter and Quorate say to each other, and the names of the rules"],
+  ["adapters/protocol", "immer", "What an adapter and Quorate say to each other, and the names of the rules"],
   ["adapters/connect", "adapters/protocol wire", "Calls an adapter, in this process or in another"],
-  ["adapters/judge", "adapters/protocol", "The safety rules of a replicated log"],
+  ["adapters/judge", "adapters/protocol", "The safety rules of a replicated log, and Raft's own invariants"],
   ["adapters/result", "adapters/protocol", "What a run returns, with either kind of adapter"],
   [
     "adapters/cluster",
@@ -92,7 +92,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   [
     "adapters/nodes/simulate",
-    "adapters/protocol adapters/judge adapters/result immer",
+    "adapters/protocol adapters/judge adapters/result",
     "Turns an event into the steps of single nodes",
   ],
   [
@@ -100,10 +100,14 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "adapters/protocol adapters/result adapters/nodes/simulate",
     "The liveness rules for single nodes",
   ],
-  ["adapters/nodes/generate", "adapters/protocol adapters/nodes/simulate", "Chooses the events of a random run"],
+  [
+    "adapters/nodes/generate",
+    "adapters/protocol adapters/judge adapters/nodes/simulate",
+    "Chooses the events of a random run",
+  ],
   [
     "adapters/nodes/report",
-    "adapters/protocol adapters/result adapters/nodes/simulate formats/picture",
+    "adapters/protocol adapters/judge adapters/result adapters/nodes/simulate formats/picture",
     "The timeline of a run, and the situations that it has reached",
   ],
   [

@@ -29,6 +29,18 @@ const listUnclaimed = (settings: NodeSettings, sizes: readonly number[]): readon
   ...(settings.checkQuorum ? [] : ["a partly connected leader (checkQuorum)"]),
 ]
 
+/** By the count that stays at 0 if the statuses lack those fields. */
+const invariantsByCount = {
+  votesToKeep: "whether votes are kept (raft.votedFor)",
+  committedEntries: "whether a leader has the committed entries (raft.terms, raft.commitIndex)",
+  matchIndexChecks: "whether counted entries are stored (raft.matchIndex)",
+}
+
+function listUncheckedInvariants(seen: ReportData["seen"] = {}): readonly string[] {
+  if (!seen.raftStates) return ["Raft's own invariants (raft in the status)"]
+  return Object.entries(invariantsByCount).flatMap(([count, unchecked]) => (seen[count] ? [] : unchecked))
+}
+
 const noRaces = "No race was tried: no message was delayed, reordered or repeated, and no fault came during a write."
 const limits = {
   partition: [noRaces],
@@ -70,7 +82,7 @@ function formatCoverage(report: ReportData, settings: NodeSettings | undefined):
       .filter(({ without, only = subject }) => only === subject && without.every((op) => leftOut.includes(op)))
       .map(({ unchecked }) => unchecked)
       .concat(seen?.finishedReads === 0 ? "whether reads are stale" : [])
-      .concat(settings ? listUnclaimed(settings, nodes) : []),
+      .concat(settings ? [...listUnclaimed(settings, nodes), ...listUncheckedInvariants(seen)] : []),
     "Ruled out by the adapter": [
       ...(settings?.orderedLinks ? ["reordered and repeated messages"] : []),
       ...(settings?.synchronizedClocks ? ["clock drift"] : []),

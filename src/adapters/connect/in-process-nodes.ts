@@ -5,25 +5,29 @@ import { newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { isMap } from "../../support/text.ts"
 import { type AdapterConnection, AdapterError, describeThrown, NodeFailure } from "../protocol/connection.ts"
 import type { NodeAdapter, NodeHost, SteppedNode } from "../protocol/node-types.ts"
 import { listDeclaredOperations, type NodeStep, parseSettings } from "../protocol/steps.ts"
 import type { QuorumSetup } from "../protocol/types.ts"
+import { checkStatusKeys, copyList, copyRaftState } from "./in-process-status.ts"
 
 export function connectNodes(adapter: NodeAdapter): AdapterConnection {
   const { subject, startNode: _, ...fields } = adapter
   const settings = parseSettings(fields, (problem) => new QuorateError("USAGE", `the adapter: ${problem}`))
   const declared = ["boot", ...listDeclaredOperations(settings)]
+  const unusedStatusKeys = new Set<string>()
   let cluster: NodeCluster | undefined
   return {
     subject,
     settings,
     isProgram: false,
+    unusedStatusKeys,
     has: (op) => declared.includes(op) || cluster?.has(op) === true,
     send(op, given) {
       if (op === "steps") return cluster?.takeSteps(given.steps as readonly NodeStep[])
       if (op === "stop") return cluster?.stop()
-      cluster = new NodeCluster(adapter, given as unknown as QuorumSetup)
+      cluster = new NodeCluster(adapter, given as unknown as QuorumSetup, unusedStatusKeys)
       return undefined
     },
   }
@@ -31,8 +35,6 @@ export function connectNodes(adapter: NodeAdapter): AdapterConnection {
 
 /** A wrong name or type is as likely in the adapter as in the library, so it is no evidence against a node. */
 const mistakeNames = ["TypeError", "ReferenceError", "SyntaxError"]
-
-const copyList = <T>(value: T): T => (Array.isArray(value) ? ([...value] as T) : value)
 
 /** What a node has queued: the work by the name of its queue, and the items that no step has reported yet. */
 interface NodeQueues {
@@ -43,6 +45,7 @@ interface NodeQueues {
 class NodeCluster {
   readonly #adapter: NodeAdapter
   readonly #setup: QuorumSetup
+  readonly #unusedKeys: Set<string>
   readonly #hosts = new Map<number, NodeHost>()
   readonly #nodes = new Map<number, SteppedNode>()
   /** By node: what it has sent since its last step ended. */
@@ -50,7 +53,8 @@ class NodeCluster {
   readonly #queues = new Map<number, NodeQueues>()
   readonly #responses: unknown[] = []
 
-  constructor(adapter: NodeAdapter, setup: QuorumSetup) {
+  constructor(adapter: NodeAdapter, setup: QuorumSetup, unusedKeys: Set<string>) {
+    this.#unusedKeys = unusedKeys
     this.#adapter = adapter
     this.#setup = setup
   }
@@ -70,7 +74,8 @@ class NodeCluster {
         await this.#call(step)
         const status =
           step.op === "crash" || step.op === "powerLoss" ? undefined : await this.#nodes.get(step.node)?.status()
-        const { role, epoch, committed, voters, learners, features, recovering, text } = status ?? {}
+        if (isMap(status)) checkStatusKeys(status, this.#unusedKeys)
+        const { role, epoch, committed, voters, learners, features, recovering, text, raft } = status ?? {}
         const sent = this.#outboxes.get(step.node)?.splice(0)
         outputs.push({
           role,
@@ -81,6 +86,7 @@ class NodeCluster {
           features: copyList(features),
           recovering,
           text,
+          raft: copyRaftState(raft),
           sent,
           enqueued: this.#queues.get(step.node)?.unreported.splice(0),
           responses: this.#responses.splice(0),

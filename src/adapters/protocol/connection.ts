@@ -21,6 +21,8 @@ export interface AdapterConnection {
   readonly sharesProgram?: boolean
   /** Set for each cluster of such a program but the first. It cannot start the program again. */
   readonly isSibling?: boolean
+  /** In this process: the keys of the nodes' statuses that no rule reads. */
+  readonly unusedStatusKeys?: ReadonlySet<string>
   /** Whether the program has ended since the check began. */
   hasEnded?(): boolean
   /** Valid once a cluster has started. */

@@ -59,6 +59,23 @@ export interface NodeHost<Message = unknown> {
   enqueue(queue: string, work: () => unknown, label?: string): void
 }
 
+/** What Raft's own invariants are about. The names are those of the Raft paper, and entries count from 1. */
+export interface RaftState {
+  /** The node that has its vote in the status's epoch. 0, null or absent if it has not voted. */
+  readonly votedFor?: number | null | undefined
+  /** The last entry that is compacted. Default: 0. */
+  readonly snapshotIndex?: number | undefined
+  /** The term of that entry, if the node knows it. */
+  readonly snapshotTerm?: number | undefined
+  /** The term of each entry after `snapshotIndex`. Internal entries count too, such as changes of the voters. */
+  readonly terms: readonly number[]
+  /** The last entry that survives a power loss. Default: the last one of the log. */
+  readonly storedIndex?: number | undefined
+  readonly commitIndex: number
+  /** At a leader: by the id of a node, the last entry that counts as stored there. */
+  readonly matchIndex?: Readonly<Record<number, number>> | undefined
+}
+
 export interface NodeStatus {
   readonly role: "leader" | "candidate" | "follower"
   /** Raft calls it the term. */
@@ -75,6 +92,8 @@ export interface NodeStatus {
   readonly recovering?: boolean | undefined
   /** One line for people, such as the log. A counterexample shows it, and no rule reads it. */
   readonly text?: string | undefined
+  /** With it, a wrong state is a violation at once, and not only if a client comes to see its consequences. */
+  readonly raft?: RaftState | undefined
 }
 
 /** One running node. No method waits for a message or for time. A client's response may come in any later step, or never. */

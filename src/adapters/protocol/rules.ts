@@ -36,10 +36,24 @@ export const adapterRules = {
     "Once the faults have stopped at all nodes, a change of the members that is retried takes effect.",
   "isolated-leader-steps-down": "With check-quorum, a leader steps down if it does not hear from a majority.",
   "pre-vote-keeps-epoch": "With pre-vote, a node that cannot win an election does not raise its epoch.",
+  "votes-and-epochs-are-kept":
+    "A node's epoch never goes back, and it votes for one node in each epoch. A restart keeps both once another node relies on them.",
+  "counted-entries-are-stored":
+    "A voter has stored each entry that its leader counts on, and keeps that entry until there is a newer epoch.",
+  "logs-match": "If two logs have an entry with the same index and term, they agree in all earlier entries.",
+  "leader-has-committed-entries": "A leader has each entry that was committed in an earlier epoch.",
   "no-node-fails": "No node stops with an assertion or a panic of its own.",
 } as const
 
 export type AdapterRule = keyof typeof adapterRules
+
+/** The rules that need the field `raft` in a node's status. */
+export const raftStateRules = [
+  "votes-and-epochs-are-kept",
+  "counted-entries-are-stored",
+  "logs-match",
+  "leader-has-committed-entries",
+] as const satisfies readonly AdapterRule[]
 
 /** The rules for single nodes that a check can leave out. A run cannot go on after a node has failed. */
 export const skippableRules = [
@@ -48,6 +62,7 @@ export const skippableRules = [
   "acknowledged-writes-survive",
   "only-writes-are-committed",
   "reads-are-linearizable",
+  ...raftStateRules,
   "majority-acknowledges-writes",
   "every-node-catches-up",
   "voters-agree",

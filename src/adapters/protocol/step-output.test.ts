@@ -15,6 +15,8 @@ const nearly = (fields: Record<string, fc.Arbitrary<unknown>>) =>
   })
 const listOf = (fields: Record<string, fc.Arbitrary<unknown>>) => mostly(fc.array(nearly(fields), { maxLength: 1 }))
 
+const indexes = ["votedFor", "snapshotIndex", "snapshotTerm", "storedIndex", "commitIndex"]
+
 const outputs = mostly(
   nearly({
     role: mostly(fc.constantFrom("leader", "candidate", "follower")),
@@ -25,6 +27,18 @@ const outputs = mostly(
     features: mostly(fc.array(text, { maxLength: 1 })),
     recovering: mostly(fc.boolean()),
     text,
+    raft: mostly(
+      nearly({
+        ...Object.fromEntries(indexes.map((name) => [name, mostly(fc.integer({ min: -1, max: 40 }))])),
+        terms: numbers,
+        matchIndex: mostly(
+          fc.dictionary(fc.constantFrom("1", "2", "3", "4", "5", "12", "0", "n1"), mostly(fc.nat()), {
+            maxKeys: 1,
+            noNullPrototype: true,
+          }),
+        ),
+      }),
+    ),
     sent: listOf({ to: mostly(fc.nat()), label: text, message: odd }),
     enqueued: listOf({ queue: text, label: text }),
     responses: listOf({ request: mostly(fc.nat()), result: fc.oneof(numbers, fc.constant("rejected")) }),
@@ -36,5 +50,5 @@ test("the fast check of a step's result accepts what its schema accepts", () => 
   for (const output of samples)
     expect(isStepOutput(output), JSON.stringify(output)).toBe(outputSchema.safeParse(output).success)
   const validCount = samples.filter(isStepOutput).length
-  expect([validCount > 500, validCount < 2500]).toEqual([true, true])
+  expect([validCount > 300, validCount < 2500]).toEqual([true, true])
 })

@@ -3,12 +3,32 @@
 // It runs a million times in a check, so plain code accepts the valid results, and the schema only explains the others.
 // Invariant: both accept the same results.
 
+import type { Draft } from "immer"
 import * as z from "zod"
 import { isMap } from "../../support/text.ts"
 import { AdapterError, explainInvalid, formatFound } from "./connection.ts"
+import type { NodeStatus } from "./node-types.ts"
 import { describeStep, type NodeStep } from "./steps.ts"
 
 const numbers = z.array(z.number())
+
+const index = z.int().min(0)
+const nodeKey = /^[1-9]\d*$/
+
+const raftSchema = z.strictObject({
+  votedFor: index.nullish(),
+  snapshotIndex: index.nullish(),
+  snapshotTerm: z.number().nullish(),
+  terms: numbers.nullable(),
+  storedIndex: index.nullish(),
+  commitIndex: index,
+  matchIndex: z
+    .record(z.string(), index)
+    .refine((byNode) => Object.keys(byNode).every((key) => nodeKey.test(key)), "expected the ids of nodes as keys")
+    .nullish(),
+})
+
+const raftKeys: readonly string[] = Object.keys(raftSchema.shape)
 
 /** Go writes an empty list as null. */
 export const outputSchema = z.strictObject({
@@ -20,6 +40,7 @@ export const outputSchema = z.strictObject({
   features: z.array(z.string()).nullish(),
   recovering: z.boolean().nullish(),
   text: z.string().nullish(),
+  raft: raftSchema.nullish(),
   sent: z.array(z.strictObject({ to: z.number(), label: z.string(), message: z.unknown() })).nullish(),
   enqueued: z.array(z.strictObject({ queue: z.string(), label: z.string().nullish() })).nullish(),
   responses: z
@@ -49,6 +70,30 @@ function isSentMessage(sent: unknown): boolean {
   return "message" in sent
 }
 
+const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0
+
+function isMatchIndex(byNode: unknown): boolean {
+  if (!isMap(byNode) || Object.getPrototypeOf(byNode) !== Object.prototype)
+    return raftSchema.shape.matchIndex.safeParse(byNode).success
+  for (const key in byNode) if (!nodeKey.test(key) || !isIndex(byNode[key])) return false
+  return true
+}
+
+function isRaftState(state: unknown): boolean {
+  if (!isMap(state)) return false
+  for (const key in state) if (!raftKeys.includes(key)) return false
+  const { votedFor, snapshotIndex, snapshotTerm, terms, storedIndex, commitIndex, matchIndex } = state
+  return (
+    isIndex(votedFor ?? 0) &&
+    isIndex(snapshotIndex ?? 0) &&
+    Number.isFinite(snapshotTerm ?? 0) &&
+    (terms === null || isListOf(terms, Number.isFinite)) &&
+    isIndex(storedIndex ?? 0) &&
+    isIndex(commitIndex) &&
+    (isAbsent(matchIndex) || isMatchIndex(matchIndex))
+  )
+}
+
 /** The rare fields are left to their schemas. */
 function isValidField(key: string, value: unknown): boolean {
   switch (key) {
@@ -61,6 +106,8 @@ function isValidField(key: string, value: unknown): boolean {
       return isAbsent(value) || isListOf(value, Number.isFinite)
     case "text":
       return isAbsent(value) || typeof value === "string"
+    case "raft":
+      return isAbsent(value) || isRaftState(value)
     case "sent":
       return isAbsent(value) || isListOf(value, isSentMessage)
     case "recovering":
@@ -91,4 +138,26 @@ export function parseOutput(step: NodeStep, output: unknown): StepOutput {
   if (isStepOutput(output)) return output
   const problem = `${explainInvalid(outputSchema, output)}. The step returned ${formatFound(output)}`
   throw new AdapterError(describeStep(step), problem)
+}
+
+/** The status in a result, without the nulls and empty fields that other languages write. */
+export function toStatus(output: StepOutput): NodeStatus {
+  const { role, epoch, committed, voters, learners, features, recovering, text, raft } = output
+  const status: Draft<NodeStatus> = { role, epoch, committed: committed ?? [], voters: voters ?? undefined }
+  if (learners?.length) status.learners = learners
+  if (features?.length) status.features = features
+  if (recovering) status.recovering = recovering
+  if (text) status.text = text
+  if (raft)
+    status.raft = {
+      votedFor: raft.votedFor || undefined,
+      snapshotIndex: raft.snapshotIndex ?? undefined,
+      // No entry has the term 0, so that is a library's way to say that it does not know.
+      snapshotTerm: raft.snapshotTerm || undefined,
+      terms: raft.terms ?? [],
+      storedIndex: raft.storedIndex ?? undefined,
+      commitIndex: raft.commitIndex,
+      matchIndex: raft.matchIndex ?? undefined,
+    }
+  return status
 }

@@ -98,6 +98,8 @@ async function runEvents(
     if (exact?.failure) return exact
   }
   const { counts, digest, records } = simulation
+  const ofRaftState = simulation.raftInvariants.counts
+  if (ofRaftState.raftStates > 0) for (const [name, count] of Object.entries(ofRaftState)) counts.seen.set(name, count)
   if (planned.randomEvents !== undefined) {
     countCoverage(records, counts.coverage)
     for (const queue of simulation.usedQueues) addCount(counts.coverage, countNameOfQueue(queue))

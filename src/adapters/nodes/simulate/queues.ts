@@ -24,6 +24,10 @@ export class LocalQueues {
     return queue
   }
 
+  isIdle(node: number): boolean {
+    return this.#all.every((queue) => queue.node !== node || queue.labels.length === 0)
+  }
+
   listHeld(): readonly LocalQueue[] {
     return this.#all.filter(({ isHeld }) => isHeld)
   }

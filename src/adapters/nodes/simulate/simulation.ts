@@ -4,15 +4,15 @@
 // has a batch of its own, so the history knows exactly which responses came before it. The local queues that are not held run empty
 // after each batch.
 
-import type { Draft } from "immer"
 import { hashName, mixHash } from "../../../engine/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
 import { truncateLine } from "../../../support/text.ts"
 import { QuorumHistory, type RequestStart } from "../../judge/quorum-history.ts"
+import { RaftInvariants } from "../../judge/raft-invariants.ts"
 import { type AdapterConnection, AdapterError, callAdapter, formatFound } from "../../protocol/connection.ts"
 import type { NodeEvent, NodeSettings, NodeStatus } from "../../protocol/node-types.ts"
-import { parseOutput, type StepOutput } from "../../protocol/step-output.ts"
+import { parseOutput, type StepOutput, toStatus } from "../../protocol/step-output.ts"
 import { describeStep, memberOperations, type NodeStep } from "../../protocol/steps.ts"
 import type { ReadResult, WriteResult } from "../../protocol/types.ts"
 import { type AdapterRunLimits, addCount, newRunCounts } from "../../result/finished-run.ts"
@@ -78,6 +78,7 @@ export class Simulation {
   readonly queues = new LocalQueues()
   readonly usedQueues = new Set<string>()
   readonly history: QuorumHistory
+  readonly raftInvariants: RaftInvariants
   readonly limits: AdapterRunLimits
   readonly counts = newRunCounts()
   readonly nodes: SimulatedNode[] = []
@@ -102,6 +103,7 @@ export class Simulation {
   constructor(connection: AdapterConnection, limits: AdapterRunLimits) {
     this.limits = limits
     this.history = new QuorumHistory(limits.skipRules)
+    this.raftInvariants = new RaftInvariants(limits.skipRules)
     this.settings = connection.settings as NodeSettings
     this.has = connection.has
     this.network = new Network(this.settings.orderedLinks === true)
@@ -244,13 +246,10 @@ export class Simulation {
   }
 
   #follow(step: NodeStep, output: StepOutput): void {
-    const { role, epoch, voters, learners, features, recovering, text, sent, enqueued, responses } = output
+    const { sent, enqueued, responses } = output
     const id = step.node
-    const status: Draft<NodeStatus> = { role, epoch, committed: output.committed ?? [], voters: voters ?? undefined }
-    if (learners?.length) status.learners = learners
-    if (features?.length) status.features = features
-    if (recovering) status.recovering = recovering
-    if (text) status.text = text
+    const status = toStatus(output)
+    const { role, epoch, voters } = status
     this.nodes[id - 1] ??= { id, status, newestReceived: -1, firstOfLastStep: 0 }
     const node = this.node(id)
     if (role === "leader" && voters)
@@ -265,6 +264,8 @@ export class Simulation {
     if (role === "leader") this.#seeLeader(step, status)
     for (const response of responses ?? []) this.#respond(step, response)
     this.history.seeCommitted(id, status.committed)
+    const isIdle = this.queues.isIdle(id)
+    this.raftInvariants.see({ node: id, status, isBoot: step.op === "boot", isIdle, sent: sent ?? [] })
   }
 
   #send(step: NodeStep, { to, label: given, message }: NonNullable<StepOutput["sent"]>[number]): void {

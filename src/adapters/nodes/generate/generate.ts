@@ -9,7 +9,7 @@ import type { NodeEvent } from "../../protocol/node-types.ts"
 import { memberOperations, optionalOperations } from "../../protocol/steps.ts"
 import { sampleValues } from "../../sample.ts"
 import { isEventOffered, newRecovery } from "../simulate/events.ts"
-import type { Simulation } from "../simulate/simulation.ts"
+import type { EventRecord, Simulation } from "../simulate/simulation.ts"
 import { eventTypes } from "./event-types.ts"
 import { type EventKind, Focus } from "./focus.ts"
 import { hasAskedForVoters, pickFinishes } from "./recoveries.ts"
@@ -17,6 +17,7 @@ import { type DrawContext, locateDraw, resolveDraw } from "./resolve.ts"
 import { listSlowMessages, newPicker } from "./roles.ts"
 import { type EventDraw, type FollowUps, type LastEvent, scripts } from "./scripts.ts"
 import { SeenSituations } from "./situations.ts"
+import { Suspicions } from "./suspicions.ts"
 
 /** What a run may multiply a weight by. */
 const factors = { essential: [1, 1, 2, 2], other: [0, 0, 1, 3] } as const
@@ -67,6 +68,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   const kinds = listEventKinds(simulation)
   const focus = new Focus(kinds.filter(isOptional), pick)
   const seen = new SeenSituations(simulation)
+  const suspicions = new Suspicions(simulation)
   const delaysRareTypes = pick(styles.delaysRareTypes) && !simulation.settings.orderedLinks
   const allUp: DrawContext = { simulation, seen, focus, runSeed: seed, delaysRareTypes, down: undefined }
   const leftOut = featureSteps.flatMap(({ ops, isOn }) => (pick(isOn) ? [] : ops))
@@ -101,13 +103,17 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
       hasCommitted: committed !== before,
       hasWon: record !== undefined && record.winners.length > 0,
       isMinority: 2 * (event.peers.length + 1) <= simulation.nodes.length,
+      isUnheardVoterChange: record !== undefined && isUnheardVoterChange(record),
       hasPileOfSlowMessages:
         delaysRareTypes && simulation.nodes.some((node) => listSlowMessages(simulation, node.id).length > 1),
       isFollowUp: followUp !== undefined,
       isInScript: later.length > 0,
     }
     const chosen = rated.find(({ script, rate }) => script.follows(last) && pick([0, 1, 2, 3]) < rate)
-    followUps = chosen?.script.events(simulation, last, pick) ?? later
+    // An event that names its node examines a suspicion, and no script interrupts that.
+    const isExamining = later[0]?.node !== undefined
+    const examination = isExamining ? later : suspicions.findNext(last.hasCommitted ? record : undefined)
+    followUps = examination ?? chosen?.script.events(simulation, last, pick) ?? later
     if (context === allUp && draw.seed % downOdds === 0) down = { node: event.node, until: at + 1 + downtime }
     if (event.op === "hold") releases.set(at + holdTime, event)
     const ending = releases.get(at)
@@ -132,6 +138,11 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   const finishes = pickFinishes(simulation, true, pick)
   yield { ...newRecovery(id + 3, simulation.nodes.length), idle: true, count: pick(styles.stay), ...finishes }
 }
+
+const isUnheardVoterChange = ({ event, asked, deliveries }: EventRecord): boolean =>
+  event?.op !== "recover" &&
+  asked.some(({ op }) => op !== "addLearner" && op !== "transferLeadership") &&
+  deliveries.every(({ message }) => message.to === event?.node || message.to === event?.target)
 
 function listEventKinds(simulation: Simulation): readonly EventKind[] {
   const { queues = [], customSteps = {} } = simulation.settings

@@ -12,6 +12,7 @@ import { eventTypes } from "./event-types.ts"
 import type { Focus } from "./focus.ts"
 import { hasAskedForVoters, pickBareMajority, pickCut, pickFinishes } from "./recoveries.ts"
 import {
+  findNewMajority,
   findNode,
   findPeers,
   listSlowMessages,
@@ -29,6 +30,9 @@ const hopLimits = {
   members: [1, 1, 2, 2, 3, 4, undefined, undefined, undefined],
   other: [1, 1, 2, 3, undefined, undefined, undefined],
 } as const
+
+const pickHops = (op: NodeEvent["op"], pick: Picker): number | undefined =>
+  pick(hopLimits[op === "elect" ? op : isMemberOperation(op) ? "members" : "other"])
 
 /** One event in so many has jitter. */
 const jitterOdds = 6
@@ -54,6 +58,7 @@ const heldQueuesMax = 2
 export function locateDraw(context: DrawContext, draw: EventDraw): Pick<NodeEvent, "op" | "node" | "name" | "queue"> {
   const { simulation, focus, down } = context
   const { nodes, queues, settings } = simulation
+  if (draw.node !== undefined) return { op: draw.op, node: draw.node }
   const pick = newPicker(draw.seed + 1)
   const held = queues.listHeld()
   if (draw.op === "release" || draw.op === "hold") {
@@ -90,26 +95,30 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
   const { op, node } = located
   // Half of a run's events of one type have the same reach, so some runs replicate little for a long time.
   const reach = draw.reach ?? pick([pick, newPicker(mixHash(runSeed, hashName(op)))])(eventTypes[op].reaches)
-  const peers = findPeers(simulation, node, reach, pick, down)
+  const targets = drawTargets(context, located, pick)
+  const peers =
+    draw.peers ??
+    (reach === "newMajority"
+      ? findNewMajority(simulation, node, toVoterChange({ op, ...targets }), pick)
+      : findPeers(simulation, node, reach, pick, down))
   if (op === "recover") return resolveRecovery(context, { id, op, node, peers, idle: true }, { ...draw, reach }, pick)
   const isCrash = op === "crash" || op === "powerLoss"
   const hasTiming = !isCrash && op !== "snapshot" && op !== "disconnect" && op !== "hold"
   const messages = op === "deliver" ? chooseOldMessages(context, draw, node, pick) : undefined
   // Until the first commit, the common types are not known.
-  const isSlow =
-    delaysRareTypes && hasTiming && !(draw.isCalm && op === "wait") && simulation.history.committed.length > 0
-  const partner = reach === "one" ? pick(focus.involved.filter((one) => one !== node && one !== down)) : undefined
-  const targets = drawTargets(context, located, pick)
+  const mayBeSlow = hasTiming && draw.peers === undefined && !(draw.isCalm && op === "wait")
+  const isSlow = delaysRareTypes && mayBeSlow && simulation.history.committed.length > 0
+  const partner =
+    reach === "one" && draw.peers === undefined
+      ? pick(focus.involved.filter((one) => one !== node && one !== down))
+      : undefined
   // A new node hears of its addition as far as the others do.
   const added = reach === "all" ? (targets.add ?? (op === "addLearner" ? [targets.target ?? node] : [])) : []
   return {
     id,
     ...located,
     peers: [...new Set([...(partner === undefined ? peers : [partner]), ...added])].filter((one) => one !== node),
-    hops:
-      hasTiming && !draw.isCalm
-        ? pick(hopLimits[op === "elect" ? op : isMemberOperation(op) ? "members" : "other"])
-        : undefined,
+    hops: draw.hops ?? (hasTiming && !draw.isCalm ? pickHops(op, pick) : undefined),
     jitter: hasTiming && seed % jitterOdds === 0 ? seed : undefined,
     only: isSlow ? simulation.network.listCommonTypes() : undefined,
     ...targets,

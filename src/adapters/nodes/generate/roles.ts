@@ -5,24 +5,43 @@ import { groupBy } from "../../../support/collections.ts"
 import type { NodeEvent } from "../../protocol/node-types.ts"
 import type { SentMessage } from "../simulate/network.ts"
 import type { Simulation } from "../simulate/simulation.ts"
+import type { VoterChange } from "../simulate/voters.ts"
 
-/** `staleLeader` still claims an old epoch. `outsider` is one of the `outsiders`. `active` took the last step. `same` and `peer` are those of the last event. `newest` has the highest id. `awaiting` has the most slow messages coming. `involved` is one that the run's focus has last dealt with. */
 export type NodeRole =
   | "leader"
+  /** A leader that still claims an old epoch. */
   | "staleLeader"
   | "formerLeader"
   | "candidate"
+  /** A member of the majority that the reach `outsiders` names. */
   | "outsider"
+  /** The node that took the last step. */
   | "active"
+  /** The node of the last event, and one of its peers. */
   | "same"
   | "peer"
+  /** The node with the highest id. */
   | "newest"
+  /** A node that the run's focus has last dealt with. */
   | "involved"
+  /** The node to which the most slow messages are under way. */
   | "awaiting"
   | "any"
 
-/** `majority` is a bare one. `outsiders` is the bare majority whose last messages are oldest, so it exposes what was committed too early. */
-export type Reach = "none" | "one" | "majority" | "outsiders" | "allButLeader" | "all"
+/** Which peers the messages of an event reach. */
+export type Reach =
+  | "none"
+  | "one"
+  /** A bare majority of the node's voters. */
+  | "majority"
+  /** The bare majority whose last messages are oldest. It exposes what was committed too early. */
+  | "outsiders"
+  /** A bare majority of the voters after the event's change, as far from the former leader as possible. */
+  | "newMajority"
+  /** The peers of the last event. */
+  | "same"
+  | "allButLeader"
+  | "all"
 
 export type Picker = <T>(items: readonly T[]) => T
 
@@ -74,10 +93,11 @@ function listOutsidersFirst(simulation: Simulation): readonly number[] {
 export function findPeers(
   simulation: Simulation,
   node: number,
-  reach: Reach,
+  reach: Exclude<Reach, "newMajority">,
   pick: Picker,
   down: number | undefined,
 ): readonly number[] {
+  if (reach === "same") return simulation.records.at(-1)?.event?.peers ?? []
   const all = listOutsidersFirst(simulation)
   if (reach === "allButLeader")
     return all
@@ -92,6 +112,25 @@ export function findPeers(
   const count = { none: 0, one: 1, majority: half, outsiders: half, all: peers.length }[reach]
   while (peers.length > count) peers.splice(reach === "outsiders" ? -1 : peers.indexOf(pick(peers)), 1)
   return peers.sort((a, b) => a - b)
+}
+
+/** The peers for the reach `newMajority`. */
+export function findNewMajority(
+  simulation: Simulation,
+  node: number,
+  { add, remove }: VoterChange,
+  pick: Picker,
+): readonly number[] {
+  const { voters: before = [] } = simulation.node(node).status
+  const voters = [...new Set([...before, ...add])].filter((id) => !remove.includes(id))
+  const former = simulation.node(findNode(simulation, "formerLeader", pick, []) ?? node)
+  const closeness = (id: number): number => Number(id === former.id) + Number(former.status.voters?.includes(id) ?? 0)
+  const peerCount = Math.floor(voters.length / 2) + (voters.includes(node) ? 0 : 1)
+  return voters
+    .filter((id) => id !== node)
+    .sort((a, b) => closeness(a) - closeness(b))
+    .slice(0, peerCount)
+    .sort((a, b) => a - b)
 }
 
 const burstMax = 16

@@ -13,6 +13,11 @@ export interface EventDraw {
   readonly name?: string | undefined
   readonly role?: NodeRole
   readonly reach?: Reach
+  /** These take the place of `role` and `reach`, if the exact nodes matter. */
+  readonly node?: number
+  readonly peers?: readonly number[]
+  /** In place of a random limit. */
+  readonly hops?: number
   /** Its messages run their course, and a wait lasts a whole election timeout. */
   readonly isCalm?: true
   readonly count?: number
@@ -32,6 +37,8 @@ export interface LastEvent {
   readonly hasCommitted: boolean
   readonly hasWon: boolean
   readonly isMinority: boolean
+  /** Whether it has asked for other voters, and no peer has heard of that. */
+  readonly isUnheardVoterChange: boolean
   /** Whether a node has several slow messages coming. */
   readonly hasPileOfSlowMessages: boolean
   /** Whether it was a follow-up, and whether more of them are waiting. */
@@ -55,6 +62,9 @@ const replaceLeader = (reach: Reach): FollowUps => [
   { op: "elect", role: "outsider", reach: "outsiders" },
   { op: "write", role: "leader", reach },
 ]
+
+const pickVoterChange = (has: Simulation["has"], pick: Picker): NodeEvent["op"] =>
+  pick(memberOperations.filter((op) => has(op) && op !== "addLearner"))
 
 const calmly = (events: FollowUps): FollowUps => events.map((event) => ({ ...event, isCalm: true }))
 
@@ -92,6 +102,16 @@ export const scripts: Readonly<Record<string, Script>> = {
     follows: ({ hasCommitted, isFollowUp }) => hasCommitted && !isFollowUp,
     events: challengeCommit,
   },
+  "a new leader changes the voters too, without knowing of the last one's change": {
+    rates: [0, 2, 4, 4],
+    follows: (last) => last.isUnheardVoterChange && !last.isInScript,
+    // The new leader's messages stay within one bare majority. If that commits, `suspicions.ts` turns to the other nodes.
+    events: ({ has }, _last, pick) => [
+      { op: "elect", role: "outsider", reach: "allButLeader", hops: 0 },
+      { op: pickVoterChange(has, pick), role: "leader", reach: "newMajority", isCalm: true },
+      { op: "write", role: "leader", reach: "same", isCalm: true },
+    ],
+  },
   "a change of the voters loses its leader, or settles": {
     rates: varying,
     follows: (last) => isFree(last) && isMemberOperation(last.op) && last.op !== "addLearner",
@@ -104,10 +124,7 @@ export const scripts: Readonly<Record<string, Script>> = {
         ],
         [
           { op: "elect", role: pick(["peer", "outsider"]), reach: "allButLeader" },
-          {
-            op: pick(memberOperations.filter((op) => has(op) && op !== "addLearner")),
-            reach: pick(["one", "majority"]),
-          },
+          { op: pickVoterChange(has, pick), reach: pick(["one", "majority"]) },
           { op: "write", role: "leader", reach: "majority" },
           ...replaceLeader("majority"),
         ],

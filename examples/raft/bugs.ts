@@ -30,6 +30,7 @@ export const productionBugs = {
   "apply-before-sync": "applies and acknowledges while its writes still wait for the disk",
   "joint-counts-new-only": "needs only a majority of the new voters in a joint configuration",
   "joint-abandoned": "leaves a joint configuration only if it has entered that as the leader",
+  "early-voter-change": "changes one voter without a joint configuration, also before its first commit as the leader",
   "learner-counts": "counts a learner's replies towards a commit",
   "learner-starves": "sends nothing to a learner",
   "leaving-voter-waits": "stops campaigning once it has stored its own removal",

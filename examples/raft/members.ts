@@ -10,6 +10,9 @@ export interface Members {
 export const listVoters = ({ voters, outgoing }: Members): readonly number[] =>
   outgoing === undefined ? voters : [...new Set([...voters, ...outgoing])]
 
+export const countChangedVoters = ({ voters, outgoing = voters }: Members): number =>
+  voters.filter((id) => !outgoing.includes(id)).length + outgoing.filter((id) => !voters.includes(id)).length
+
 /** A joint configuration needs a majority of both sets. */
 export const isQuorum = ({ voters, outgoing = voters }: Members, ids: readonly number[]): boolean =>
   [voters, outgoing].every((set) => 2 * ids.filter((id) => set.includes(id)).length > set.length)

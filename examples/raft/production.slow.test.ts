@@ -21,13 +21,14 @@ test("a single node leads", async () => {
 
 /** A lost write shows first in one of these. The node itself fails if a leader overwrites a committed entry. */
 const loss =
-  /^(one-leader-per-epoch|acknowledged-writes-survive|committed-logs-agree|reads-are-linearizable|no-node-fails)$/
+  /^(leader-has-committed-entries|one-leader-per-epoch|acknowledged-writes-survive|committed-logs-agree|reads-are-linearizable|no-node-fails)$/
 const rules = {
   "sole-voter-waits": /majority-acknowledges-writes/,
-  "send-before-sync": loss,
+  "send-before-sync": /counted-entries-are-stored/,
   "apply-before-sync": loss,
   "joint-counts-new-only": loss,
   "joint-abandoned": /voter-changes-finish/,
+  "early-voter-change": loss,
   "learner-counts": loss,
   "learner-starves": /every-node-catches-up/,
   "transfer-forgotten": /transfers-finish/,

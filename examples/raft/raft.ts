@@ -5,7 +5,7 @@
 import type { RaftState } from "quorate"
 import type { Bug } from "./bugs.ts"
 import { type Disk, type Entry, Log, type Snapshot } from "./disk.ts"
-import { isQuorum, listVoters, type Members } from "./members.ts"
+import { countChangedVoters, isQuorum, listVoters, type Members } from "./members.ts"
 
 export { type Bug, bugs, productionBugs } from "./bugs.ts"
 
@@ -108,7 +108,10 @@ export class Raft {
   changeMembers(change: (members: Members) => Members | undefined): void {
     if (this.role !== "leader" || this.#log.membersIndex > this.#commitIndex || this.members.outgoing) return
     const members = change(this.members)
-    if (members !== undefined) this.#append({ term: this.#disk.term, members })
+    if (members === undefined) return
+    const isOneVoter = countChangedVoters(members) === 1
+    const skipsJoint = this.#bug === "early-voter-change" && isOneVoter
+    this.#append({ term: this.#disk.term, members: skipsJoint ? { ...members, outgoing: undefined } : members })
   }
 
   /** The request is ignored if the target is behind. */

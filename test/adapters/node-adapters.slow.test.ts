@@ -6,10 +6,10 @@ import { describe, expect, test } from "vitest"
 import { raftAdapter } from "../../examples/raft/adapter.ts"
 import type { Message } from "../../examples/raft/raft.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { changeNodes } from "../helpers/node-runs.ts"
+import { changeNodes, withoutRaftState } from "../helpers/node-runs.ts"
 import { temporaryFile } from "../helpers/temporary-file.ts"
 
-const raft: NodeAdapter = raftAdapter()
+const raft = withoutRaftState(raftAdapter())
 const few = { runs: 10 }
 
 const changing = (change: (node: SteppedNode, host: NodeHost) => object): NodeAdapter => changeNodes(raft, change)
@@ -58,15 +58,6 @@ test("synchronized clocks never drift apart", async () => {
   }))
   expect((await testImplementation(timed, few)).verdict).toBe("violated")
   expect((await testImplementation({ ...timed, synchronizedClocks: true }, few)).verdict).toBe("passed")
-})
-
-test("an adapter that is not deterministic is told so", async () => {
-  let calls = 0
-  const adapter: NodeAdapter = {
-    ...raft,
-    startNode: (host) => raft.startNode({ ...host, random: () => (calls++ * 0.618) % 1 }),
-  }
-  expect((await testImplementation(adapter, few)).text).toContain("The adapter is not deterministic")
 })
 
 test("a cluster that never acknowledges stalls, and reads that never finish are named", async () => {
@@ -262,7 +253,7 @@ test.each<[string, NodeAdapter]>([
     })),
   ],
 ])("a pass names a step without an effect: %s", async (step, adapter) => {
-  const options = { runs: 30, skipRules: ["voter-changes-finish"] }
+  const options = { runs: 30, skipRules: step.startsWith("addVoter") ? ["voter-changes-finish"] : [] }
   expect((await testImplementation(adapter, options)).withoutEffect).toContainEqual(expect.stringContaining(step))
 })
 

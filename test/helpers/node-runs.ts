@@ -1,4 +1,11 @@
-import { type NodeAdapter, type NodeEvent, type NodeHost, type SteppedNode, testImplementation } from "quorate"
+import {
+  type NodeAdapter,
+  type NodeEvent,
+  type NodeHost,
+  type NodeStatus,
+  type SteppedNode,
+  testImplementation,
+} from "quorate"
 import { temporaryFile } from "./temporary-file.ts"
 
 /** An adapter whose nodes have other methods. */
@@ -12,6 +19,10 @@ export const changeNodes = (
     return { ...node, ...change(node, host) }
   },
 })
+
+/** The same adapter without the field `raft`, so that only what clients can see is checked. */
+export const withoutRaftState = (adapter: NodeAdapter): NodeAdapter =>
+  changeNodes(adapter, (node) => ({ status: () => ({ ...(node.status() as NodeStatus), raft: undefined }) }))
 
 /** Replays a written run once. `fields` go into its file. */
 export function replayEvents(

@@ -10,7 +10,7 @@ import { listCheckedOperations } from "../cluster/events.ts"
 import { TooManyOutcomes } from "../cluster/oracle.ts"
 import { runCluster } from "../cluster/run.ts"
 import { listSeldomReached, listStepsWithoutEffect, listUnreached } from "../nodes/report/coverage.ts"
-import { newNodeReplay } from "../nodes/run/replay.ts"
+import { newNodeReplay, replayWrittenRun } from "../nodes/run/replay.ts"
 import { runNodes } from "../nodes/run/run.ts"
 import { isEventOffered, newRecovery } from "../nodes/simulate/events.ts"
 import { type AdapterConnection, AdapterError, adapterTimeoutDefault } from "../protocol/connection.ts"
@@ -27,12 +27,14 @@ import {
   type FinishedAdapterRun,
   newRunCounts,
 } from "../result/finished-run.ts"
+import { describeNondeterminism } from "./determinism.ts"
 import { KnownFailures, type KnownHits } from "./known.ts"
 import { type AdapterPlan, planAdapterRuns, replayRuns } from "./plan.ts"
 import { ReplayTally } from "./replay-tally.ts"
 import { formatAdapterError, formatAdapterReport } from "./report.ts"
 import { saveAdapterRun } from "./saved-run.ts"
 import { countSteps, hangs, shrinkFailure } from "./shrink-failure.ts"
+import { findMissingForRule, listUnusedKeyNotes, refuseIdleSkips } from "./unused-input.ts"
 
 /** So many runs of a check are made twice, to see whether the adapter is deterministic. */
 const repeatedRuns = 10
@@ -48,12 +50,6 @@ const detoursMax = 4
 /** If known failures cut more of the runs short, a pass would say too little. */
 const cutShortShareMax = 0.9
 
-/** By rule: the setting without which it is not checked. */
-const claimsOfRules: Readonly<Record<string, "preVote" | "checkQuorum">> = {
-  "pre-vote-keeps-epoch": "preVote",
-  "isolated-leader-steps-down": "checkQuorum",
-}
-
 /** About the steps of a passing run, for a check that has had none. */
 const usualStepCount = 500
 /** Shrinking waits for each response of a program. A step then takes about so many times as long as beside other clusters. */
@@ -65,8 +61,6 @@ type SearchedRun = FinishedAdapterRun & { readonly hits?: KnownHits }
 const notes = {
   passedReplay:
     "The bug may remain: timing or elections may differ in a replay. To repeat it more, raise runs (--runs).",
-  notDeterministic:
-    "The adapter is not deterministic: the same steps gave other results. So a failure shrinks poorly, and may not replay. Seed all randomness, read no clock, keep nothing between runs, and iterate over maps in a fixed order.",
   notAlone:
     "A run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
   mostlyCutShort:
@@ -91,6 +85,8 @@ export class AdapterCheck {
   readonly #replay: ReplayTally | undefined
   #runCount = 0
   #isUndecided = false
+  /** The note that says where the adapter was not deterministic. */
+  #nondeterminism: string | undefined
 
   constructor(connections: readonly [AdapterConnection, ...AdapterConnection[]], options: ImplementationOptions) {
     this.#plan = planAdapterRuns(connections[0], options)
@@ -213,7 +209,11 @@ export class AdapterCheck {
     isNeedless: () => boolean,
   ): Promise<SearchedRun> {
     if (this.#options.replay !== undefined)
-      return this.#makeRun(connection, planned, newNodeReplay(this.#plan.violated !== undefined))
+      return this.#makeRun(
+        connection,
+        planned,
+        this.#plan.violated === undefined ? replayWrittenRun : newNodeReplay(true),
+      )
     const files: string[] = []
     const limits = { ...this.#limits, shouldStop: () => isNeedless() || this.#limits.shouldStop() }
     let finished = await this.#makeRun(connection, planned, runNodes, limits)
@@ -255,15 +255,15 @@ export class AdapterCheck {
   }
 
   /** Makes a run again if it should be deterministic, and notes if it is not. */
-  async #repeat(
-    connection: AdapterConnection,
-    { run, digest }: FinishedAdapterRun,
-  ): Promise<FinishedAdapterRun | undefined> {
-    if (digest === undefined || this.#limits.shouldStop()) return undefined
-    const again = await this.#makeRun(connection, run).catch(() => undefined)
+  async #repeat(connection: AdapterConnection, first: FinishedAdapterRun): Promise<FinishedAdapterRun | undefined> {
+    if (first.listSteps === undefined || this.#limits.shouldStop()) return undefined
+    const again = await this.#makeRun(connection, first.run).catch(() => undefined)
     // Another cluster may have ended the program.
-    const isCutShort = this.#limits.shouldStop() || again === undefined || (connection.sharesProgram && again.failure)
-    if (again?.digest !== digest && !isCutShort) this.#notes.add(notes.notDeterministic)
+    const isCutShort = this.#limits.shouldStop() || (connection.sharesProgram && again?.failure && !first.failure)
+    if (again === undefined || isCutShort) return again
+    // The steps of a counterexample are the more useful ones to name.
+    if (this.#nondeterminism === undefined || first.failure)
+      this.#nondeterminism = describeNondeterminism(first, again) ?? this.#nondeterminism
     return again
   }
 
@@ -274,6 +274,8 @@ export class AdapterCheck {
 
   #count(finished: SearchedRun): void {
     const { counts, run, notes: ofRun, hits } = finished
+    if (this.#runCount === 0 && !finished.failure)
+      refuseIdleSkips(this.#limits.skipRules ?? [], this.#connections[0], counts)
     this.#runCount += 1
     if (hits) this.#known.count(hits)
     this.#sizes.add(run.nodes)
@@ -294,11 +296,10 @@ export class AdapterCheck {
 
   #judgeReplay(tally: ReplayTally): void {
     for (const note of tally.listNotes()) this.#notes.add(note)
-    const claim = claimsOfRules[this.#plan.violated ?? ""]
-    if (claim !== undefined && this.#connections[0].settings?.[claim] !== true)
-      this.#leaveUndecided(
-        `The saved run violated ${this.#plan.violated}, which is checked only if the adapter has ${claim}.`,
-      )
+    const { violated = "" } = this.#plan
+    const missing = findMissingForRule(violated, this.#connections[0], this.#counts)
+    if (missing !== undefined)
+      this.#leaveUndecided(`The saved run violated ${violated}, which is checked only if the adapter has ${missing}.`)
     if (tally.wholeRunCount === 0) this.#isUndecided = true
     else if (this.#connections[0].subject !== "nodes") this.#notes.add(notes.passedReplay)
   }
@@ -307,7 +308,8 @@ export class AdapterCheck {
   async #examine(failed: FinishedAdapterRun): Promise<AdapterReport["difference"]> {
     const { replay } = this.#options
     const [connection] = this.#connections
-    const shrunk = replay === undefined && !hangs(failed) && !isTooLarge(failed) ? await this.#shrink(failed) : failed
+    const canShrink = replay === undefined && !hangs(failed) && !isTooLarge(failed)
+    const shrunk = canShrink ? await this.#shrink(failed) : await this.#findHangingStep(failed)
     const { failure, run } = shrunk
     const file = replay ?? this.#save(shrunk)
     if (!(failure instanceof RuleViolation)) {
@@ -326,6 +328,15 @@ export class AdapterCheck {
       timeline: shrunk.buildTimeline(),
       ...(file !== undefined && { file }),
     }
+  }
+
+  /** A request has several steps, so the run is made once more with one step in each. That takes another timeout. */
+  async #findHangingStep(failed: FinishedAdapterRun): Promise<FinishedAdapterRun> {
+    if (!hangs(failed) || !failed.endsInBatch) return failed
+    this.#options.onProgress?.("a request has timed out; looking for its step that hangs")
+    const limits = { ...this.#limits, splitsLastEvent: true }
+    const again = await this.#makeRun(this.#connections[0], failed.run, runNodes, limits).catch(() => undefined)
+    return again !== undefined && hangs(again) ? again : failed
   }
 
   /** Says where the adapter or a setting is a likelier cause than the library. */
@@ -408,7 +419,12 @@ export class AdapterCheck {
       ...(this.#replay?.skippedEvents.size && { skippedEvents: [...this.#replay.skippedEvents] }),
       ...(skipRules.length > 0 && { skippedRules: skipRules }),
       ...(this.#plan.known.size > 0 && { known: this.#known.list(), cutShort: this.#known.cutShortCount }),
-      notes: [...this.#notes, ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : [])],
+      notes: [
+        ...(this.#nondeterminism === undefined ? [] : [this.#nondeterminism]),
+        ...this.#notes,
+        ...listUnusedKeyNotes(this.#connections[0]),
+        ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : []),
+      ],
       ...(difference && { difference }),
     }
     return { ...report, text: formatAdapterReport(report, settings) }

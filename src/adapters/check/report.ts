@@ -4,7 +4,7 @@ import { formatNodeTimeline } from "../nodes/report/timeline.ts"
 import { AdapterError, ProtocolError } from "../protocol/connection.ts"
 import type { NodeSettings } from "../protocol/node-types.ts"
 import type { ComparisonRow, KnownFailure } from "../protocol/types.ts"
-import type { AdapterReport, FinishedAdapterRun } from "../result/finished-run.ts"
+import type { AdapterReport, AdapterRow, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
 
 type ReportData = Omit<AdapterReport, "text">
 
@@ -156,18 +156,29 @@ export function formatAdapterError(
   file: string | undefined,
   isProgram: boolean,
 ): string {
-  const events = buildTimeline()
-    .slice(1)
-    .map(({ event }) => event)
   const wasThrown =
     failure instanceof AdapterError && failure.cause instanceof Error && !(failure.cause instanceof ProtocolError)
   const remedy = isProgram ? 'catch it, and respond with "failure"' : "throw a NodeFailure"
   return [
     "",
-    `The run had ${formatCount(run.nodes, "node")}. Its events until then: ${events.join(run.subject === "nodes" ? " " : "; ") || "none"}`,
+    ...formatEventsUntilError(run, buildTimeline()),
     ...(file === undefined ? [] : [`The run is in ${file}, for ${isProgram ? "--replay" : "the option replay"}.`]),
     ...(wasThrown
       ? [`If this is an assertion or a panic of your library, ${remedy}. It then counts as a violation.`]
       : []),
   ].join("\n")
+}
+
+function formatEventsUntilError({ subject, nodes }: AdapterRun, timeline: readonly AdapterRow[]): readonly string[] {
+  const start = `The run had ${formatCount(nodes, "node")}. Its events until then:`
+  if (subject === "nodes")
+    return [
+      start,
+      ...formatNodeTimeline(
+        timeline.filter((row) => "nodes" in row),
+        width,
+      ),
+    ]
+  const events = timeline.slice(1).map(({ event }) => event)
+  return [`${start} ${events.join("; ") || "none"}`]
 }

@@ -7,7 +7,7 @@ import { checkDocument } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 import { listCheckedOperations, listEventNodes } from "../cluster/events.ts"
 import { clusterSizeSchema } from "../cluster/partition-model.ts"
-import { nodeEventSchema } from "../nodes/run/event-schema.ts"
+import { findIdleField, nodeEventSchema } from "../nodes/run/event-schema.ts"
 import { adapterDepthMax, nodeCountSchema } from "../protocol/options.ts"
 import type { AdapterRun } from "../result/finished-run.ts"
 
@@ -50,14 +50,24 @@ const savedRun = z
     }
   })
 
-const savedNodeRun = z.strictObject({
-  format: z.literal(format),
-  violated: z.string().optional(),
-  subject: z.literal("nodes"),
-  nodes: nodeCountSchema,
-  seed: z.int(),
-  events: z.array(nodeEventSchema).max(eventsMax),
-})
+const savedNodeRun = z
+  .strictObject({
+    format: z.literal(format),
+    violated: z.string().optional(),
+    subject: z.literal("nodes"),
+    nodes: nodeCountSchema,
+    seed: z.int(),
+    events: z.array(nodeEventSchema).max(eventsMax),
+  })
+  .superRefine(({ violated, events }, context) => {
+    // A file with `violated` was saved by a check, and is replayed as it is.
+    for (const [at, one] of violated === undefined ? events.entries() : []) {
+      const field = findIdleField(one)
+      if (field === undefined) continue
+      const message = `${field} would have no effect on the event ${one.op}; remove it`
+      context.addIssue({ code: "custom", path: ["events", at, field], message })
+    }
+  })
 
 export interface SavedAdapterRun {
   readonly run: AdapterRun

@@ -5,10 +5,11 @@ import { newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { upTo } from "../../model/up-to.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { normaliseName } from "../../support/nearest.ts"
 import { isMap } from "../../support/text.ts"
 import { type AdapterConnection, AdapterError, describeThrown, NodeFailure } from "../protocol/connection.ts"
 import type { NodeAdapter, NodeHost, SteppedNode } from "../protocol/node-types.ts"
-import { listDeclaredOperations, type NodeStep, parseSettings } from "../protocol/steps.ts"
+import { listDeclaredOperations, type NodeStep, optionalOperations, parseSettings } from "../protocol/steps.ts"
 import type { QuorumSetup } from "../protocol/types.ts"
 import { checkStatusKeys, copyList, copyRaftState } from "./in-process-status.ts"
 
@@ -132,6 +133,7 @@ class NodeCluster {
         "startNode",
         "the node has the method customStep, so list its steps in the setting customSteps",
       )
+    if (this.#nodes.size === 0) refuseMisspeltSteps(node)
     this.#nodes.set(id, node)
   }
 
@@ -158,5 +160,13 @@ class NodeCluster {
         queues.unreported.push({ queue, label })
       },
     }
+  }
+}
+
+/** A node may have other methods. But one such as `powerloss` was meant as a step, and the check would do without that. */
+function refuseMisspeltSteps(node: SteppedNode): void {
+  for (const op of optionalOperations.filter((one) => node[one] === undefined)) {
+    const key = Object.keys(node).find((one) => one !== op && normaliseName(one) === normaliseName(op))
+    if (key !== undefined) throw new AdapterError("startNode", `unknown method ${key}; did you mean ${op}?`)
   }
 }

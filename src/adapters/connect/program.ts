@@ -10,6 +10,7 @@ import { describeFileError } from "../../support/file.ts"
 import { formatNumber, isMap, truncateLine } from "../../support/text.ts"
 import { type ProcessGroup, startGroup } from "../../wire/process-group.ts"
 import { AdapterTimeout, explainInvalid, NodeFailure, ProtocolError, TooLarge } from "../protocol/connection.ts"
+import { CrashReader } from "./crash-reader.ts"
 import { formatRequest, type KeepMessage, readExactOutputs } from "./exact-json.ts"
 
 /** How many lines of the adapter's stderr an error shows. */
@@ -19,6 +20,7 @@ const lineLengthMax = 2 ** 27
 /** A response within this share of the timeout allows one more request at once, and a later one allows one less. */
 const promptShare = 1 / 8
 const shownLineLengthMax = 200
+const readLineLengthMax = 1000
 /** How long the program has to end after its input has. */
 const exitMs = 2000
 /** The two pipes are independent, so a log line may arrive after the response that follows it. */
@@ -47,6 +49,7 @@ export class AdapterProgram {
   isSpent = false
   readonly #group: ProcessGroup
   readonly #ended: Promise<void>
+  readonly #crashReader = new CrashReader()
   #lastId = 0
   /** An empty error is still an error, unless the program writes one in every response, as a struct of Go does. */
   #firstResponse: z.output<typeof responseSchema> | undefined
@@ -74,6 +77,7 @@ export class AdapterProgram {
       onOut: (line) => this.#receive(line.trim()),
       onErr: (line) => {
         onLog(line)
+        this.#crashReader.read(truncateLine(line, readLineLengthMax))
         this.stderr.push(truncateLine(line, shownLineLengthMax))
         if (this.stderr.length > stderrLinesMax) this.stderr.shift()
       },
@@ -147,11 +151,9 @@ export class AdapterProgram {
     return this.stderr.length === 0 ? "" : ["\nIts last lines on stderr:", ...this.stderr].join("\n  ")
   }
 
-  /** An assertion of C or C++ cannot be caught, and ends the program with SIGABRT. */
   #noteExit(status: string): void {
     const problem = `the program ended with ${status}`
-    if (status === "SIGABRT") this.#failure ??= new NodeFailure([problem, ...this.stderr.slice(-1)].join(": "))
-    this.#failure ??= new Error(problem)
+    this.#failure ??= this.#crashReader.explain(status) ?? new Error(problem)
     this.fail(problem)
   }
 

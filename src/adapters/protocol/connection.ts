@@ -41,6 +41,9 @@ export class NodeFailure extends Error {
   override readonly name = "NodeFailure"
 }
 
+/** A failure without a message, such as a segmentation fault. Only its step tells it from other such failures. */
+export class SilentNodeFailure extends NodeFailure {}
+
 /** By name, because a test runner may load two copies of a class. */
 const isNodeFailure = (error: unknown): boolean =>
   ["NodeFailure", "AssertionError"].includes((error as Error | undefined)?.name ?? "")
@@ -61,7 +64,7 @@ const problemLengthMax = 2000
 
 /** An exception, a timeout or an invalid result. It is never a violation. */
 export class AdapterError extends QuorateError {
-  /** A hanging adapter gets no further run. */
+  /** A run that hangs is not shrunk, because each attempt would take the whole timeout. */
   readonly isTimeout: boolean
   /** Shrinking would move the same data many times, and explain nothing. */
   readonly isTooLarge: boolean
@@ -104,8 +107,10 @@ export async function callAdapter(
   } catch (cause) {
     if (cause instanceof AdapterError) throw cause
     const problem = describeThrown(cause)
-    if (isNodeFailure(cause) && op !== "describe" && op !== "start")
-      throw new RuleViolation("no-node-fails", `A node fails in ${describe()}: ${problem}`, problem)
+    if (isNodeFailure(cause) && op !== "describe" && op !== "start") {
+      const detail = `A node fails in ${describe()}: ${problem}`
+      throw new RuleViolation("no-node-fails", detail, cause instanceof SilentNodeFailure ? detail : problem)
+    }
     throw new AdapterError(describe(), problem, cause)
   } finally {
     clearTimeout(timer)

@@ -28,6 +28,7 @@ export const adapterRules = {
     "A read returns committed values only. It has every write that was acknowledged, and every value that was read, before it began.",
   "every-node-catches-up":
     "Once the faults have stopped, every connected voter and learner commits the acknowledged writes.",
+  "no-flood": "Once the faults have stopped, the nodes do not keep multiplying their messages.",
   "leader-stays": "While nothing more fails and no client writes, some leader keeps its role.",
   "voters-agree": "A voter that has caught up with its leader has the same voters as that leader.",
   "reads-finish": "Once the faults have stopped, a read that is retried returns values, also beside other reads.",

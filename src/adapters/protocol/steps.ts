@@ -1,6 +1,7 @@
 // The steps that Quorate sends to an adapter with the subject `nodes`, and the settings of such an adapter.
 
 import * as z from "zod"
+import { joinTruncated } from "../../support/nearest.ts"
 import { explainInvalid } from "./connection.ts"
 import type { NodeSettings } from "./node-types.ts"
 
@@ -96,4 +97,14 @@ export function describeStep(step: NodeStep, label = "a message"): string {
   const { op, name = op, node, request, target, queue, from } = step
   const argument = request ?? target ?? (queue && `from ${queue}`) ?? (from && `of ${label} from ${from}`)
   return `${name}${argument === undefined ? "" : ` ${argument}`} at node ${node}`
+}
+
+const listedStepsMax = 6
+
+/** `labels` has what each step receives. */
+export function describeSteps(steps: readonly NodeStep[], labels: readonly string[]): string {
+  const names = steps.map((step, at) => describeStep(step, labels[at]))
+  return names.length === 1
+    ? names.join()
+    : `${names.length} steps (${joinTruncated([...new Set(names)], listedStepsMax)})`
 }

@@ -22,6 +22,8 @@ export interface AdapterRunLimits {
   readonly skipRules?: readonly string[]
   /** For how many election timeouts a recovery waits, if not for the usual time. Such a stall is only a suspicion. */
   readonly patience?: number
+  /** Sends the steps of the last event one by one, to learn which of them fails or hangs. */
+  readonly splitsLastEvent?: boolean
 }
 
 /** The counts of a report, by name. */
@@ -38,6 +40,13 @@ export function addCount(counts: Map<string, number>, name: string, more = 1): v
   counts.set(name, (counts.get(name) ?? 0) + more)
 }
 
+export interface DescribedStep {
+  /** The row of its event in the timeline. The start is row 0. */
+  readonly row: number
+  readonly step: string
+  readonly result: string
+}
+
 /** What the check, the shrinker and the report need of a run, whichever kind of adapter made it. */
 export interface FinishedAdapterRun {
   /** Without the events that were skipped, and those after a failure. The others are the given objects. */
@@ -45,8 +54,10 @@ export interface FinishedAdapterRun {
   readonly failure: RuleViolation | AdapterError | undefined
   readonly counts: RunCounts
   readonly notes: readonly string[]
-  /** A hash of all that the adapter returned, if it should be deterministic. */
-  readonly digest?: number
+  /** What the adapter returned for each step, if it should be deterministic. */
+  listSteps?(): Iterable<DescribedStep>
+  /** Set if it has failed in a request with several steps, so that it does not know the step. */
+  readonly endsInBatch?: boolean
   /** The same events in each form that may survive the removal of others. */
   listSpellings(): readonly AdapterEvents[]
   /** Similar runs that are easier to read. Repeating such changes comes to an end. */

@@ -48,6 +48,7 @@ test("misspelled operations and options without effect are refused", async () =>
     err: expect.stringContaining("a quorum has no ISR"),
   })
   expect((await run("", ["--html", "a.html"])).err).toContain("--html draws messages")
+  expect((await run("", ["--replay", "a.json", "--workers", "2"])).err).toContain("--workers would have no effect")
   expect((await run("", ["--junit", "a.xml"])).err).toContain("--junit is for a URL")
   expect((await quorateLive(root, ["test", "--adapter", "--", `${root}/missing`])).err).toContain("cannot be started")
 })
@@ -68,7 +69,7 @@ function runNodes(atOldMessage: string, flags: readonly string[] = [], manyClust
       const responses = op === "write" ? [{ request, result: writes ? "acknowledged" : "rejected" }] : []
       return { role: node === 1 ? "leader" : "follower", epoch: 1, committed: logs[node], text: "<i>" + logs[node], sent, responses }
     })
-    console.log(JSON.stringify(reply))
+    if (!reply.hangs) console.log(JSON.stringify(reply))
   })`
   // Without elections, a majority needs node 1.
   const usual = ["--nodes", "3", "--skip-rule", "majority-acknowledges-writes"]
@@ -111,6 +112,28 @@ posixTest("a program that aborts starts again, so that its failure is shrunk", a
   )
   expect([code, out]).toEqual([1, expect.stringMatching(/SIGABRT: assertion failed.*: [1-3] events?, shrunk/s)])
   expect(out).toMatch(/--replay \S+ --skip-rule majority-acknowledges-writes -- /)
+})
+
+const goPanic =
+  "console.error('panic: the log shrinks\\n\\ngoroutine 9 [running]:\\nraft.run()\\n\\t/raft/log.go:12 +0x1d'); process.exit(2)"
+
+posixTest.each([
+  ["panic at log.go:12: the log shrinks", goPanic],
+  ["the program ended with SIGSEGV", "process.kill(process.pid, 'SIGSEGV')"],
+])("%s is a node's failure, which shrinks and can be known", async (message, crash) => {
+  const file = `${root}/crash.json`
+  const { difference } = JSON.parse((await runNodes(crash, ["--save", file, "--json", "--shrink-runs", "12"])).out)
+  expect(difference).toMatchObject({ rule: "no-node-fails", detail: expect.stringContaining(message) })
+  expect(difference.run.events.length).toBeLessThan(difference.shrunkFrom)
+  const { known } = JSON.parse(
+    (await runNodes(crash, ["--known", file, "--runs", "2", "--shrink-runs", "0", "--json"])).out,
+  )
+  expect(known[0].runs).toBeGreaterThan(0)
+})
+
+test("a program that hangs starts again, so that the step is named", async () => {
+  const { code, err } = await runNodes("reply.hangs = true", ["--timeout", "1s"])
+  expect([code, err]).toEqual([65, expect.stringMatching(/failed in receive of <b>log from 1 at node \d: no response/)])
 })
 
 posixTest("a check goes on past a known failure, also if that ends a program with many clusters", async () => {

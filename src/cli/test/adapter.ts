@@ -27,6 +27,11 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
   checkOutputFiles(values)
   const form = parseOutputFormat(values)
   const workers = parseWholeNumber("workers", values.workers, 1, workersMax) ?? 1
+  if (values.workers !== undefined && values.replay !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      "test: --workers would have no effect, because a replay uses one copy of the program",
+    )
   const progress = newProgressLine(io, io.now(), (message: string, seconds) => `… ${Math.round(seconds)} s: ${message}`)
   const options: ImplementationOptions = {
     nodes: parseNames(values.nodes)?.flatMap((size) => parseWholeNumber("nodes", size, 1, 7) ?? []),

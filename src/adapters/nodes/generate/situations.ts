@@ -3,7 +3,7 @@
 // A situation is a text, and is known before the event runs. So no run depends on another, and a choice costs no step.
 
 import type { NodeEvent } from "../../protocol/node-types.ts"
-import type { SentMessage } from "../simulate/network.ts"
+import type { SentMessage } from "../simulate/moving-messages.ts"
 import type { Simulation } from "../simulate/simulation.ts"
 
 /** Whether a node still claims to lead although another has won a later epoch. */

@@ -16,9 +16,6 @@ export const fullPatience = 100
 /** What a skipped rule asks for may never come, so a recovery does not wait long for it. */
 const skippedTimeoutsMax = 4
 
-/** Nodes that flood each other make each tick slow. They get fewer timeouts, once they have used so many steps for each tick of one. */
-const floodStepsPerTick = 10_000
-
 /** Throws the `RuleViolation` of the first rule that the nodes of the event do not meet in time. */
 export async function recover(simulation: Simulation, event: NodeEvent, record: EventRecord): Promise<void> {
   const { patience = fullPatience } = simulation.limits
@@ -45,7 +42,6 @@ async function reach(recovery: Recovery, goal: Goal): Promise<boolean> {
   const { simulation, patience } = recovery
   const { electionTicks } = simulation.settings
   const { shouldStop, skipRules = [] } = simulation.limits
-  const stepsMax = simulation.stepCount + floodStepsPerTick * electionTicks
   const firstTick = recovery.ticks
   const deliveryCounts: number[] = []
   for (;;) {
@@ -56,7 +52,7 @@ async function reach(recovery: Recovery, goal: Goal): Promise<boolean> {
     const timeouts = (recovery.ticks - firstTick) / electionTicks
     const isSkipped = skipRules.includes(open.rule)
     if (shouldStop() || (isSkipped && timeouts >= skippedTimeoutsMax)) return false
-    if (!open.isFinal && timeouts < patience && simulation.stepCount < stepsMax) continue
+    if (!open.isFinal && timeouts < patience) continue
     const fault = recovery.event.cut === undefined ? "a fault" : "a new fault"
     const violation = open.violation(`After ${formatNumber(recovery.ticks - firstTick)} ticks without ${fault}`)
     if (violation === undefined || isSkipped) return false

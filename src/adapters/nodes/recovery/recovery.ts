@@ -5,10 +5,10 @@
 import type { NodeEvent } from "../../protocol/node-types.ts"
 import type { AdapterRule, RuleViolation } from "../../protocol/rules.ts"
 import { listGroup } from "../simulate/events.ts"
-import type { OpenLinks } from "../simulate/network.ts"
-import { exchangeMessages } from "../simulate/perform.ts"
+import type { OpenLinks } from "../simulate/moving-messages.ts"
 import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulate/simulation.ts"
 import { PartialPartition } from "./partial-partition.ts"
+import { Traffic } from "./traffic.ts"
 
 /** The first rule that a cluster does not meet yet. */
 export interface OpenRule {
@@ -42,14 +42,17 @@ export class Recovery {
   #lastWriteAt = Number.NEGATIVE_INFINITY
   #group: readonly number[]
   readonly #hasAllNodes: boolean
+  readonly #traffic: Traffic
   #running: readonly number[] = []
-  #links: OpenLinks = () => false
+  readonly #links: OpenLinks = (from, to) =>
+    this.#running.includes(from) && this.#running.includes(to) && !this.partition.isCut(from, to)
 
   constructor(simulation: Simulation, event: NodeEvent, record: EventRecord, patience: number) {
     this.simulation = simulation
     this.event = event
     this.record = record
     this.patience = patience
+    this.#traffic = new Traffic(simulation, record, patience)
     this.#group = listGroup(simulation, event)
     this.#hasAllNodes = this.#group.length === simulation.nodes.length
     this.partition = new PartialPartition(simulation, this.#group, event.cut)
@@ -72,7 +75,7 @@ export class Recovery {
   /** One tick, with a write if one is due. */
   async advance(goal: Goal): Promise<void> {
     const { simulation } = this
-    this.#run([...this.group, ...this.partition.listRunning()].filter((id) => !goal.stops(id)))
+    this.#running = [...this.group, ...this.partition.listRunning()].filter((id) => !goal.stops(id))
     await simulation.tick(this.#running)
     await this.exchangeMessages()
     const writer = this.findLeader()
@@ -92,20 +95,13 @@ export class Recovery {
   }
 
   exchangeMessages(hops?: number): Promise<void> {
-    return exchangeMessages(this.simulation, this.#links, { hops })
+    return this.#traffic.exchange(this.#links, hops)
   }
 
   /** The next messages arrive in order, and those that they cause in reverse order. */
   async reorderMessages(): Promise<void> {
     await this.exchangeMessages(1)
     await this.simulation.deliver(this.simulation.network.takeHop(this.#links, undefined).toReversed())
-  }
-
-  /** The network scans the blocked messages again for each new function, so that changes only with the nodes. */
-  #run(nodes: readonly number[]): void {
-    if (nodes.length === this.#running.length && nodes.every((id, at) => id === this.#running[at])) return
-    this.#running = nodes
-    this.#links = (from, to) => nodes.includes(from) && nodes.includes(to) && !this.partition.isCut(from, to)
   }
 
   /** The next goal needs a write of its own. */

@@ -10,10 +10,41 @@ const nodeId = z
   .max(7 + newNodesMax)
 const count = z.int().min(0)
 
+const withoutMessages: readonly NodeEvent["op"][] = ["crash", "powerLoss", "snapshot", "disconnect", "hold"]
+const allOps = Object.keys(eventTypes) as NodeEvent["op"][]
+const withMessages = allOps.filter((op) => op !== "recover" && !withoutMessages.includes(op))
+
+/** The events on which each optional field has an effect. */
+const opsOfFields: Readonly<
+  Record<Exclude<keyof NodeEvent, "id" | "op" | "node" | "peers">, readonly NodeEvent["op"][]>
+> = {
+  hops: withMessages,
+  jitter: withMessages,
+  only: withMessages,
+  count: [...withMessages, "recover"],
+  target: ["transferLeadership", "addVoter", "removeVoter", "addLearner", "customStep"],
+  add: ["changeVoters"],
+  remove: ["changeVoters"],
+  name: ["customStep"],
+  queue: ["hold", "release"],
+  messages: ["deliver"],
+  beforeSending: ["crash", "powerLoss"],
+  catchUp: ["addVoter"],
+  expiresLeases: ["elect"],
+  idle: ["recover"],
+  cut: ["recover"],
+  finishes: ["recover"],
+  reordersReads: ["recover"],
+}
+
+/** The first field that an event has, and that has no effect on it. */
+export const findIdleField = (event: NodeEvent): string | undefined =>
+  Object.entries(opsOfFields).find(([field, ops]) => field in event && !ops.includes(event.op))?.[0]
+
 /** An event in a saved run. */
 export const nodeEventSchema = z.strictObject({
   id: z.int().min(1),
-  op: z.enum(Object.keys(eventTypes) as NodeEvent["op"][]),
+  op: z.enum(allOps),
   node: nodeId,
   peers: z.array(nodeId),
   hops: count.max(100).optional(),

@@ -5,8 +5,9 @@
 import type { AdapterConnection } from "../../protocol/connection.ts"
 import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
 import { RuleViolation } from "../../protocol/rules.ts"
-import type { AdapterRunLimits, FinishedAdapterRun } from "../../result/finished-run.ts"
+import type { AdapterRunLimits } from "../../result/finished-run.ts"
 import { newRecovery } from "../simulate/events.ts"
+import { checkMessageTypes } from "./message-types.ts"
 import { type FinishedNodeRun, runNodes } from "./run.ts"
 
 const notes = {
@@ -18,13 +19,25 @@ const notes = {
 /** `wasViolated` says that a check has saved the run, so none of its events is a mistake in the file. */
 export const newNodeReplay =
   (wasViolated: boolean) =>
-  async (connection: AdapterConnection, saved: NodeRun, limits: AdapterRunLimits): Promise<FinishedAdapterRun> => {
+  async (connection: AdapterConnection, saved: NodeRun, limits: AdapterRunLimits): Promise<FinishedNodeRun> => {
     const finished = await completeRun(connection, saved, limits, wasViolated)
     return {
       ...finished,
       excusedEvents: listExcused(finished, wasViolated).flatMap(({ id, op }) => (op === "recover" ? [] : id)),
     }
   }
+
+/** Replays a file that a user may have written, so its message types may be misspelt. */
+export async function replayWrittenRun(
+  connection: AdapterConnection,
+  saved: NodeRun,
+  limits: AdapterRunLimits,
+): Promise<FinishedNodeRun> {
+  const finished = await newNodeReplay(false)(connection, saved, limits)
+  // A run that ends early has not sent all its types.
+  if (finished.failure !== undefined || limits.shouldStop()) return finished
+  return { ...finished, notes: [...finished.notes, ...checkMessageTypes(saved, finished.sentTypes)] }
+}
 
 /** In another file, only an event whose node has another role is excused, and what comes after it. */
 function listExcused({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {

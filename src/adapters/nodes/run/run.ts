@@ -31,6 +31,7 @@ export interface FinishedNodeRun extends FinishedAdapterRun {
   readonly run: NodeRun
   readonly records: readonly EventRecord[]
   readonly skipped: readonly SkippedEvent[]
+  readonly sentTypes: readonly string[]
   readonly endsWithVotersInDoubt: boolean
   /** The node that has failed, if the run knows it. */
   readonly failedNode: number | undefined
@@ -52,14 +53,13 @@ export async function runNodes(
   return { ...finished, detour: { ...planned, detours: new Map(planned.detours).set(last.id, instead) } }
 }
 
-/** With `splitsLastEvent`, that event sends its steps one by one. */
 async function runEvents(
   connection: AdapterConnection,
   planned: RandomNodeRun,
   limits: AdapterRunLimits,
-  splitsLastEvent = false,
 ): Promise<FinishedNodeRun> {
   const { subject, nodes, seed } = planned
+  const { splitsLastEvent = false } = limits
   const simulation = new Simulation(connection, limits)
   const call = async (op: string, fields = {}): Promise<void> => {
     await callAdapter(connection, { op, fields, describe: () => op }, limits.timeout)
@@ -94,10 +94,10 @@ async function runEvents(
     !(failure instanceof AdapterError && failure.isTimeout) &&
     !limits.shouldStop()
   ) {
-    const exact = await runEvents(connection, run, limits, true).catch(() => undefined)
+    const exact = await runEvents(connection, run, { ...limits, splitsLastEvent: true }).catch(() => undefined)
     if (exact?.failure) return exact
   }
-  const { counts, digest, records } = simulation
+  const { counts, stepLog, records } = simulation
   const ofRaftState = simulation.raftInvariants.counts
   if (ofRaftState.raftStates > 0) for (const [name, count] of Object.entries(ofRaftState)) counts.seen.set(name, count)
   if (planned.randomEvents !== undefined) {
@@ -112,8 +112,10 @@ async function runEvents(
     endsWithVotersInDoubt: areVotersInDoubt(simulation),
     failedNode: hasNodeFailed && !simulation.isInBatch ? simulation.lastAsked : undefined,
     failure,
+    endsInBatch: simulation.isInBatch,
     counts,
-    digest,
+    sentTypes: simulation.network.listTypes(),
+    listSteps: () => stepLog.describe(),
     notes: [],
     listSpellings: () => [events],
     listSimplerRuns: () => listSimplerRuns(run, records.slice(1)),

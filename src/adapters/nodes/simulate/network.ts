@@ -3,48 +3,20 @@
 // Invariants: an ordered link delivers each message at most once, and in order. It loses messages only when its connection breaks, and
 // then all that are under way. Any other link can deliver each message that was ever sent, at any time and any number of times.
 
-import { mixHash } from "../../../engine/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
-import type { MessageName, NodeStatus } from "../../protocol/node-types.ts"
+import type { MessageName } from "../../protocol/node-types.ts"
 import { addCount } from "../../result/finished-run.ts"
-
-export interface SentMessage extends Omit<MessageName, "position"> {
-  /** Its place among all messages. */
-  readonly serial: number
-  readonly to: number
-  readonly label: string
-  readonly body: unknown
-  /** Those of its sender. */
-  readonly epoch: number
-  readonly role: NodeStatus["role"]
-  fate: "underWay" | "delivered" | "dropped"
-}
-
-/** Nodes may respond to each message with several. The rest of such a flood waits for the next hop. */
-const messagesInHopMax = 200
-
-/** With jitter, one link in so many delivers nothing in a hop. */
-const stalledLinkOdds = 3
-
-/** Whether messages of a type can travel from one node to another. */
-export type OpenLinks = (from: number, to: number, type: string) => boolean
-
-export const linksWithin =
-  (group: readonly number[], only: readonly string[] | undefined): OpenLinks =>
-  (from, to, type) =>
-    group.includes(from) && group.includes(to) && (only === undefined || only.includes(type))
+import { MovingMessages, type OpenLinks, type SentMessage } from "./moving-messages.ts"
 
 /** A type of message is common once it has this share of all that were sent. */
 const commonShare = 0.04
 
 export class Network {
   readonly #all: SentMessage[] = []
-  /** What the next hops can deliver, oldest first. */
-  #moving: SentMessage[] = []
-  /** The moving messages that the links of the last hop have blocked. A long recovery would otherwise look at them in each hop. */
-  #blocked: SentMessage[] = []
-  #links: OpenLinks | undefined
+  readonly #moving = new MovingMessages()
+  /** By node: the serial of the last message that it has sent. */
+  readonly #lastSent = new Map<number, number>()
   /** Without those that were dropped. */
   readonly #byReceiver = new Map<number, SentMessage[]>()
   /** For each ordered link, the serial of the last message that it has delivered. */
@@ -63,7 +35,8 @@ export class Network {
   send(message: SentMessage): void {
     this.#all.push(message)
     addCount(this.#typeCounts, message.type)
-    this.#moving.push(message)
+    this.#moving.add(message)
+    this.#lastSent.set(message.from, message.serial)
     cached(this.#byReceiver, message.to, (): SentMessage[] => []).push(message)
   }
 
@@ -77,27 +50,23 @@ export class Network {
   }
 
   hasSentSince(node: number, serial: number): boolean {
-    return this.#all.slice(serial).some(({ from }) => from === node)
+    return (this.#lastSent.get(node) ?? -1) >= serial
   }
 
   /** Lets later messages overtake all that are under way, if the links allow that. */
   delayAll(): void {
-    if (this.#isOrdered) return
-    this.#moving = []
-    this.#blocked = []
+    if (!this.#isOrdered) this.#moving.replaceAll([])
   }
 
   releaseDelayed(): void {
-    this.#moving = this.#all.filter(({ fate }) => fate === "underWay")
-    this.#blocked = []
+    this.#moving.replaceAll(this.#all)
   }
 
   /** Returns how many messages were lost. */
   drop(isLost: (message: SentMessage) => boolean): number {
     const lost = this.#all.filter((message) => message.fate === "underWay" && isLost(message))
     for (const message of lost) message.fate = "dropped"
-    this.#moving = this.#moving.filter(({ fate }) => fate === "underWay")
-    this.#blocked = this.#blocked.filter(({ fate }) => fate === "underWay")
+    this.#moving.removeDropped()
     for (const [to, some] of this.#byReceiver)
       this.#byReceiver.set(
         to,
@@ -108,16 +77,22 @@ export class Network {
 
   /** Removes the messages that arrive in the next hop. It is empty only if none is left on these links. */
   takeHop(links: OpenLinks, jitter: number | undefined): readonly SentMessage[] {
-    const waiting = links === this.#links ? [] : this.#blocked.splice(0)
-    const candidates =
-      waiting.length === 0 ? this.#moving : [...waiting, ...this.#moving].sort((a, b) => a.serial - b.serial)
-    this.#links = links
-    const possible: SentMessage[] = []
-    for (const message of candidates)
-      (links(message.from, message.to, message.type) ? possible : this.#blocked).push(message)
-    const due = (jitter === undefined ? possible : this.#disturb(possible, jitter)).slice(0, messagesInHopMax)
-    this.#moving = due.length === possible.length ? [] : possible.filter((message) => !due.includes(message))
-    return due
+    if (jitter === undefined) return this.#moving.takeInOrder(links)
+    return this.#moving.takeDisturbed(links, jitter, !this.#isOrdered)
+  }
+
+  /** The number of messages that the next hops can deliver on these links. */
+  countMoving(links: OpenLinks): number {
+    return this.#moving.count(links)
+  }
+
+  /** Every type that a node has sent. */
+  listTypes(): readonly string[] {
+    return [...this.#typeCounts.keys()]
+  }
+
+  listSentSince(serial: number): readonly SentMessage[] {
+    return this.#all.slice(serial)
   }
 
   listCommonTypes(): readonly string[] {
@@ -142,12 +117,5 @@ export class Network {
 
   #listNamesakes(to: number, { from, type, sentIn }: Omit<MessageName, "position">): readonly SentMessage[] {
     return this.listArrivable(to).filter((one) => one.sentIn === sentIn && one.from === from && one.type === type)
-  }
-
-  #disturb(messages: readonly SentMessage[], jitter: number): readonly SentMessage[] {
-    const rank = ({ from, to }: SentMessage): number => mixHash(mixHash(jitter, from), to) >>> 0
-    const flowing = messages.filter((message) => rank(message) % stalledLinkOdds !== 0)
-    const due = flowing.length > 0 ? flowing : messages
-    return (this.#isOrdered ? due : due.toReversed()).toSorted((a, b) => rank(a) - rank(b))
   }
 }

@@ -7,12 +7,12 @@ import type { NodeStep } from "../../protocol/steps.ts"
 import { addCount } from "../../result/finished-run.ts"
 import { listGroup } from "./events.ts"
 import { toMemberStep } from "./members.ts"
-import { linksWithin, type OpenLinks } from "./network.ts"
+import { linksWithin, type OpenLinks } from "./moving-messages.ts"
 import { type LocalQueue, toDequeue } from "./queues.ts"
 import type { EventRecord, Simulation } from "./simulation.ts"
 
 /** Enough for an election and the repair of a short log. Some nodes respond to each other forever. */
-const hopsMax = 14
+export const hopsMax = 14
 
 /** A candidate may first have to step down, to learn the current epoch, and to wait for the voters' leases. */
 const campaignsMax = 3

@@ -4,7 +4,6 @@
 // has a batch of its own, so the history knows exactly which responses came before it. The local queues that are not held run empty
 // after each batch.
 
-import { hashName, mixHash } from "../../../engine/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
 import { truncateLine } from "../../../support/text.ts"
@@ -13,11 +12,13 @@ import { RaftInvariants } from "../../judge/raft-invariants.ts"
 import { type AdapterConnection, AdapterError, callAdapter, formatFound } from "../../protocol/connection.ts"
 import type { NodeEvent, NodeSettings, NodeStatus } from "../../protocol/node-types.ts"
 import { parseOutput, type StepOutput, toStatus } from "../../protocol/step-output.ts"
-import { describeStep, memberOperations, type NodeStep } from "../../protocol/steps.ts"
+import { describeStep, describeSteps, memberOperations, type NodeStep } from "../../protocol/steps.ts"
 import type { ReadResult, WriteResult } from "../../protocol/types.ts"
 import { type AdapterRunLimits, addCount, newRunCounts } from "../../result/finished-run.ts"
-import { Network, type SentMessage } from "./network.ts"
+import type { SentMessage } from "./moving-messages.ts"
+import { Network } from "./network.ts"
 import { LocalQueues } from "./queues.ts"
+import { StepLog } from "./step-log.ts"
 
 export interface SimulatedNode {
   readonly id: number
@@ -65,10 +66,10 @@ const labelLengthMax = 60
 /** Queues count as endless once they have run so many items in a row. */
 const queuedItemsMax = 100_000
 
-function parseLabel(given: string): { readonly label: string; readonly type: string; readonly hash: number } {
+function parseLabel(given: string): { readonly label: string; readonly type: string } {
   const label = truncateLine(given.trim().replace(/\s+/g, " "), labelLengthMax) || "message"
   const [type = ""] = label.split(" ", 1)
-  return { label, type, hash: hashName(type) }
+  return { label, type }
 }
 
 export class Simulation {
@@ -89,7 +90,7 @@ export class Simulation {
   /** The node of the first step in the last batch. If a batch of one step fails, it is the node that has failed. */
   lastAsked = 1
   stepCount = 0
-  digest = 0
+  readonly stepLog = new StepLog()
   /** Set to learn which step of a batch fails. */
   splitsBatches = false
   /** Set while a batch of several steps has no response. */
@@ -204,7 +205,11 @@ export class Simulation {
       for (const [at, step] of steps.entries()) await this.#takeBatch([step], messages.slice(at, at + 1))
       return
     }
-    const describe = (): string => (steps.length === 1 ? describeStep(first, messages[0]?.label) : "steps")
+    const describe = (): string =>
+      describeSteps(
+        steps,
+        messages.map(({ label }) => label),
+      )
     // A failure in the first step still shows its message.
     this.#noteDelivery(messages[0])
     this.lastAsked = first.node
@@ -225,10 +230,22 @@ export class Simulation {
       this.stepCount += 1
       addCount(this.counts.operations, step.name ?? step.op)
       if (step.queue !== undefined) this.queues.get(step.node, step.queue).labels.shift()
-      if (step.op === "tick" && outputs[at] === null) this.node(step.node).firstOfLastStep = this.network.sentCount
-      else if (step.op === "crash" || step.op === "powerLoss") this.queues.clear(step.node)
-      else this.#follow(step, parseOutput(step, outputs[at]))
+      if (step.op === "crash" || step.op === "powerLoss") this.queues.clear(step.node)
+      else if (step.op === "tick" && outputs[at] === null) this.#followIdleTick(step)
+      else this.#follow(step, parseOutput(step, outputs[at]), messages[at])
     }
+  }
+
+  #followIdleTick(step: NodeStep): void {
+    this.node(step.node).firstOfLastStep = this.network.sentCount
+    this.#log(step, undefined, undefined)
+  }
+
+  #log(step: NodeStep, output: StepOutput | undefined, received: SentMessage | undefined): void {
+    const { status, firstOfLastStep } = this.node(step.node)
+    const sent = this.network.listSentSince(firstOfLastStep)
+    const effects = output && { enqueued: output.enqueued, responses: output.responses }
+    this.stepLog.add({ row: this.records.length - 1, step, received, status, sent, output: effects })
   }
 
   #noteDelivery(message: SentMessage | undefined): void {
@@ -245,11 +262,11 @@ export class Simulation {
     for (const id of this.#forwarded.splice(0)) this.history.allowRepeat(id)
   }
 
-  #follow(step: NodeStep, output: StepOutput): void {
+  #follow(step: NodeStep, output: StepOutput, received: SentMessage | undefined): void {
     const { sent, enqueued, responses } = output
     const id = step.node
     const status = toStatus(output)
-    const { role, epoch, voters } = status
+    const { role, voters } = status
     this.nodes[id - 1] ??= { id, status, newestReceived: -1, firstOfLastStep: 0 }
     const node = this.node(id)
     if (role === "leader" && voters)
@@ -258,9 +275,9 @@ export class Simulation {
     node.firstOfLastStep = this.network.sentCount
     this.lastActive = id
     this.#record.statuses[id - 1] = status
-    this.digest = mixHash(mixHash(this.digest, epoch), role.length + 16 * status.committed.length)
     for (const message of sent ?? []) this.#send(step, message)
     for (const item of enqueued ?? []) this.#enqueue(step, item)
+    this.#log(step, output, received)
     if (role === "leader") this.#seeLeader(step, status)
     for (const response of responses ?? []) this.#respond(step, response)
     this.history.seeCommitted(id, status.committed)
@@ -274,7 +291,7 @@ export class Simulation {
         describeStep(step),
         `expected a message to a node from 1 to ${this.nodes.length}, found one to ${to}`,
       )
-    const { label, type, hash } = cached(this.#labels, given, () => parseLabel(given))
+    const { label, type } = cached(this.#labels, given, () => parseLabel(given))
     const { epoch, role } = this.node(step.node).status
     const sentIn = this.#record.event?.id ?? 0
     this.network.send({
@@ -289,7 +306,6 @@ export class Simulation {
       sentIn,
       fate: "underWay",
     })
-    this.digest = mixHash(this.digest, hash + to)
   }
 
   #enqueue(step: NodeStep, { queue: name, label: given }: NonNullable<StepOutput["enqueued"]>[number]): void {

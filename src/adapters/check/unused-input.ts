@@ -1,0 +1,53 @@
+// What a user has given, and a check would not use. An option is refused, because its user expects an effect.
+
+import { QuorateError } from "../../support/errors.ts"
+import { formatList } from "../../support/text.ts"
+import type { AdapterConnection } from "../protocol/connection.ts"
+import { raftStateRules } from "../protocol/rules.ts"
+import { memberOperations } from "../protocol/steps.ts"
+import type { RunCounts } from "../result/finished-run.ts"
+
+/** By rule: the setting without which it is not checked. */
+const claimsOfRules: Readonly<Record<string, "preVote" | "checkQuorum">> = {
+  "pre-vote-keeps-epoch": "preVote",
+  "isolated-leader-steps-down": "checkQuorum",
+}
+
+/** By rule: the steps of which it needs one. */
+const stepsOfRules: Readonly<Record<string, readonly string[]>> = {
+  "reads-are-linearizable": ["read"],
+  "reads-finish": ["read"],
+  "transfers-finish": ["transferLeadership"],
+  "voter-changes-finish": memberOperations,
+}
+
+/** What the adapter would need for a rule to be checked. Undefined if it has that. `counts` are those of the runs so far. */
+export function findMissingForRule(
+  rule: string,
+  { settings, has }: AdapterConnection,
+  { seen }: RunCounts,
+): string | undefined {
+  const claim = claimsOfRules[rule]
+  if (claim !== undefined && settings?.[claim] !== true) return claim
+  const steps = stepsOfRules[rule]
+  if (steps !== undefined && !steps.some(has)) return `the step ${steps.join(" or ")}`
+  const needsRaftState = raftStateRules.some((one) => one === rule)
+  return needsRaftState && !seen.has("raftStates") ? "the field raft in its status" : undefined
+}
+
+/** It needs a finished run, because only that shows the steps and the status of an adapter in this process. */
+export function refuseIdleSkips(skipRules: readonly string[], connection: AdapterConnection, counts: RunCounts): void {
+  for (const rule of skipRules) {
+    const missing = findMissingForRule(rule, connection, counts)
+    if (missing !== undefined)
+      throw new QuorateError(
+        "USAGE",
+        `skipping ${rule} would have no effect, because that rule is checked only if the adapter has ${missing}`,
+      )
+  }
+}
+
+export const listUnusedKeyNotes = ({ unusedStatusKeys = new Set() }: AdapterConnection): readonly string[] =>
+  unusedStatusKeys.size === 0
+    ? []
+    : [`The status also has ${formatList([...unusedStatusKeys])}, which Quorate does not read.`]

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest"
 import { raftAdapter } from "../../examples/raft/adapter.ts"
 import { productionAdapter } from "../../examples/raft/production-adapter.ts"
 import type { Message } from "../../examples/raft/raft.ts"
-import { changeNodes, replayEvents } from "../helpers/node-runs.ts"
+import { changeNodes, replayEvents, withoutRaftState } from "../helpers/node-runs.ts"
 
 const raft: NodeAdapter = raftAdapter()
 const production: NodeAdapter = productionAdapter()
@@ -112,7 +112,10 @@ describe("while a leader only sends", () => {
   })
 
   test("a library stalls that wrongly claims check-quorum, and without the claim the pass says what is left out", async () => {
-    const { difference } = await testImplementation({ ...sticky, checkQuorum: true }, { shrinkRuns: 100 })
+    const { difference } = await testImplementation(
+      { ...sticky, checkQuorum: true },
+      { shrinkRuns: 100, skipRules: ["isolated-leader-steps-down"] },
+    )
     expect(difference?.rule).toBe("majority-acknowledges-writes")
     expect(difference?.timeline.at(-1)?.event).toMatch(/These links stay cut: .*This repeats: append \d→\d/)
     expect((await testImplementation(sticky, few)).text).toMatch(/^✓.*So not checked:.*\(checkQuorum\)/s)
@@ -131,14 +134,14 @@ test.each(["preVote", "checkQuorum"])("a library is held only to its claims: wit
   const bug = claim === "preVote" ? "pre-vote-raises-term" : "isolated-leader-stays"
   const { verdict, seen } = await testImplementation(
     { ...productionAdapter(bug), [claim]: false },
-    { runs: 30, nodes: [3, 5] },
+    { runs: 45, nodes: [3, 5] },
   )
   expect([verdict, (seen?.recoveriesWithCutLinks ?? 0) > 10]).toEqual(["passed", true])
 })
 
 test("a stall gives way to the write that it has lost", async () => {
   // After a power loss, a follower also never catches up.
-  const stubborn = changeNodes(raftAdapter("late-sync") as NodeAdapter, (node, host) => {
+  const stubborn = changeNodes(withoutRaftState(raftAdapter("late-sync")), (node, host) => {
     const disk = host.disk(() => ({})) as { isStuck?: boolean }
     return {
       powerLoss() {

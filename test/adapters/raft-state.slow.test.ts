@@ -1,8 +1,10 @@
+import { join } from "node:path"
 import { type NodeAdapter, type NodeStatus, testImplementation } from "quorate"
 import { expect, test } from "vitest"
 import { raftAdapter } from "../../examples/raft/adapter.ts"
 import { productionAdapter } from "../../examples/raft/production-adapter.ts"
 import { type Bug, bugs } from "../../examples/raft/raft.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { changeNodes, replayEvents, withoutRaftState } from "../helpers/node-runs.ts"
 
 const unshrunk = { shrinkRuns: 0 }
@@ -20,10 +22,13 @@ test.each<[Bug, string]>([
   expect(difference?.rule).toBe(rule)
 })
 
-const usualBugs = Object.keys(bugs).filter((bug) => bug !== "snapshot-drops-suffix") as Bug[]
+/** These need a late snapshot, which takes a search hundreds of runs or more. So they get their written runs. */
+const rareBugs = ["snapshot-drops-suffix", "snapshot-rolls-back"]
 
-test.each(usualBugs)("%s is also found without the Raft state", async (bug) => {
-  expect((await testImplementation(withoutRaftState(raftAdapter(bug)), unshrunk)).verdict).toBe("violated")
+test.each(Object.keys(bugs) as Bug[])("%s is also a violation without the Raft state", async (bug) => {
+  const replay = join(packageRoot, `examples/raft/snapshot-bugs/${bug}.json`)
+  const options = rareBugs.includes(bug) ? { replay } : unshrunk
+  expect((await testImplementation(withoutRaftState(raftAdapter(bug)), options)).verdict).toBe("violated")
 })
 
 test("an early change of the voters is also found without the Raft state", async () => {

@@ -22,7 +22,7 @@ export const raftAdapter = (bug?: Bug, snapshotThreshold?: number): NodeAdapter<
         epoch: disk.term,
         committed: raft.values,
         text: disk.log.text,
-        raft: { ...raft.state, storedIndex: disk.storedIndex },
+        raft: raft.describeState(disk.storedIndex),
       }),
     }
   },

@@ -63,6 +63,7 @@ export class Log {
 
   /** The last index up to which another log has the same entries. */
   findLastSharedIndex(other: Log): number {
+    if (other === this) return this.lastIndex
     let index = this.snapshot.index
     if (other.snapshot.index < index && other.termAt(index) !== this.snapshot.term) return other.snapshot.index
     while (index < this.lastIndex && other.termAt(index + 1) === this.termAt(index + 1)) index += 1
@@ -96,7 +97,7 @@ export class Disk {
   #syncedLog = this.log
 
   get storedIndex(): number {
-    return this.log === this.#syncedLog ? this.log.lastIndex : this.log.findLastSharedIndex(this.#syncedLog)
+    return this.log.findLastSharedIndex(this.#syncedLog)
   }
 
   sync(): void {

@@ -44,7 +44,7 @@ export const productionAdapter = (bug?: Bug): NodeAdapter<Message> => ({
         learners: raft.members.learners,
         features: raft.members.outgoing ? ["joint"] : [],
         text: disk.log.text,
-        raft: { ...raft.state, storedIndex: pipeline.storedIndex },
+        raft: raft.describeState(pipeline.storedIndex),
       }),
     }
   },

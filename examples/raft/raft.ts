@@ -72,17 +72,16 @@ export class Raft {
   }
 
   /** For Quorate's checks of Raft's own invariants. */
-  get state(): RaftState {
+  describeState(storedIndex: number): RaftState {
     const { snapshot, terms } = this.#log
-    const matchIndex: Record<number, number> = {}
-    if (this.role === "leader") for (const [peer, { match }] of this.#progress) matchIndex[peer] = match
     return {
       votedFor: this.#disk.votedFor,
       snapshotIndex: snapshot.index,
       snapshotTerm: snapshot.term,
       terms,
+      storedIndex,
       commitIndex: this.#commitIndex,
-      matchIndex,
+      matchIndex: this.role === "leader" ? this.#matchIndex : undefined,
     }
   }
 
@@ -401,6 +400,12 @@ export class Raft {
     }
     const { snapshotThreshold = Number.POSITIVE_INFINITY } = this.#options
     if (this.#commitIndex - this.#log.snapshot.index >= snapshotThreshold) this.takeSnapshot()
+  }
+
+  get #matchIndex(): Record<number, number> {
+    const byPeer: Record<number, number> = {}
+    for (const [peer, { match }] of this.#progress) byPeer[peer] = match
+    return byPeer
   }
 
   get #isStuck(): boolean {

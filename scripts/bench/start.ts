@@ -45,6 +45,7 @@ export function adapterTable(dist: string, rounds: number): readonly string[] {
   const checks = {
     "The replicated log, as a partition": [join(dist, "scripts/bench/adapters.js"), "partition"],
     "The Raft in TypeScript": [join(dist, "scripts/bench/adapters.js"), "nodes"],
+    "The same without its Raft state": [join(dist, "scripts/bench/adapters.js"), "nodes-without-state"],
     "etcd's Raft, as a program": [join(dist, "src/cli/bin.js"), "test", "--adapter", "--json", "--", etcd],
   }
   const rows = Object.entries(checks).map(([name, args]) => {

@@ -61,6 +61,7 @@ type SearchedRun = FinishedAdapterRun & { readonly hits?: KnownHits }
 const notes = {
   passedReplay:
     "The bug may remain: timing or elections may differ in a replay. To repeat it more, raise runs (--runs).",
+  passedAgain: "The adapter is not deterministic: the same events did not fail a second time.",
   notAlone:
     "A run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
   mostlyCutShort:
@@ -153,7 +154,11 @@ export class AdapterCheck {
     const makeRun = async (connection: AdapterConnection, number: number): Promise<void> => {
       const planned = runAt(number)
       this.#options.onProgress?.(`run ${number + 1}${total}, with ${formatCount(planned.nodes, "node")}`)
-      const first = await this.#makeSearchRun(connection, planned, () => number > failedAt)
+      const first = await this.#makeSearchRun(connection, planned, {
+        ...this.#limits,
+        shouldStop: () => number > failedAt || shouldStop(),
+        forgetsSteps: number >= repeatedRuns,
+      })
       const isRepeated = number < repeatedRuns && number < failedAt && !first.failure && !first.hits?.endedBy.length
       const again = isRepeated ? await this.#repeat(connection, first) : undefined
       const finished = again?.failure && (await this.#matchKnown(connection, again)).length === 0 ? again : first
@@ -206,7 +211,7 @@ export class AdapterCheck {
   async #makeSearchRun(
     connection: AdapterConnection,
     planned: AdapterRun,
-    isNeedless: () => boolean,
+    limits: AdapterRunLimits,
   ): Promise<SearchedRun> {
     if (this.#options.replay !== undefined)
       return this.#makeRun(
@@ -215,7 +220,6 @@ export class AdapterCheck {
         this.#plan.violated === undefined ? replayWrittenRun : newNodeReplay(true),
       )
     const files: string[] = []
-    const limits = { ...this.#limits, shouldStop: () => isNeedless() || this.#limits.shouldStop() }
     let finished = await this.#makeRun(connection, planned, runNodes, limits)
     for (let detours = 0; ; detours += 1) {
       const matching = await this.#matchKnown(connection, finished)
@@ -267,6 +271,15 @@ export class AdapterCheck {
     return again
   }
 
+  /** A failure that shrinking could not improve is still the run of the search, which may have forgotten its steps. */
+  async #repeatFailure(failed: FinishedAdapterRun): Promise<void> {
+    const [connection] = this.#connections
+    const withSteps = failed.listSteps ? failed : await this.#makeRun(connection, failed.run).catch(() => undefined)
+    if (withSteps === undefined) return
+    await this.#repeat(connection, withSteps)
+    if (withSteps.failure === undefined && !this.#limits.shouldStop()) this.#nondeterminism ??= notes.passedAgain
+  }
+
   #leaveUndecided(reason: string): void {
     this.#isUndecided = true
     this.#notes.add(reason)
@@ -316,7 +329,7 @@ export class AdapterCheck {
       if (failure) failure.message += formatAdapterError(shrunk, file, connection.isProgram)
       throw failure
     }
-    await this.#repeat(connection, shrunk)
+    if (run.subject === "nodes") await this.#repeatFailure(shrunk)
     if (run.subject === "nodes" && replay === undefined) await this.#adviseOn(run, failure)
     for (const note of this.#known.explainMismatches(shrunk)) this.#notes.add(note)
     return {

@@ -5,6 +5,7 @@ import { findIntendedName } from "../../support/similar-names.ts"
 import { isMap } from "../../support/text.ts"
 import { AdapterError } from "../protocol/connection.ts"
 import type { NodeStatus } from "../protocol/node-types.ts"
+import { hasOnlyRaftKeys } from "../protocol/step-output.ts"
 
 const statusKeys: readonly string[] = [
   "role",
@@ -18,14 +19,14 @@ const statusKeys: readonly string[] = [
   "raft",
 ] satisfies (keyof NodeStatus)[]
 
-export const copyList = <T>(value: T): T => (Array.isArray(value) ? ([...value] as T) : value)
+export const copyList = <T>(value: T): T => (Array.isArray(value) ? (value.slice() as T) : value)
 
 /** It keeps whatever is invalid, because the result of the step is checked later. A `Map` is as good as a record. */
 export function copyRaftState(state: unknown): unknown {
-  if (!isMap(state)) return state
-  const { terms, matchIndex } = state
-  const byNode = matchIndex instanceof Map ? Object.fromEntries(matchIndex) : matchIndex
-  return { ...state, terms: copyList(terms), matchIndex: isMap(byNode) ? { ...byNode } : byNode }
+  if (!isMap(state) || !hasOnlyRaftKeys(state)) return state
+  const { votedFor, snapshotIndex, snapshotTerm, terms, storedIndex, commitIndex, matchIndex: given } = state
+  const matchIndex = given instanceof Map ? Object.fromEntries(given) : isMap(given) ? { ...given } : given
+  return { votedFor, snapshotIndex, snapshotTerm, terms: copyList(terms), storedIndex, commitIndex, matchIndex }
 }
 
 /**

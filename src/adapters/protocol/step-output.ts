@@ -13,7 +13,7 @@ import { describeStep, type NodeStep } from "./steps.ts"
 const numbers = z.array(z.number())
 
 const index = z.int().min(0)
-const nodeKey = /^[1-9]\d*$/
+const isNodeId = (key: string): boolean => Number.isInteger(Number(key)) && Number(key) >= 1
 
 const raftSchema = z.strictObject({
   votedFor: index.nullish(),
@@ -24,7 +24,7 @@ const raftSchema = z.strictObject({
   commitIndex: index,
   matchIndex: z
     .record(z.string(), index)
-    .refine((byNode) => Object.keys(byNode).every((key) => nodeKey.test(key)), "expected the ids of nodes as keys")
+    .refine((byNode) => Object.keys(byNode).every(isNodeId), "expected the ids of nodes as keys")
     .nullish(),
 })
 
@@ -75,13 +75,16 @@ const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && (val
 function isMatchIndex(byNode: unknown): boolean {
   if (!isMap(byNode) || Object.getPrototypeOf(byNode) !== Object.prototype)
     return raftSchema.shape.matchIndex.safeParse(byNode).success
-  for (const key in byNode) if (!nodeKey.test(key) || !isIndex(byNode[key])) return false
+  return Object.keys(byNode).every(isNodeId) && Object.values(byNode).every(isIndex)
+}
+
+export function hasOnlyRaftKeys(state: object): boolean {
+  for (const key in state) if (!raftKeys.includes(key)) return false
   return true
 }
 
 function isRaftState(state: unknown): boolean {
-  if (!isMap(state)) return false
-  for (const key in state) if (!raftKeys.includes(key)) return false
+  if (!isMap(state) || !hasOnlyRaftKeys(state)) return false
   const { votedFor, snapshotIndex, snapshotTerm, terms, storedIndex, commitIndex, matchIndex } = state
   return (
     isIndex(votedFor ?? 0) &&

@@ -22,6 +22,8 @@ export interface AdapterRunLimits {
   readonly skipRules?: readonly string[]
   /** For how many election timeouts a recovery waits, if not for the usual time. Such a stall is only a suspicion. */
   readonly patience?: number
+  /** Set if the run will not be compared with a repetition. It then needs less memory, and has no `listSteps`. */
+  readonly forgetsSteps?: boolean
   /** Sends the steps of the last event one by one, to learn which of them fails or hangs. */
   readonly splitsLastEvent?: boolean
 }
@@ -55,7 +57,7 @@ export interface FinishedAdapterRun {
   readonly counts: RunCounts
   readonly notes: readonly string[]
   /** What the adapter returned for each step, if it should be deterministic. */
-  listSteps?(): Iterable<DescribedStep>
+  readonly listSteps?: (() => Iterable<DescribedStep>) | undefined
   /** Set if it has failed in a request with several steps, so that it does not know the step. */
   readonly endsInBatch?: boolean
   /** The same events in each form that may survive the removal of others. */

@@ -115,7 +115,7 @@ async function runEvents(
     endsInBatch: simulation.isInBatch,
     counts,
     sentTypes: simulation.network.listTypes(),
-    listSteps: () => stepLog.describe(),
+    listSteps: stepLog && (() => stepLog.describe()),
     notes: [],
     listSpellings: () => [events],
     listSimplerRuns: () => listSimplerRuns(run, records.slice(1)),

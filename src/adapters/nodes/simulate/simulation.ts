@@ -90,7 +90,7 @@ export class Simulation {
   /** The node of the first step in the last batch. If a batch of one step fails, it is the node that has failed. */
   lastAsked = 1
   stepCount = 0
-  readonly stepLog = new StepLog()
+  readonly stepLog: StepLog | undefined
   /** Set to learn which step of a batch fails. */
   splitsBatches = false
   /** Set while a batch of several steps has no response. */
@@ -104,6 +104,7 @@ export class Simulation {
   constructor(connection: AdapterConnection, limits: AdapterRunLimits) {
     this.limits = limits
     this.history = new QuorumHistory(limits.skipRules)
+    this.stepLog = limits.forgetsSteps ? undefined : new StepLog()
     this.raftInvariants = new RaftInvariants(limits.skipRules)
     this.settings = connection.settings as NodeSettings
     this.has = connection.has
@@ -242,6 +243,7 @@ export class Simulation {
   }
 
   #log(step: NodeStep, output: StepOutput | undefined, received: SentMessage | undefined): void {
+    if (this.stepLog === undefined) return
     const { status, firstOfLastStep } = this.node(step.node)
     const sent = this.network.listSentSince(firstOfLastStep)
     const effects = output && { enqueued: output.enqueued, responses: output.responses }

@@ -21,6 +21,7 @@ import (
 
 var fastHeartbeats = flag.Bool("fast-heartbeats", false, "handle heartbeats outside the main loop, as the library's TCP transport does")
 var barrierReads = flag.Bool("barrier-reads", false, "confirm each read with Barrier instead of VerifyLeader")
+var lateCalls = flag.Bool("late-calls", false, "send the calls that a deposed leader still makes, which makes runs less repeatable")
 var showsLogs = flag.Bool("text", false, "show each node's log in counterexamples")
 
 func main() {

@@ -55,7 +55,8 @@ func newConfig(id int, seed int64) *raft.Config {
 }
 
 func startNode(id, firstVoters int, seed int64, d *disk) *node {
-	n := &node{transport: newTransport(id), disk: d, list: &list{}}
+	n := &node{disk: d, list: &list{}}
+	n.transport = newTransport(id, n.leads)
 	config := newConfig(id, seed)
 	if d.starts == 1 && id <= firstVoters {
 		var first raft.Configuration
@@ -69,6 +70,10 @@ func startNode(id, firstVoters int, seed int64, d *disk) *node {
 		panic(err)
 	}
 	return n
+}
+
+func (n *node) leads(term uint64) bool {
+	return n.raft.State() == raft.Leader && n.raft.CurrentTerm() == term
 }
 
 // A call that waits for other nodes needs a goroutine, because the clock would advance while the step is blocked.

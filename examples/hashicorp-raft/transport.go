@@ -43,14 +43,15 @@ type transport struct {
 	id              int
 	requests        chan raft.RPC
 	handleHeartbeat func(raft.RPC)
+	leads           func(term uint64) bool
 	closed          chan struct{}
 
 	mutex sync.Mutex
 	sent  []*message
 }
 
-func newTransport(id int) *transport {
-	return &transport{id: id, requests: make(chan raft.RPC), closed: make(chan struct{})}
+func newTransport(id int, leads func(term uint64) bool) *transport {
+	return &transport{id: id, leads: leads, requests: make(chan raft.RPC), closed: make(chan struct{})}
 }
 
 // invoke sends a request, and blocks until a later step brings its response or its timeout.
@@ -69,6 +70,16 @@ func invoke[Response any](t *transport, target raft.ServerID, c *call, into *Res
 	case <-timeout:
 	case <-t.closed:
 	}
+	return errNoResponse
+}
+
+// replicate is invoke for the calls of a leader. Once it is deposed, a random select decides whether it makes further ones.
+// Those hang, as if they could not connect, so that both choices look the same.
+func replicate[Response any](t *transport, term uint64, target raft.ServerID, c *call, into *Response) error {
+	if *lateCalls || t.leads(term) {
+		return invoke(t, target, c, into)
+	}
+	<-t.closed
 	return errNoResponse
 }
 
@@ -125,7 +136,7 @@ func (t *transport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, reques
 		label = "Heartbeat"
 	}
 	// The library reuses the request for its next call.
-	return invoke(t, id, &call{label: label, request: new(*request)}, into)
+	return replicate(t, request.Term, id, &call{label: label, request: new(*request)}, into)
 }
 
 func (t *transport) RequestPreVote(id raft.ServerID, _ raft.ServerAddress, request *raft.RequestPreVoteRequest, into *raft.RequestPreVoteResponse) error {
@@ -145,7 +156,7 @@ func (t *transport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, requ
 	if err != nil {
 		return err
 	}
-	return invoke(t, id, &call{label: "Snapshot", request: request, snapshot: snapshot}, into)
+	return replicate(t, request.Term, id, &call{label: "Snapshot", request: request, snapshot: snapshot}, into)
 }
 
 func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {

@@ -44,7 +44,8 @@ func newConfig(id int, seed int64) *raft.Config {
 	config.NoLegacyTelemetry = true
 	config.HeartbeatTimeout = timeoutTicks * tick
 	config.ElectionTimeout = timeoutTicks * tick
-	config.LeaderLeaseTimeout = timeoutTicks * tick
+	// Timers of the same instant fire in random order. A lease of whole ticks would often end together with a backoff.
+	config.LeaderLeaseTimeout = timeoutTicks*tick - time.Millisecond
 	config.CommitTimeout = 2 * tick
 	config.ShutdownOnRemove = false
 	config.MaxAppendEntries = []int{1, 2, 2, 64}[seed%4]

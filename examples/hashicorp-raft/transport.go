@@ -17,8 +17,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// This is shorter than the leader's lease, so that one lost heartbeat does not depose it.
-const callTimeout = 2 * tick
+const (
+	// This is shorter than the leader's lease, so that one lost heartbeat does not depose it.
+	replicationTimeout = 2 * tick
+	// Quorate may give a candidate several more ticks before it delivers its requests.
+	electionCallTimeout = electionTicks * tick
+)
 
 var errNoResponse = errors.New("no response")
 
@@ -55,19 +59,19 @@ func newTransport(id int, leads func(term uint64) bool) *transport {
 }
 
 // invoke sends a request, and blocks until a later step brings its response or its timeout.
-func invoke[Response any](t *transport, target raft.ServerID, c *call, into *Response) error {
+func invoke[Response any](t *transport, target raft.ServerID, c *call, timeout time.Duration, into *Response) error {
 	to := number(target)
 	c.caller, c.responses = t, make(chan raft.RPCResponse, 1)
 	t.send(&message{to: to, label: c.label, call: c})
 	// Timers of the same instant fire in random order, so each peer's timeout differs by a nanosecond.
-	timeout := time.After(callTimeout - time.Duration(to))
+	timer := time.After(timeout - time.Duration(to))
 	select {
 	case result := <-c.responses:
 		if result.Error == nil {
 			*into = *result.Response.(*Response)
 		}
 		return result.Error
-	case <-timeout:
+	case <-timer:
 	case <-t.closed:
 	}
 	return errNoResponse
@@ -77,7 +81,7 @@ func invoke[Response any](t *transport, target raft.ServerID, c *call, into *Res
 // Those hang, as if they could not connect, so that both choices look the same.
 func replicate[Response any](t *transport, term uint64, target raft.ServerID, c *call, into *Response) error {
 	if *lateCalls || t.leads(term) {
-		return invoke(t, target, c, into)
+		return invoke(t, target, c, replicationTimeout, into)
 	}
 	<-t.closed
 	return errNoResponse
@@ -140,15 +144,15 @@ func (t *transport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, reques
 }
 
 func (t *transport) RequestPreVote(id raft.ServerID, _ raft.ServerAddress, request *raft.RequestPreVoteRequest, into *raft.RequestPreVoteResponse) error {
-	return invoke(t, id, &call{label: "PreVote", request: request}, into)
+	return invoke(t, id, &call{label: "PreVote", request: request}, electionCallTimeout, into)
 }
 
 func (t *transport) RequestVote(id raft.ServerID, _ raft.ServerAddress, request *raft.RequestVoteRequest, into *raft.RequestVoteResponse) error {
-	return invoke(t, id, &call{label: "Vote", request: request}, into)
+	return invoke(t, id, &call{label: "Vote", request: request}, electionCallTimeout, into)
 }
 
 func (t *transport) TimeoutNow(id raft.ServerID, _ raft.ServerAddress, request *raft.TimeoutNowRequest, into *raft.TimeoutNowResponse) error {
-	return invoke(t, id, &call{label: "TimeoutNow", request: request}, into)
+	return invoke(t, id, &call{label: "TimeoutNow", request: request}, electionCallTimeout, into)
 }
 
 func (t *transport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, request *raft.InstallSnapshotRequest, into *raft.InstallSnapshotResponse, data io.Reader) error {

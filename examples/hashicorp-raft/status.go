@@ -11,12 +11,13 @@ import (
 )
 
 type status struct {
-	Role      string `json:"role"`
-	Epoch     uint64 `json:"epoch"`
-	Committed []int  `json:"committed"`
-	Voters    []int  `json:"voters"`
-	Learners  []int  `json:"learners"`
-	Text      string `json:"text,omitempty"`
+	Role      string    `json:"role"`
+	Epoch     uint64    `json:"epoch"`
+	Committed []int     `json:"committed"`
+	Voters    []int     `json:"voters"`
+	Learners  []int     `json:"learners"`
+	Raft      raftState `json:"raft"`
+	Text      string    `json:"text,omitempty"`
 }
 
 var roles = map[raft.RaftState]string{raft.Follower: "follower", raft.Candidate: "candidate", raft.Leader: "leader"}
@@ -30,6 +31,7 @@ func (n *node) status() status {
 			s.Learners = append(s.Learners, number(server.ID))
 		}
 	}
+	s.Raft = n.raftState()
 	if *showsLogs {
 		s.Text = describeDisk(n.disk)
 	}
@@ -37,7 +39,7 @@ func (n *node) status() status {
 }
 
 func (s status) equals(other status) bool {
-	return s.Role == other.Role && s.Epoch == other.Epoch && s.Text == other.Text &&
+	return s.Role == other.Role && s.Epoch == other.Epoch && s.Text == other.Text && s.Raft.equals(other.Raft) &&
 		slices.Equal(s.Committed, other.Committed) && slices.Equal(s.Voters, other.Voters) && slices.Equal(s.Learners, other.Learners)
 }
 

@@ -5,7 +5,6 @@ package bugs
 
 import (
 	"errors"
-	"io"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -18,6 +17,9 @@ import (
 
 // This is a hundred of the longest election timeouts.
 const longTime = 200 * time.Second
+
+// A snapshot leaves so many entries in the log. The default is 10,240.
+const trailingLogs = 2
 
 var errLost = errors.New("lost")
 
@@ -53,7 +55,8 @@ type cluster struct {
 
 type node struct {
 	*raft.Raft
-	state *register
+	state     *register
+	transport *transport
 }
 
 // start runs nodes 1 to size, of which the first ones are voters. Node 1 leads, because only it may make calls for now.
@@ -67,15 +70,14 @@ func start(t *testing.T, voters, size int) *cluster {
 	for id := 1; id <= size; id++ {
 		config := raft.DefaultConfig()
 		config.LocalID, config.Logger = serverID(id), hclog.NewNullLogger()
-		// The default keeps 10,240 entries behind a snapshot.
-		config.TrailingLogs = 2
+		config.TrailingLogs = trailingLogs
 		store, snapshots, link, state := raft.NewInmemStore(), raft.NewInmemSnapshotStore(), c.newTransport(id), &register{}
 		if id <= voters {
 			c.must(raft.BootstrapCluster(config, store, store, snapshots, link, first))
 		}
 		r, err := raft.NewRaft(config, state, store, store, snapshots, link)
 		c.must(err)
-		c.nodes[id] = &node{r, state}
+		c.nodes[id] = &node{r, state, link}
 	}
 	t.Cleanup(c.stop)
 	time.Sleep(5 * time.Second)
@@ -112,39 +114,10 @@ func (c *cluster) stop() {
 	c.use(among())
 	for _, n := range c.nodes {
 		c.must(n.Shutdown().Error())
+		c.must(n.transport.Close())
 	}
 	c.pipes.Range(func(_, listener any) bool { listener.(*pipeListener).closeConnections(); return true })
 }
 
 func serverID(id int) raft.ServerID     { return raft.ServerID(strconv.Itoa(id)) }
 func address(id int) raft.ServerAddress { return raft.ServerAddress(strconv.Itoa(id)) }
-
-// The state machine has the last written value.
-type register struct{ value atomic.Value }
-
-func (r *register) read() string {
-	value, _ := r.value.Load().(string)
-	return value
-}
-
-func (r *register) Apply(entry *raft.Log) any {
-	r.value.Store(string(entry.Data))
-	return nil
-}
-
-func (r *register) Snapshot() (raft.FSMSnapshot, error) { return registerSnapshot(r.read()), nil }
-
-func (r *register) Restore(from io.ReadCloser) error {
-	value, err := io.ReadAll(from)
-	r.value.Store(string(value))
-	return err
-}
-
-type registerSnapshot string
-
-func (s registerSnapshot) Persist(sink raft.SnapshotSink) error {
-	_, err := io.WriteString(sink, string(s))
-	return err
-}
-
-func (registerSnapshot) Release() {}

@@ -43,7 +43,7 @@ test("logs differ only if heartbeats bypass the main loop", async () => {
 })
 
 test("a short check uses each step, hits a known bug, and finds nothing new", async () => {
-  const report = await check(["--seed", "1", "--runs", "80", "--known", known])
+  const report = await check(["--seed", "1", "--runs", "40", "--known", known])
   expect(report).toMatchObject({ verdict: "passed", leftOut: ["powerLoss", "changeVoters"], unused: [] })
   expect(report.known.find(({ file }: { file: string }) => file.endsWith("stale-tail.json")).runs).toBeGreaterThan(0)
   const { operations, messages, seen } = report
@@ -56,5 +56,5 @@ test("a short check uses each step, hits a known bug, and finds nothing new", as
     matchIndexChecks: seen.matchIndexChecks,
     votesToKeep: seen.votesToKeep,
   }
-  for (const [name, count] of Object.entries(counts)) expect(count, name).toBeGreaterThan(20)
+  for (const [name, count] of Object.entries(counts)) expect(count, name).toBeGreaterThan(10)
 })

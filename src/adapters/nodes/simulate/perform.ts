@@ -24,7 +24,7 @@ const additionRequestsMax = 3
 export const timerCounts = { runs: "timeouts", idle: "idle timeouts" } as const
 
 /** Delivers the messages within a group or on some links, and those that they cause. */
-export async function exchangeMessages(
+async function exchangeMessages(
   simulation: Simulation,
   reach: readonly number[] | OpenLinks,
   { hops = hopsMax, jitter, only }: Pick<NodeEvent, "hops" | "jitter" | "only"> = {},

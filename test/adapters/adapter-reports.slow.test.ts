@@ -32,7 +32,16 @@ describe("in a recovery", () => {
   test("a flood is named with its type and its backlog", async () => {
     const { difference } = await replayEvents(echoing(1, 50, Number.POSITIVE_INFINITY), 3, [recovery])
     expect(difference?.rule).toBe("no-flood")
-    expect(difference?.detail).toMatch(/^The nodes flood each other with echo\. .* 9\d\d,\d{3} are still under way/)
+    expect(difference?.detail).toMatch(/^The nodes flood each other with echo\. .* \d{3},\d{3} are still under way/)
+  })
+
+  test("a flood that an earlier event has begun goes on, and a run that leaves it delayed says so", async () => {
+    const adapter = echoing(300, 20, Number.POSITIVE_INFINITY)
+    const start = { op: "wait", node: 2, peers: [1] } as const
+    expect((await replayEvents(adapter, 3, [start, recovery])).difference?.rule).toBe("no-flood")
+    expect((await replayEvents(adapter, 3, [start])).notes).toEqual([
+      expect.stringContaining("whether they are a flood"),
+    ])
   })
 
   test.each([
@@ -79,6 +88,7 @@ describe("a written run", () => {
       { op: "deliver", node: 2, peers: [], messages: [{ from: 1, type: "Vote", sentIn: 1, position: 0 }] },
     ],
     ["hops would have no effect on the event crash", { op: "crash", node: 1, peers: [], hops: 1 }],
+    ["count would have no effect without idle", { ...recovery, idle: false, count: 2 }],
     ["target would have no effect on the event write", { ...write, target: 2 }],
   ] as const)("is refused for %s", async (message, event) => {
     await expect(replayEvents(raft, 3, [election, event])).rejects.toMatchObject({

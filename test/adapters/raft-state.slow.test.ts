@@ -46,7 +46,10 @@ test("a pass names the invariants that its statuses left unchecked", async () =>
     "(raft.votedFor)",
     "(raft.terms, raft.commitIndex)",
     "(raft.matchIndex)",
+    "(raft.storedIndex)",
   ])
+  const ofLeaders = changeStatus((status) => (status.role === "leader" ? status : { ...status, raft: undefined }))
+  expect(await unchecked(ofLeaders)).toContain("(raft is absent)")
 })
 
 const election = [{ op: "elect", node: 1, peers: [2, 3] }] as const

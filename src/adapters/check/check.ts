@@ -15,7 +15,7 @@ import { runNodes } from "../nodes/run/run.ts"
 import { isEventOffered, newRecovery } from "../nodes/simulate/events.ts"
 import { type AdapterConnection, AdapterError, adapterTimeoutDefault } from "../protocol/connection.ts"
 import type { NodeRun } from "../protocol/node-types.ts"
-import { adapterRules, RuleViolation } from "../protocol/rules.ts"
+import { adapterRules, RuleViolation, raftStateRules } from "../protocol/rules.ts"
 import { listNodeOperations } from "../protocol/steps.ts"
 import type { ImplementationOptions } from "../protocol/types.ts"
 import {
@@ -34,7 +34,7 @@ import { ReplayTally } from "./replay-tally.ts"
 import { formatAdapterError, formatAdapterReport } from "./report.ts"
 import { saveAdapterRun } from "./saved-run.ts"
 import { countSteps, hangs, shrinkFailure } from "./shrink-failure.ts"
-import { findMissingForRule, listUnusedKeyNotes, refuseIdleSkips } from "./unused-input.ts"
+import { findMissingForRule, listUnusedInputNotes, refuseIdleOptions } from "./unused-input.ts"
 
 /** So many runs of a check are made twice, to see whether the adapter is deterministic. */
 const repeatedRuns = 10
@@ -68,6 +68,8 @@ const notes = {
     "Known failures cut nearly all runs short, so little else was checked. Fix them, or leave out the operation that they need.",
   withoutFault:
     "This rule also fails without any fault, so check the adapter first. Does each step do all work that is ready, does the status report it, and does a write get its response?",
+  stateWithoutFault:
+    "This rule also fails without any fault, so check the field raft of the status first. Its indexes count from 1, and its terms begin after snapshotIndex.",
   nextWrite: "If followers learn of a commit only with the next write, set commitsWithNextWrite in the adapter.",
   rotation:
     "If your protocol changes its leader by design, leave out the rule with skipRules (--skip-rule leader-stays).",
@@ -288,7 +290,7 @@ export class AdapterCheck {
   #count(finished: SearchedRun): void {
     const { counts, run, notes: ofRun, hits } = finished
     if (this.#runCount === 0 && !finished.failure)
-      refuseIdleSkips(this.#limits.skipRules ?? [], this.#connections[0], counts)
+      refuseIdleOptions(this.#limits.skipRules ?? [], this.#connections[0], counts)
     this.#runCount += 1
     if (hits) this.#known.count(hits)
     this.#sizes.add(run.nodes)
@@ -354,11 +356,12 @@ export class AdapterCheck {
 
   /** Says where the adapter or a setting is a likelier cause than the library. */
   async #adviseOn(run: NodeRun, { rule }: RuleViolation): Promise<void> {
+    if (rule === "no-flood") return
     const [connection] = this.#connections
     const events = [{ ...newRecovery(1, run.nodes), idle: true, count: 2, finishes: run.events.at(-1)?.finishes }]
     const calm = await this.#makeRun(connection, { ...run, events }).catch(() => undefined)
     if (!(calm?.failure instanceof RuleViolation) || calm.failure.rule !== rule) return
-    this.#notes.add(notes.withoutFault)
+    this.#notes.add(raftStateRules.some((one) => one === rule) ? notes.stateWithoutFault : notes.withoutFault)
     if (rule === "every-node-catches-up" && !connection.settings?.commitsWithNextWrite) this.#notes.add(notes.nextWrite)
     if (rule === "leader-stays") this.#notes.add(notes.rotation)
   }
@@ -435,7 +438,7 @@ export class AdapterCheck {
       notes: [
         ...(this.#nondeterminism === undefined ? [] : [this.#nondeterminism]),
         ...this.#notes,
-        ...listUnusedKeyNotes(this.#connections[0]),
+        ...listUnusedInputNotes(this.#connections[0]),
         ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : []),
       ],
       ...(difference && { difference }),

@@ -36,9 +36,17 @@ const invariantsByCount = {
   matchIndexChecks: "whether counted entries are stored (raft.matchIndex)",
 }
 
-function listUncheckedInvariants(seen: ReportData["seen"] = {}): readonly string[] {
+function listUncheckedInvariants({ seen = {}, leftOut }: ReportData, { queues = [] }: NodeSettings): readonly string[] {
   if (!seen.raftStates) return ["Raft's own invariants (raft in the status)"]
-  return Object.entries(invariantsByCount).flatMap(([count, unchecked]) => (seen[count] ? [] : unchecked))
+  const canLoseWrites = queues.length > 0 || !leftOut.includes("powerLoss")
+  const { statusesWithoutRaft = 0, storedIndexes } = seen
+  return [
+    ...Object.entries(invariantsByCount).flatMap(([count, unchecked]) => (seen[count] ? [] : unchecked)),
+    ...(canLoseWrites && !storedIndexes ? ["whether counted entries are synced (raft.storedIndex)"] : []),
+    ...(statusesWithoutRaft > 0
+      ? [`Raft's own invariants in ${formatCount(statusesWithoutRaft, "status", "statuses")} (raft is absent)`]
+      : []),
+  ]
 }
 
 const noRaces = "No race was tried: no message was delayed, reordered or repeated, and no fault came during a write."
@@ -82,7 +90,7 @@ function formatCoverage(report: ReportData, settings: NodeSettings | undefined):
       .filter(({ without, only = subject }) => only === subject && without.every((op) => leftOut.includes(op)))
       .map(({ unchecked }) => unchecked)
       .concat(seen?.finishedReads === 0 ? "whether reads are stale" : [])
-      .concat(settings ? [...listUnclaimed(settings, nodes), ...listUncheckedInvariants(seen)] : []),
+      .concat(settings ? [...listUnclaimed(settings, nodes), ...listUncheckedInvariants(report, settings)] : []),
     "Ruled out by the adapter": [
       ...(settings?.orderedLinks ? ["reordered and repeated messages"] : []),
       ...(settings?.synchronizedClocks ? ["clock drift"] : []),

@@ -62,10 +62,10 @@ const savedNodeRun = z
   .superRefine(({ violated, events }, context) => {
     // A file with `violated` was saved by a check, and is replayed as it is.
     for (const [at, one] of violated === undefined ? events.entries() : []) {
-      const field = findIdleField(one)
-      if (field === undefined) continue
-      const message = `${field} would have no effect on the event ${one.op}; remove it`
-      context.addIssue({ code: "custom", path: ["events", at, field], message })
+      const idle = findIdleField(one)
+      if (idle === undefined) continue
+      const message = `${idle.field} would have no effect ${idle.reason}; remove it`
+      context.addIssue({ code: "custom", path: ["events", at, idle.field], message })
     }
   })
 

@@ -36,7 +36,16 @@ export function findMissingForRule(
 }
 
 /** It needs a finished run, because only that shows the steps and the status of an adapter in this process. */
-export function refuseIdleSkips(skipRules: readonly string[], connection: AdapterConnection, counts: RunCounts): void {
+export function refuseIdleOptions(
+  skipRules: readonly string[],
+  connection: AdapterConnection,
+  counts: RunCounts,
+): void {
+  if (connection.settings?.followerReads && !connection.has("read"))
+    throw new QuorateError(
+      "USAGE",
+      "the setting followerReads would have no effect, because the adapter lacks the step read",
+    )
   for (const rule of skipRules) {
     const missing = findMissingForRule(rule, connection, counts)
     if (missing !== undefined)
@@ -47,7 +56,16 @@ export function refuseIdleSkips(skipRules: readonly string[], connection: Adapte
   }
 }
 
-export const listUnusedKeyNotes = ({ unusedStatusKeys = new Set() }: AdapterConnection): readonly string[] =>
-  unusedStatusKeys.size === 0
-    ? []
-    : [`The status also has ${formatList([...unusedStatusKeys])}, which Quorate does not read.`]
+/** One node class may serve several adapters, so these are only named. */
+export function listUnusedInputNotes({
+  unusedStatusKeys = new Set(),
+  settings,
+  has,
+}: AdapterConnection): readonly string[] {
+  const keys = formatList([...unusedStatusKeys])
+  const hasIdleReconnect = settings !== undefined && !settings.orderedLinks && has("reconnect")
+  return [
+    ...(keys === "" ? [] : [`The status also has ${keys}, which Quorate does not read.`]),
+    ...(hasIdleReconnect ? ["The step reconnect is not used, because the adapter lacks orderedLinks."] : []),
+  ]
+}

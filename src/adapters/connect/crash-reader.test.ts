@@ -19,8 +19,23 @@ created by main.main in goroutine 1
 const rust = "thread 'applier' (81) panicked at src/log.rs:120:9:\nlost 4\nnote: run with `RUST_BACKTRACE=1`"
 
 test.each([
-  [`panic: lost 4${goTrace}`, "exit code 2", "panic at apply.go:42: lost 4"],
-  [`panic: lost 4 [recovered, repanicked]${goTrace}\nexit status 2`, "exit code 1", "panic at apply.go:42: lost 4"],
+  [`panic: lost 4${goTrace}`, "exit code 2", "panic at apply.go:42, called from main.go:9: lost 4"],
+  [
+    `panic: lost 4 [recovered, repanicked]${goTrace}\nexit status 2`,
+    "exit code 1",
+    "panic at apply.go:42, called from main.go:9: lost 4",
+  ],
+  [
+    `fatal error: stack overflow${goTrace}`,
+    "exit code 2",
+    "panic at apply.go:42, called from main.go:9: stack overflow",
+  ],
+  [
+    `SIGSEGV: segmentation violation${goTrace}`,
+    "exit code 2",
+    "panic at apply.go:42, called from main.go:9: SIGSEGV: segmentation violation",
+  ],
+  ["signal: segmentation fault (core dumped)", "exit code 1", "the program ended with SIGSEGV"],
   [rust, "exit code 101", "panic at log.rs:120: lost 4"],
   [rust, "SIGABRT", "panic at log.rs:120: lost 4"],
   [

@@ -15,8 +15,22 @@ const signalsByExitCode: Readonly<Record<string, string>> = {
   "exit code 139": "SIGSEGV",
 }
 
-/** A deadlock of `testing/synctest` is a panic too, but it is about the adapter's own waiting. */
-const goPanic = /^panic: (?!deadlock: )(.*?)(?: \[recovered.*\])?$/
+/** What `go run` writes if a signal has ended its program. It then exits with 1. */
+const signalsByGoRun: Readonly<Record<string, string>> = {
+  "signal: illegal instruction": "SIGILL",
+  "signal: trace/breakpoint trap": "SIGTRAP",
+  "signal: aborted": "SIGABRT",
+  "signal: bus error": "SIGBUS",
+  "signal: floating point exception": "SIGFPE",
+  "signal: segmentation fault": "SIGSEGV",
+}
+
+/** Go also ends a program with a fatal error, such as a stack overflow, and with a signal in C code. */
+const goPanic = /^(?:panic: |fatal error: |(?=SIG(?:ILL|TRAP|ABRT|BUS|FPE|SEGV): ))(.*?)(?: \[recovered.*\])?$/
+/** These are about the adapter's own waiting, or about the machine. */
+const goErrorOfAdapter = /deadlock|out of memory/
+/** Many assertions may panic in one helper function, so its caller tells them apart. */
+const goFramesMax = 2
 const goFrame = /^\t(\S.*\.go):(\d+)/
 const goOwnSource = /\/src\/(?:runtime|log|testing|sync|internal)\//
 /** Rust writes the message on the next line. */
@@ -25,7 +39,8 @@ const rustPanic = /^thread '.*'(?: \(\d+\))? panicked at (.+:\d+):\d+:$/
 interface Panic {
   readonly language: "go" | "rust"
   message?: string | undefined
-  location?: string | undefined
+  /** The innermost one first. */
+  readonly locations: string[]
 }
 
 const baseName = (path: string): string => path.replace(/.*[\\/]/, "")
@@ -38,22 +53,26 @@ export class CrashReader {
     if (line.trim() !== "") this.#lastLine = line
     const message = goPanic.exec(line)?.[1]
     const location = rustPanic.exec(line)?.[1]
-    if (message !== undefined) this.#panic = { language: "go", message }
-    else if (location !== undefined) this.#panic = { language: "rust", location: baseName(location) }
-    else if (this.#panic?.language === "rust") this.#panic.message ??= line
-    else if (this.#panic !== undefined) this.#panic.location ??= findGoLocation(line)
+    const panic = this.#panic
+    if (message !== undefined)
+      this.#panic = goErrorOfAdapter.test(message) ? undefined : { language: "go", message, locations: [] }
+    else if (location !== undefined) this.#panic = { language: "rust", locations: [baseName(location)] }
+    else if (panic?.language === "rust") panic.message ??= line
+    else if (panic !== undefined && panic.locations.length < goFramesMax) panic.locations.push(...findGoLocation(line))
   }
 
   /** Undefined unless the program has crashed. `status` is a signal, or `exit code N`. */
   explain(status: string): NodeFailure | undefined {
-    const signal = signalsByExitCode[status] ?? Object.values(signalsByExitCode).find((name) => name === status)
-    const { message, location } = this.#panic ?? {}
-    if (location !== undefined && this.#hasEndedByPanic(signal ?? status))
-      return new NodeFailure(`panic at ${location}: ${message ?? ""}`)
+    const ofGoRun = signalsByGoRun[this.#lastLine.replace(" (core dumped)", "")]
+    const signal =
+      ofGoRun ?? signalsByExitCode[status] ?? Object.values(signalsByExitCode).find((name) => name === status)
+    const { message = "", locations = [] } = this.#panic ?? {}
+    if (locations.length > 0 && this.#hasEndedByPanic(signal ?? status))
+      return new NodeFailure(`panic at ${locations.join(", called from ")}: ${message}`)
     if (signal === undefined) return undefined
     const problem = `the program ended with ${signal}`
     // A failed assertion writes one line, and then aborts. Before another signal, the last line is any line of the log.
-    return signal === "SIGABRT" && this.#lastLine !== ""
+    return signal === "SIGABRT" && this.#lastLine !== "" && ofGoRun === undefined
       ? new NodeFailure(`${problem}: ${this.#lastLine}`)
       : new SilentNodeFailure(problem)
   }
@@ -65,8 +84,8 @@ export class CrashReader {
   }
 }
 
-/** The location of a frame outside Go's own packages. */
-function findGoLocation(line: string): string | undefined {
+/** The location in a line of a stack trace, unless it is in one of Go's own packages. */
+function findGoLocation(line: string): readonly string[] {
   const [, file, number] = goFrame.exec(line) ?? []
-  return file === undefined || goOwnSource.test(file) ? undefined : `${baseName(file)}:${number}`
+  return file === undefined || goOwnSource.test(file) ? [] : [`${baseName(file)}:${number}`]
 }

@@ -3,14 +3,38 @@ import type { NodeStatus, RaftState } from "../protocol/node-types.ts"
 import type { RuleViolation } from "../protocol/rules.ts"
 import { RaftInvariants } from "./raft-invariants.ts"
 
-type Step = Partial<RaftState & NodeStatus> & { node: number; to?: number; isBoot?: true; hasQueuedWork?: true }
+type Step = Partial<RaftState & NodeStatus> & {
+  node: number
+  to?: number
+  from?: number
+  isBoot?: true
+  hasQueuedWork?: true
+}
 
 /** The rule that the last step violates. No earlier step may violate one. */
 function judge(steps: readonly Step[], skipRules: readonly string[] = []) {
   const invariants = new RaftInvariants(skipRules)
-  function see({ node, to, isBoot, hasQueuedWork, role = "follower", epoch = 1, voters, recovering, ...raft }: Step) {
+  function see({
+    node,
+    to,
+    from,
+    isBoot,
+    hasQueuedWork,
+    role = "follower",
+    epoch = 1,
+    voters,
+    recovering,
+    ...raft
+  }: Step) {
     const status = { role, epoch, voters, recovering, committed: [], raft: { terms: [], commitIndex: 0, ...raft } }
-    invariants.see({ node, status, isBoot: isBoot ?? false, isIdle: !hasQueuedWork, sent: to ? [{ to }] : [] })
+    invariants.see({
+      node,
+      status,
+      isBoot: isBoot ?? false,
+      isIdle: !hasQueuedWork,
+      received: from ? { from, epoch } : undefined,
+      sent: to ? [{ to }] : [],
+    })
   }
   steps.slice(0, -1).forEach(see)
   try {
@@ -40,6 +64,12 @@ const violations: Record<string, Record<string, Step[]>> = {
       restart,
     ],
     "a restart forgets the epoch of a counted entry": [copy, counting, { ...copy, isBoot: true, epoch: 0 }],
+    "a crash takes back the vote with which a candidate has won": [
+      { node: 2, role: "candidate" },
+      { ...vote, hasQueuedWork: true },
+      { ...leader, from: 1 },
+      { ...restart, epoch: 0 },
+    ],
     "a leader forgets its epoch": [leader, { node: 2, isBoot: true, epoch: 0 }],
     "a node votes again after its candidate has won": [vote, leader, { node: 1 }, { node: 1, votedFor: 3 }],
   },

@@ -32,6 +32,8 @@ export interface ObservedStep {
   readonly isBoot: boolean
   /** Whether the node's queues are empty after the step. */
   readonly isIdle: boolean
+  /** The message that the step has received, with the epoch that its sender had. */
+  readonly received?: { readonly from: number; readonly epoch: number } | undefined
   readonly sent: readonly { readonly to: number }[]
 }
 
@@ -72,7 +74,14 @@ export class RaftInvariants {
   /** The nodes whose last status had a Raft state, by id. */
   readonly nodes = new Map<number, RaftNode>()
   /** How much the rules had to check. A report names each rule that had nothing. */
-  readonly counts = { raftStates: 0, votesToKeep: 0, committedEntries: 0, matchIndexChecks: 0 }
+  readonly counts = {
+    raftStates: 0,
+    statusesWithoutRaft: 0,
+    storedIndexes: 0,
+    votesToKeep: 0,
+    committedEntries: 0,
+    matchIndexChecks: 0,
+  }
   /** By index, with gaps where only a snapshot has shown the commit. */
   readonly #committed: (CommittedEntry | undefined)[] = []
   /** By index and term: the term of the entry before it, in the first log that had both. */
@@ -94,12 +103,15 @@ export class RaftInvariants {
     const { raft, epoch } = status
     if (status.role === "leader") this.#leaderOfEpoch.set(epoch, id)
     if (raft === undefined || status.recovering) {
+      if (!status.recovering) this.counts.statusesWithoutRaft += 1
       this.nodes.delete(id)
       return
     }
     this.counts.raftStates += 1
+    if (raft.storedIndex !== undefined) this.counts.storedIndexes += 1
     const known = this.nodes.get(id)
     const node: RaftNode = known ?? { id, status, raft, isIdle, highestEpoch: epoch, comparedIndex: 0 }
+    const hasWon = status.role === "leader" && node.status.role !== "leader"
     const previousEpoch = node.status.epoch
     const keptIndex = known === undefined ? 0 : findLastKeptIndex(known.raft, raft)
     node.status = status
@@ -112,6 +124,7 @@ export class RaftInvariants {
     if (epoch < previousEpoch && !isBoot) this.#violateEpoch(node, previousEpoch)
     this.#checkPromise(node)
     this.#notePromise(node, step)
+    if (hasWon && step.received?.epoch === epoch) this.#noteDecisiveVote(node, step.received.from)
     this.#checkNewEntries(node, keptIndex)
     if (isIdle) this.#checkCommitted(node)
     for (const leader of this.nodes.values()) if (leader.status.role === "leader") this.#checkLeader(leader, node)
@@ -152,6 +165,14 @@ export class RaftInvariants {
       node.promise = { epoch, candidate }
       this.counts.votesToKeep += 1
     } else if (role === "leader") promiseEpoch(node)
+  }
+
+  /** The message with which a candidate wins is surely a vote. So its sender must keep that vote, even if its write still waits. */
+  #noteDecisiveVote({ id, status: { epoch } }: RaftNode, from: number): void {
+    const voter = this.nodes.get(from)
+    if (voter?.announcedVote?.epoch !== epoch || voter.announcedVote.candidate !== id) return
+    voter.promise = voter.announcedVote
+    this.#checkPromise(voter)
   }
 
   /** If each entry follows the same one in all logs, then logs that share an entry share all earlier ones. */
@@ -239,7 +260,13 @@ export class RaftInvariants {
   }
 
   #violate(rule: AdapterRule, detail: string, problem = detail): void {
-    if (!this.#skipRules.includes(rule)) throw new RuleViolation(rule, detail, problem)
+    if (this.#skipRules.includes(rule)) return
+    // Some libraries learn of a commit before they have its entry. But an adapter that omits its snapshot looks the same.
+    const odd = [...this.nodes.values()].find(({ raft }) => raft.commitIndex > lastIndexOf(raft))
+    const hint = odd
+      ? ` The commitIndex of node ${odd.id} is beyond its log, so check snapshotIndex and terms in its status.`
+      : ""
+    throw new RuleViolation(rule, detail + hint, problem)
   }
 }
 

@@ -42,7 +42,7 @@ export const adapterRules = {
   "counted-entries-are-stored":
     "A voter has stored each entry that its leader counts on, and keeps that entry until there is a newer epoch.",
   "logs-match": "If two logs have an entry with the same index and term, they agree in all earlier entries.",
-  "leader-has-committed-entries": "A leader has each entry that was committed in an earlier epoch.",
+  "leader-has-committed-entries": "A leader has each entry that was committed in its own epoch or an earlier one.",
   "no-node-fails": "No node stops with an assertion or a panic of its own.",
 } as const
 

@@ -116,6 +116,8 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
     followUps = examination ?? chosen?.script.events(simulation, last, pick) ?? later
     if (context === allUp && draw.seed % downOdds === 0) down = { node: event.node, until: at + 1 + downtime }
     if (event.op === "hold") releases.set(at + holdTime, event)
+    // The recovery that examines a backlog must be the very next event.
+    if (record?.hasBacklog && !releases.has(at)) continue
     const ending = releases.get(at)
     if (ending !== undefined) {
       id += 1

@@ -31,6 +31,7 @@ export class Suspicions {
   findNext(commit: EventRecord | undefined): FollowUps | undefined {
     const simulation = this.#simulation
     return (
+      this.#take("backlog", listBacklogs(simulation)) ??
       this.#take("incomplete log", listIncompleteCandidates(simulation)) ??
       this.#take("second majority", commit ? listSecondMajorities(simulation, commit) : []) ??
       this.#take("forgotten vote", listForgottenVotes(simulation))
@@ -54,6 +55,13 @@ const listVotersOf = (simulation: Simulation, id: number): readonly number[] =>
 
 const isMajority = (group: readonly number[], voters: readonly number[]): boolean =>
   2 * voters.filter((id) => group.includes(id)).length > voters.length
+
+/** The last event has left many messages under way. A recovery of all nodes delivers them until they end, or are a flood. */
+function* listBacklogs({ records, nodes }: Simulation): Iterable<Suspicion> {
+  if (!records.at(-1)?.hasBacklog) return
+  const peers = nodes.slice(1).map(({ id }) => id)
+  yield { key: String(records.length), events: [{ op: "recover", node: 1, peers, reach: "all", cutsLinks: false }] }
+}
 
 /** A leader of an old epoch steps down when its peers refuse its heartbeat, and then campaigns like any other node. */
 function electAndWrite(node: number, group: readonly number[]): FollowUps {

@@ -11,7 +11,7 @@ import { hopsMax } from "../simulate/perform.ts"
 import type { EventRecord, Simulation } from "../simulate/simulation.ts"
 
 /** For each election timeout that a recovery would wait: how many messages the nodes may send while a backlog waits. */
-const floodMessagesPerTimeout = 10_000
+const floodMessagesPerTimeout = 5000
 
 /** A report names each type that has this share of a flood. */
 const namedShare = 0.2
@@ -32,12 +32,15 @@ export class Traffic {
     this.#firstSerial = simulation.network.sentCount
   }
 
-  /** Throws a `RuleViolation` for a flood. */
+  /** Throws a `RuleViolation` for a flood. A backlog that grows gets further hops, because the recovery could otherwise end before it shows. */
   async exchange(links: OpenLinks, hops = hopsMax): Promise<void> {
     const { network } = this.#simulation
-    for (let hop = 0; hop < hops; hop += 1) {
+    let lastBacklog = 0
+    for (let hop = 0; ; hop += 1) {
       const backlog = network.countMoving(links)
-      if (backlog === 0) return
+      const isGrowing = backlog > Math.max(lastBacklog, messagesInHopMax)
+      if (backlog === 0 || (hop >= hops && !isGrowing)) return
+      lastBacklog = backlog
       if (backlog > messagesInHopMax) await this.#deliverBacklog(links, backlog)
       else await this.#simulation.deliver(network.takeHop(links, undefined))
     }

@@ -37,9 +37,16 @@ const opsOfFields: Readonly<
   reordersReads: ["recover"],
 }
 
-/** The first field that an event has, and that has no effect on it. */
-export const findIdleField = (event: NodeEvent): string | undefined =>
-  Object.entries(opsOfFields).find(([field, ops]) => field in event && !ops.includes(event.op))?.[0]
+/** The first field of an event that has no effect, and why. */
+export function findIdleField(event: NodeEvent): { readonly field: string; readonly reason: string } | undefined {
+  const { op, count, idle, reordersReads, finishes } = event
+  const field = Object.entries(opsOfFields).find(([name, ops]) => name in event && !ops.includes(op))?.[0]
+  if (field !== undefined) return { field, reason: `on the event ${op}` }
+  if (op === "recover" && count !== undefined && !idle) return { field: "count", reason: "without idle" }
+  return reordersReads && !finishes?.includes("read")
+    ? { field: "reordersReads", reason: "unless finishes has read" }
+    : undefined
+}
 
 /** An event in a saved run. */
 export const nodeEventSchema = z.strictObject({

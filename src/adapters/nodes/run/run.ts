@@ -80,7 +80,7 @@ async function runEvents(
       }
       events.push(event)
       simulation.splitsBatches = splitsLastEvent && event === planned.events.at(-1)
-      simulation.network.delayAll()
+      if (!inheritsBacklog(simulation.records.at(-1), event)) simulation.network.delayAll()
       const record = simulation.beginEvent(event)
       await (event.op === "recover" ? recover : performEvent)(simulation, event, record)
     }
@@ -99,11 +99,15 @@ async function runEvents(
   }
   const { counts, stepLog, records } = simulation
   const ofRaftState = simulation.raftInvariants.counts
-  if (ofRaftState.raftStates > 0) for (const [name, count] of Object.entries(ofRaftState)) counts.seen.set(name, count)
+  if (ofRaftState.raftStates > 0)
+    for (const [name, count] of Object.entries(ofRaftState)) if (count > 0) counts.seen.set(name, count)
   if (planned.randomEvents !== undefined) {
     countCoverage(records, counts.coverage)
     for (const queue of simulation.usedQueues) addCount(counts.coverage, countNameOfQueue(queue))
   }
+  const hasOpenBacklog = records.some(
+    (record, at) => record.hasBacklog && !inheritsBacklog(record, records[at + 1]?.event),
+  )
   const hasNodeFailed = ofEvents instanceof RuleViolation && ofEvents.rule === "no-node-fails"
   return {
     run,
@@ -116,13 +120,20 @@ async function runEvents(
     counts,
     sentTypes: simulation.network.listTypes(),
     listSteps: stepLog && (() => stepLog.describe()),
-    notes: [],
+    notes: hasOpenBacklog && failure === undefined && planned.randomEvents === undefined ? [backlogNote] : [],
     listSpellings: () => [events],
     listSimplerRuns: () => listSimplerRuns(run, records.slice(1)),
     listLossProbes: records.at(-1)?.stall && (() => listLossProbes(simulation, run)),
     buildTimeline: () => buildNodeTimeline(records),
   }
 }
+
+/** A recovery shows whether the backlog of the event before it comes to an end. */
+const inheritsBacklog = (before: EventRecord | undefined, event: NodeEvent | undefined): boolean =>
+  before?.hasBacklog === true && event?.op === "recover"
+
+const backlogNote =
+  "An event has ended with hundreds of messages under way. Only a recovery right after it would show whether they are a flood."
 
 function explainSkip(simulation: Simulation, event: NodeEvent): SkippedEvent["reason"] {
   if (!isEventOffered(simulation, event)) return "adapter"

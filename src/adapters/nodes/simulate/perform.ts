@@ -7,7 +7,7 @@ import type { NodeStep } from "../../protocol/steps.ts"
 import { addCount } from "../../result/finished-run.ts"
 import { listGroup } from "./events.ts"
 import { toMemberStep } from "./members.ts"
-import { linksWithin, type OpenLinks } from "./moving-messages.ts"
+import { linksWithin, messagesInHopMax, type OpenLinks } from "./moving-messages.ts"
 import { type LocalQueue, toDequeue } from "./queues.ts"
 import type { EventRecord, Simulation } from "./simulation.ts"
 
@@ -36,6 +36,7 @@ async function exchangeMessages(
     if (due.length === 0) return
     await simulation.deliver(due)
   }
+  if (simulation.network.countMoving(links) > messagesInHopMax) simulation.noteBacklog()
 }
 
 export async function performEvent(simulation: Simulation, event: NodeEvent, record: EventRecord): Promise<void> {

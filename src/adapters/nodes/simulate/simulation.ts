@@ -57,6 +57,8 @@ export interface EventRecord {
   readonly held: readonly { readonly node: number; readonly name: string; readonly labels: readonly string[] }[]
   /** The items that have entered a held queue. */
   readonly stuck: { readonly node: number; readonly name: string; readonly label: string }[]
+  /** Set if its hops have ended while more messages were under way than one hop delivers. That may be the start of a flood. */
+  hasBacklog?: true
   /** Set for a recovery that has waited in vain: the positions of the deliveries when that wait began, and halfway through it. */
   stall?: { readonly firstDelivery: number; readonly middleDelivery: number }
 }
@@ -122,6 +124,10 @@ export class Simulation {
     this.#record = { event, ...lists, ticked: new Set(), statuses, held }
     this.records.push(this.#record)
     return this.#record
+  }
+
+  noteBacklog(): void {
+    this.#record.hasBacklog = true
   }
 
   node(id: number): SimulatedNode {
@@ -284,7 +290,7 @@ export class Simulation {
     for (const response of responses ?? []) this.#respond(step, response)
     this.history.seeCommitted(id, status.committed)
     const isIdle = this.queues.isIdle(id)
-    this.raftInvariants.see({ node: id, status, isBoot: step.op === "boot", isIdle, sent: sent ?? [] })
+    this.raftInvariants.see({ node: id, status, isBoot: step.op === "boot", isIdle, received, sent: sent ?? [] })
   }
 
   #send(step: NodeStep, { to, label: given, message }: NonNullable<StepOutput["sent"]>[number]): void {

@@ -67,6 +67,12 @@ describe("with the subject nodes", () => {
     expect(await replay("stuck-voter.json", nodes)).toMatch(/^✓/)
   })
 
+  test("a leader that has applied its own removal stalls a majority that needs its vote", async () => {
+    expect(await replay("removed-leader.json", nodes)).toMatch(
+      /^✗ majority-acknowledges-writes.*does\s+not\s+list\s+itself/s,
+    )
+  })
+
   test("release 3.6.0 has a stale read, which 3.7.0 has fixed", async () => {
     const old = join(root, "etcd-nodes-3.6.0")
     build(old, "-modfile", "raft36.mod", "-tags", "raft36", "./nodes")
@@ -76,9 +82,15 @@ describe("with the subject nodes", () => {
 
   test.each([
     ["lease-read", "reads-are-linearizable"],
-    ["no-sync", "one-leader-per-epoch"],
+    ["no-sync", "votes-and-epochs-are-kept"],
     ["stale-voters", "voters-agree"],
   ])("%s violates %s", async (bug, rule) => {
     expect((await check(nodes, "-bug", bug)).difference?.rule).toBe(rule)
+  })
+
+  test("no-sync goes on to give an epoch two leaders", async () => {
+    const options = ["--skip-rule", "votes-and-epochs-are-kept", "--shrink-runs", "1"]
+    const { out } = await quorateLive(root, ["test", "--adapter", ...options, "--", nodes, "-bug", "no-sync"])
+    expect(out).toMatch(/^✗ one-leader-per-epoch/)
   })
 })

@@ -14,10 +14,11 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
   "removed-controller-snapshot": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
   "removed-controller": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
-  "skipped-voters-loss": ["acknowledged-writes-survive", "was acknowledged before write"],
+  "skipped-voters-loss": ["leader-has-committed-entries", "Node 1 leads in epoch 3 without entry 7"],
   "skipped-voters-power-loss": ["voters-agree", "still has the voters [1,2,3,4,5]"],
+  "skipped-voters-refusal": ["voter-changes-finish", "has failed to add voter 5"],
   "skipped-voters-snapshot": ["voters-agree", "still has the voters [1,3,4]"],
-  "skipped-voters-truncation": ["no-node-fails", "below the current high watermark"],
+  "skipped-voters-truncation": ["leader-has-committed-entries", "Node 5 leads in epoch 6 without entry 13"],
   "skipped-voters-two-leaders": ["one-leader-per-epoch", "both lead in epoch 9"],
   "skipped-voters-version": ["no-node-fails", "not expected when the kraft.version is 0"],
   "skipped-voters": ["voters-agree", "still has the voters [1,2,3]"],
@@ -30,17 +31,21 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "unknown-endpoints": ["no-node-fails", "Unknown leader endpoints"],
 }
 
-test("each saved run shows its bug in Kafka, and a check goes on past them", async () => {
-  const options = ["--json", "--known", folder, "--seed", "2", "--runs", "60"]
+async function check(...options: string[]) {
   const { out, err } = await quorateLive(toyRoot(), [
     "test",
     "--adapter",
+    "--json",
     ...options,
     "--",
     ...javaCommand(buildAdapter()),
   ])
   expect(out, err).not.toBe("")
-  const { verdict, known, seen } = JSON.parse(out)
+  return JSON.parse(out)
+}
+
+test("each saved run shows its bug in Kafka, and a check goes on past them", async () => {
+  const { verdict, known, seen } = await check("--known", folder, "--seed", "2", "--runs", "60")
   expect(readdirSync(folder)).toHaveLength(Object.keys(failures).length)
   for (const [name, [rule, text]] of Object.entries(failures))
     expect(known).toContainEqual(
@@ -50,4 +55,24 @@ test("each saved run shows its bug in Kafka, and a check goes on past them", asy
   const file = join(folder, "late-acknowledgement.json")
   expect(known).toContainEqual(expect.objectContaining({ file, runs: 2, cutShort: 0 }))
   expect(seen.voterChanges).toBeGreaterThan(0)
+})
+
+test("a leader without a committed entry goes on to lose a write, or to stop a follower", async () => {
+  const skips = ["--skip-rule", "leader-has-committed-entries", "--skip-rule", "committed-logs-agree"]
+  const [loss, truncation] = ["loss", "truncation"].map((name) => join(folder, `skipped-voters-${name}.json`))
+  const { known } = await check(
+    ...skips,
+    `--known=${loss}`,
+    `--known=${truncation}`,
+    "--nodes",
+    "3",
+    "--runs",
+    "1",
+    "--seed",
+    "2",
+  )
+  expect(known).toMatchObject([
+    { rule: "acknowledged-writes-survive", detail: expect.stringContaining("was acknowledged before write") },
+    { rule: "no-node-fails", detail: expect.stringContaining("below the current high watermark") },
+  ])
 })

@@ -38,10 +38,21 @@ test.each([
   ["snapshot-stall-joint", "majority-acknowledges-writes"],
   ["snapshot-stall-follower", "every-node-catches-up"],
   ["snapshot-stall-power-loss", "majority-acknowledges-writes"],
-  ["old-snapshot", "acknowledged-writes-survive"],
+  ["snapshot-stall-compacted", "majority-acknowledges-writes"],
+  ["old-snapshot", "counted-entries-are-stored"],
   ["sole-voter", "committed-logs-agree"],
 ])("the saved run %s violates %s", async (name, rule) => {
   expect((await check(["--replay", join(known, `${name}.json`)])).difference?.rule).toBe(rule)
+})
+
+/** The rules that end a run before a client can see the loss of a write. */
+const skipEarlierRules = ["counted-entries-are-stored", "leader-has-committed-entries", "committed-logs-agree"].flatMap(
+  (rule) => ["--skip-rule", rule],
+)
+
+test("the old snapshot goes on to lose an acknowledged write", async () => {
+  const { difference } = await check(["--replay", join(known, "old-snapshot.json"), ...skipEarlierRules])
+  expect(difference?.rule).toBe("acknowledged-writes-survive")
 })
 
 test("a default check finds the stale read and the stall, and nothing new", async () => {
@@ -68,12 +79,15 @@ test("a check without queues and custom steps reports the stale read", async () 
   expect((await check(["--seed", "1"], "--basic")).difference?.rule).toBe("reads-are-linearizable")
 })
 
-test("a write that a missing sync loses is reported as a loss, and its run passes with the sync", async () => {
+test("a missing sync is reported at once and loses a write, and its run passes with the sync", async () => {
   const replay = ["--replay", join(example, "no-sync.json")]
-  expect((await check(replay, "--bug", "no-sync")).difference?.rule).toBe("acknowledged-writes-survive")
+  expect((await check(replay, "--bug", "no-sync")).difference?.rule).toBe("counted-entries-are-stored")
+  const { difference } = await check([...replay, ...skipEarlierRules], "--bug", "no-sync")
+  expect(difference?.rule).toBe("acknowledged-writes-survive")
   expect((await check(replay)).verdict).toBe("passed")
 })
 
 test("a default check finds the missing sync", async () => {
-  expect((await check(["--seed", "1", "--known", known], "--bug", "no-sync")).verdict).toBe("violated")
+  const { difference } = await check(["--seed", "1", "--known", known], "--bug", "no-sync")
+  expect(difference?.detail).toContain("has not stored it yet")
 })

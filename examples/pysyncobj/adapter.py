@@ -98,7 +98,20 @@ class Host(Transport):
                 return self.close()
         self.raft.doTick()
         status = {"role": self.role, "epoch": self.raft.raftCurrentTerm, "committed": list(self.raft.values)}
-        return {**status, "sent": self.sent, "responses": self.responses}
+        return {**status, "raft": self.raft_state(), "sent": self.sent, "responses": self.responses}
+
+    def raft_state(self):
+        # The journal's first entry is the initial one or is part of the snapshot. The library has no getters for the rest.
+        (_, first_index, first_term), *entries = self.raft._SyncObj__raftLog[:]
+        matches = self.raft._SyncObj__raftMatchIndex if self.role == "leader" else {}
+        return {
+            "votedFor": self.raft._SyncObj__votedForNodeId,
+            "snapshotIndex": first_index,
+            "snapshotTerm": first_term,
+            "terms": [term for _, _, term in entries],
+            "commitIndex": self.raft.raftCommitIndex,
+            "matchIndex": {peer.id: index for peer, index in matches.items()},
+        }
 
 
 def handle(request):

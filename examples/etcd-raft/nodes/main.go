@@ -40,8 +40,18 @@ type output struct {
 	Epoch     uint64           `json:"epoch"`
 	Committed []int            `json:"committed"`
 	Voters    []uint64         `json:"voters"`
+	Raft      raftState        `json:"raft"`
 	Sent      []envelope       `json:"sent,omitempty"`
 	Responses []clientResponse `json:"responses,omitempty"`
+}
+
+type raftState struct {
+	VotedFor      uint64            `json:"votedFor"`
+	SnapshotIndex uint64            `json:"snapshotIndex"`
+	SnapshotTerm  uint64            `json:"snapshotTerm"`
+	Terms         []uint64          `json:"terms"`
+	CommitIndex   uint64            `json:"commitIndex"`
+	MatchIndex    map[uint64]uint64 `json:"matchIndex,omitempty"`
 }
 
 // Message is an index, so the bytes stay in this process.

@@ -10,6 +10,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 )
 
 // The library waits between one and two times so many ticks.
@@ -103,7 +104,24 @@ func (c *cluster) take(s step) *output {
 	}
 	status := n.raft.BasicStatus()
 	out.Role, out.Epoch, out.Committed, out.Voters = roles[status.RaftState], get(status.Term), n.values, n.voters()
+	out.Raft = n.raftState(status)
 	return &out
+}
+
+// Each step stores all that is ready, so the storage has the whole log.
+func (n *node) raftState(status raft.BasicStatus) raftState {
+	first, _ := n.storage.FirstIndex()
+	last, _ := n.storage.LastIndex()
+	terms := make([]uint64, last-first+2)
+	for at := range terms {
+		terms[at], _ = n.storage.Term(first - 1 + uint64(at))
+	}
+	state := raftState{VotedFor: get(status.Vote), SnapshotIndex: first - 1, SnapshotTerm: terms[0], Terms: terms[1:], CommitIndex: get(status.Commit)}
+	if status.RaftState == raft.StateLeader {
+		state.MatchIndex = map[uint64]uint64{}
+		n.raft.WithProgress(func(id uint64, _ raft.ProgressType, peer tracker.Progress) { state.MatchIndex[id] = peer.Match })
+	}
+	return state
 }
 
 func (n *node) changeVoters(kind raftpb.ConfChangeType, id uint64) {

@@ -1,5 +1,7 @@
 //! The lines that Quorate and the adapter exchange.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -61,6 +63,7 @@ pub struct StepResult {
     pub epoch: u64,
     pub committed: Vec<u64>,
     pub voters: Vec<u64>,
+    pub raft: RaftState,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub learners: Vec<u64>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -71,6 +74,19 @@ pub struct StepResult {
     pub responses: Vec<ClientResponse>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub enqueued: Vec<Enqueued>,
+}
+
+#[derive(Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RaftState {
+    pub voted_for: u64,
+    pub snapshot_index: u64,
+    pub snapshot_term: u64,
+    pub terms: Vec<u64>,
+    pub stored_index: u64,
+    pub commit_index: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub match_index: Option<BTreeMap<u64, u64>>,
 }
 
 #[derive(Serialize)]

@@ -3,7 +3,7 @@
 use raft::{ProgressState, StateRole, INVALID_INDEX};
 
 use crate::node::Node;
-use crate::protocol::StepResult;
+use crate::protocol::{RaftState, StepResult};
 
 pub fn of(node: &Node) -> StepResult {
     let raft = &node.raw.raft;
@@ -19,7 +19,22 @@ pub fn of(node: &Node) -> StepResult {
         voters: sorted(members.voters().ids().iter()),
         learners: sorted(members.learners().iter().copied()),
         features: features(node),
+        raft: raft_state(node),
         ..StepResult::default()
+    }
+}
+
+fn raft_state(node: &Node) -> RaftState {
+    let raft = &node.raw.raft;
+    let log = &raft.store().log;
+    RaftState {
+        voted_for: raft.vote,
+        snapshot_index: log.base.index,
+        snapshot_term: log.base.term,
+        terms: log.entries.iter().map(|entry| entry.term).collect(),
+        stored_index: node.disk.last_synced_index(log),
+        commit_index: raft.raft_log.committed,
+        match_index: node.is_leader().then(|| raft.prs().iter().map(|(&id, peer)| (id, peer.matched)).collect()),
     }
 }
 

@@ -53,7 +53,7 @@ pub struct Log {
     hard_state: HardState,
     /// The state before the first entry.
     pub base: State,
-    entries: Vec<Entry>,
+    pub entries: Vec<Entry>,
 }
 
 impl Log {
@@ -87,6 +87,18 @@ impl Log {
         }
     }
 
+    /// Returns nothing for an entry that is missing or compacted.
+    fn term(&self, index: u64) -> Option<u64> {
+        match index.checked_sub(self.base.index)? {
+            0 => Some(self.base.term),
+            _ => self.entries.get(self.position(index)).map(|entry| entry.term),
+        }
+    }
+
+    fn last_index(&self) -> u64 {
+        self.base.index + self.entries.len() as u64
+    }
+
     fn position(&self, index: u64) -> usize {
         (index - self.base.index - 1) as usize
     }
@@ -110,6 +122,12 @@ impl Disk {
 
     pub fn lose_power(&mut self) {
         self.written.clone_from(&self.synced);
+    }
+
+    /// The last entry of `log` that a power loss would keep. The library's own `persisted` would hide a missing sync.
+    pub fn last_synced_index(&self, log: &Log) -> u64 {
+        let mut indexes = (log.base.index..=log.last_index()).rev();
+        indexes.find(|&index| self.synced.term(index) == log.term(index)).unwrap_or(self.synced.base.index)
     }
 }
 
@@ -144,11 +162,7 @@ impl Storage for Memory {
         if index < self.log.base.index {
             return Err(StorageError::Compacted.into());
         }
-        if index == self.log.base.index {
-            return Ok(self.log.base.term);
-        }
-        let entry = self.log.entries.get(self.log.position(index));
-        Ok(entry.ok_or(StorageError::Unavailable)?.term)
+        Ok(self.log.term(index).ok_or(StorageError::Unavailable)?)
     }
 
     fn first_index(&self) -> raft::Result<u64> {
@@ -156,7 +170,7 @@ impl Storage for Memory {
     }
 
     fn last_index(&self) -> raft::Result<u64> {
-        Ok(self.log.base.index + self.log.entries.len() as u64)
+        Ok(self.log.last_index())
     }
 
     /// A follower refuses a snapshot that does not list it, so each snapshot is made from the current state.

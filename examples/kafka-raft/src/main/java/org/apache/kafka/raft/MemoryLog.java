@@ -59,6 +59,10 @@ final class MemoryLog implements RaftLog {
         flushedOffset = flushingOffset;
     }
 
+    long flushedOffset() {
+        return flushedOffset;
+    }
+
     void losePower() {
         removeBatchesAfter(flushedOffset);
     }

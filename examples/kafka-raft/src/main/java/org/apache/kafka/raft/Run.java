@@ -19,6 +19,7 @@ final class Run {
             int epoch,
             List<Integer> committed,
             @JsonInclude(JsonInclude.Include.NON_NULL) List<Integer> voters,
+            RaftState raft,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Sent> sent,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WriteResponse> responses) {}
 
@@ -132,7 +133,8 @@ final class Run {
         QuorumState quorum = node.client.quorum();
         List<Integer> voters =
                 isDynamic ? node.voterSet().voterIds().stream().sorted().toList() : null;
-        return new Output(role(quorum), quorum.epoch(), committed, voters, sent, responses);
+        RaftState raft = RaftState.of(quorum, node.log);
+        return new Output(role(quorum), quorum.epoch(), committed, voters, raft, sent, responses);
     }
 
     private static String role(QuorumState quorum) {
@@ -144,7 +146,7 @@ final class Run {
 
     private static boolean isNothingNew(Output output, Output last) {
         return output.equals(
-                new Output(last.role(), last.epoch(), last.committed(), last.voters(), List.of(), List.of()));
+                new Output(last.role(), last.epoch(), last.committed(), last.voters(), last.raft(), List.of(), List.of()));
     }
 
     private static List<Integer> idsUpTo(int last) {

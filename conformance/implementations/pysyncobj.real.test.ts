@@ -1,13 +1,15 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { beforeAll, expect, test } from "vitest"
+import { beforeAll, expect, onTestFinished, test } from "vitest"
+import { AdapterProgram } from "../../src/adapters/connect/program.ts"
+import type { StepOutput } from "../../src/adapters/protocol/step-output.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { quorateLive, toyRoot } from "../../test/helpers/toy-io.ts"
 import { installProgram } from "../clients/install.ts"
 
 const root = toyRoot()
 const example = (file: string): string => join(packageRoot, "examples/pysyncobj", file)
-let adapter: readonly string[]
+let adapter: readonly [string, ...string[]]
 
 beforeAll(() => {
   const [name = "", version = ""] = readFileSync(example("requirements.txt"), "utf8").trim().split("==")
@@ -32,9 +34,63 @@ test("the saved run shows the stuck follower", async () => {
   expect(difference?.rule).toBe("every-node-catches-up")
 })
 
+test("the saved run shows the repeated snapshot", async () => {
+  const { difference } = await check(["--replay", example("repeated-snapshot.json")])
+  expect(difference?.rule).toBe("counted-entries-are-stored")
+})
+
+// No event breaks a connection between two messages of one step, so this test delivers each message itself.
+test("a repeated snapshot loses an acknowledged write if the leader fails right after it", async () => {
+  const program = new AdapterProgram(adapter, () => {})
+  onTestFinished(() => program.close())
+  const underWay: { from: number; to: number; message: unknown }[] = []
+  async function take(op: string, node: number, fields = {}): Promise<StepOutput> {
+    const [output] = (await program.send("steps", { steps: [{ op, node, ...fields }] })) as [StepOutput]
+    for (const { to, message } of output.sent ?? []) underWay.push({ from: node, to, message })
+    return output
+  }
+  const findNext = (from: number, to: number) => underWay.findIndex((one) => one.from === from && one.to === to)
+  const deliver = (from: number, to: number) =>
+    take("receive", to, { from, message: underWay.splice(findNext(from, to), 1)[0]?.message })
+  async function exchange(a: number, b: number): Promise<void> {
+    while (findNext(a, b) >= 0 || findNext(b, a) >= 0) await (findNext(a, b) >= 0 ? deliver(a, b) : deliver(b, a))
+  }
+  async function elect(node: number, voter: number): Promise<void> {
+    for (let tick = 0; tick <= 10; tick += 1) if ((await take("tick", node)).role === "candidate") break
+    await exchange(node, voter)
+  }
+
+  await program.send("start", { nodes: 3, seed: 1 })
+  for (const node of [1, 2, 3]) await take("boot", node)
+  await elect(1, 2)
+  await take("write", 1, { request: 1 })
+  await exchange(1, 2)
+  await take("snapshot", 1)
+  underWay.length = 0
+  // Node 3 rejects an append and a heartbeat, and each rejection makes the leader send its snapshot.
+  await take("write", 1, { request: 2 })
+  await take("tick", 1)
+  for (let count = 0; count < 2; count += 1) await deliver(1, 3)
+  for (let count = 0; count < 2; count += 1) {
+    await deliver(3, 1)
+    await take("tick", 1)
+  }
+  // These are the two chunks of the first snapshot, and the append that follows it.
+  for (let count = 0; count < 3; count += 1) await deliver(1, 3)
+  await deliver(3, 1)
+  expect((await deliver(3, 1)).responses).toEqual([{ request: 2, result: "acknowledged" }])
+  for (let count = 0; count < 2; count += 1) await deliver(1, 3)
+  underWay.length = 0
+  await elect(2, 3)
+  await take("write", 2, { request: 3 })
+  await exchange(2, 3)
+  expect(await take("tick", 2)).toMatchObject({ role: "leader", committed: [1, 3] })
+  await program.send("stop", {})
+})
+
 test("a search finds the lost write", async () => {
   // A read is a command in the log, so the same bug also makes it stale.
-  const { difference } = await check(search, "--without", "read")
+  const { difference } = await check([...search, "--known", example("repeated-snapshot.json")], "--without", "read")
   expect(difference?.rule).toMatch(/^(acknowledged-writes-survive|committed-logs-agree)$/)
   expect(difference.run.events).toContainEqual(expect.objectContaining({ op: "snapshot" }))
 })

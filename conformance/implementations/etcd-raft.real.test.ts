@@ -14,8 +14,10 @@ function build(file: string, ...args: string[]): void {
 
 beforeAll(() => build(program, "."))
 
-async function check(...args: string[]) {
-  const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", "--", ...args])
+const check = (...command: string[]) => checkWith([], ...command)
+
+async function checkWith(options: readonly string[], ...command: string[]) {
+  const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", ...options, "--", ...command])
   expect(out, err).not.toBe("")
   return JSON.parse(out)
 }
@@ -49,7 +51,9 @@ describe("with the subject nodes", () => {
   beforeAll(() => build(nodes, "./nodes"))
 
   test("etcd's Raft passes, with snapshots, reads and changes of voters", async () => {
-    const report = await check(nodes)
+    const report = await checkWith(["--known", join(example, "nodes/removed-leader.json")], nodes)
+    expect(report.difference).toBeUndefined()
+    expect(report.cutShort).toBeLessThan(10)
     expect(report).toMatchObject({ verdict: "passed", runs: 1800, unused: [], notes: [] })
     expect(report.leftOut).toEqual(["changeVoters", "addLearner"])
     for (const count of [report.messages.MsgSnap, report.seen.finishedReads, report.seen.voterChanges])
@@ -90,7 +94,6 @@ describe("with the subject nodes", () => {
 
   test("no-sync goes on to give an epoch two leaders", async () => {
     const options = ["--skip-rule", "votes-and-epochs-are-kept", "--shrink-runs", "1"]
-    const { out } = await quorateLive(root, ["test", "--adapter", ...options, "--", nodes, "-bug", "no-sync"])
-    expect(out).toMatch(/^✗ one-leader-per-epoch/)
+    expect((await checkWith(options, nodes, "-bug", "no-sync")).difference?.rule).toBe("one-leader-per-epoch")
   })
 })

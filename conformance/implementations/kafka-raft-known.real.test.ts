@@ -53,7 +53,7 @@ test("each saved run shows its bug in Kafka, and a check goes on past them", asy
     )
   expect(verdict).toBe("passed")
   const file = join(folder, "late-acknowledgement.json")
-  expect(known).toContainEqual(expect.objectContaining({ file, runs: 2, cutShort: 0 }))
+  expect(known).toContainEqual(expect.objectContaining({ file, runs: 4, cutShort: 0 }))
   expect(seen.voterChanges).toBeGreaterThan(0)
 })
 

@@ -145,8 +145,8 @@ final class Run {
     }
 
     private static boolean isNothingNew(Output output, Output last) {
-        return output.equals(
-                new Output(last.role(), last.epoch(), last.committed(), last.voters(), last.raft(), List.of(), List.of()));
+        return output.equals(new Output(
+                last.role(), last.epoch(), last.committed(), last.voters(), last.raft(), List.of(), List.of()));
     }
 
     private static List<Integer> idsUpTo(int last) {

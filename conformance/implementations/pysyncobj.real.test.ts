@@ -34,8 +34,8 @@ test("the saved run shows the stuck follower", async () => {
   expect(difference?.rule).toBe("every-node-catches-up")
 })
 
-test("the saved run shows the repeated snapshot", async () => {
-  const { difference } = await check(["--replay", example("repeated-snapshot.json")])
+test.each(["repeated-snapshot", "old-response"])("in %s, a follower lacks a counted entry", async (name) => {
+  const { difference } = await check(["--replay", example(`${name}.json`)])
   expect(difference?.rule).toBe("counted-entries-are-stored")
 })
 
@@ -95,7 +95,7 @@ test("a search finds the lost write", async () => {
   expect(difference.run.events).toContainEqual(expect.objectContaining({ op: "snapshot" }))
 })
 
-test("PySyncObj passes without snapshots", async () => {
+test("a short search without snapshots passes", async () => {
   const report = await check(search, "--without", "snapshot")
   expect(report).toMatchObject({ verdict: "passed", runs: 30, unused: [], notes: [] })
   expect(report.seen.finishedReads).toBeGreaterThan(0)

@@ -56,12 +56,11 @@ test("the old snapshot goes on to lose an acknowledged write", async () => {
 })
 
 test("a default check finds the stale read and the stall, and nothing new", async () => {
-  const report = await check(["--seed", "11603", "--known", known])
+  const report = await check(["--seed", "11602", "--known", known])
   expect(report).toMatchObject({ verdict: "passed", leftOut: [], unused: [] })
-  for (const name of ["stale-read", "snapshot-stall"])
-    expect(report.known.find(({ file }: { file: string }) => file.endsWith(`${name}.json`)).runs, name).toBeGreaterThan(
-      0,
-    )
+  // The stall has several saved runs, and a failure counts for the one that is most like it.
+  const filesHit = report.known.flatMap(({ file, runs }: { file: string; runs: number }) => (runs > 0 ? [file] : []))
+  for (const name of ["stale-read", "snapshot-stall"]) expect(filesHit).toContainEqual(expect.stringContaining(name))
   const { operations, messages, seen } = report
   const counts = {
     dequeues: operations.dequeue,

@@ -14,8 +14,10 @@ function build(file: string, ...args: string[]): void {
 
 beforeAll(() => build(program, "."))
 
-async function check(...args: string[]) {
-  const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", "--", ...args])
+const check = (...command: string[]) => checkWith([], ...command)
+
+async function checkWith(options: readonly string[], ...command: string[]) {
+  const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", ...options, "--", ...command])
   expect(out, err).not.toBe("")
   return JSON.parse(out)
 }
@@ -49,7 +51,9 @@ describe("with the subject nodes", () => {
   beforeAll(() => build(nodes, "./nodes"))
 
   test("etcd's Raft passes, with snapshots, reads and changes of voters", async () => {
-    const report = await check(nodes)
+    const report = await checkWith(["--known", join(example, "nodes/removed-leader.json")], nodes)
+    expect(report.difference).toBeUndefined()
+    expect(report.cutShort).toBeLessThan(10)
     expect(report).toMatchObject({ verdict: "passed", runs: 1800, unused: [], notes: [] })
     expect(report.leftOut).toEqual(["changeVoters", "addLearner"])
     for (const count of [report.messages.MsgSnap, report.seen.finishedReads, report.seen.voterChanges])
@@ -67,6 +71,12 @@ describe("with the subject nodes", () => {
     expect(await replay("stuck-voter.json", nodes)).toMatch(/^✓/)
   })
 
+  test("a leader that has applied its own removal stalls a majority that needs its vote", async () => {
+    expect(await replay("removed-leader.json", nodes)).toMatch(
+      /^✗ majority-acknowledges-writes.*does\s+not\s+list\s+itself/s,
+    )
+  })
+
   test("release 3.6.0 has a stale read, which 3.7.0 has fixed", async () => {
     const old = join(root, "etcd-nodes-3.6.0")
     build(old, "-modfile", "raft36.mod", "-tags", "raft36", "./nodes")
@@ -76,9 +86,14 @@ describe("with the subject nodes", () => {
 
   test.each([
     ["lease-read", "reads-are-linearizable"],
-    ["no-sync", "one-leader-per-epoch"],
+    ["no-sync", "votes-and-epochs-are-kept"],
     ["stale-voters", "voters-agree"],
   ])("%s violates %s", async (bug, rule) => {
     expect((await check(nodes, "-bug", bug)).difference?.rule).toBe(rule)
+  })
+
+  test("no-sync goes on to give an epoch two leaders", async () => {
+    const options = ["--skip-rule", "votes-and-epochs-are-kept", "--shrink-runs", "1"]
+    expect((await checkWith(options, nodes, "-bug", "no-sync")).difference?.rule).toBe("one-leader-per-epoch")
   })
 })

@@ -38,19 +38,29 @@ test.each([
   ["snapshot-stall-joint", "majority-acknowledges-writes"],
   ["snapshot-stall-follower", "every-node-catches-up"],
   ["snapshot-stall-power-loss", "majority-acknowledges-writes"],
-  ["old-snapshot", "acknowledged-writes-survive"],
+  ["snapshot-stall-compacted", "majority-acknowledges-writes"],
+  ["old-snapshot", "counted-entries-are-stored"],
   ["sole-voter", "committed-logs-agree"],
 ])("the saved run %s violates %s", async (name, rule) => {
   expect((await check(["--replay", join(known, `${name}.json`)])).difference?.rule).toBe(rule)
 })
 
+/** The rules that end a run before a client can see the loss of a write. */
+const skipEarlierRules = ["counted-entries-are-stored", "leader-has-committed-entries", "committed-logs-agree"].flatMap(
+  (rule) => ["--skip-rule", rule],
+)
+
+test("the old snapshot goes on to lose an acknowledged write", async () => {
+  const { difference } = await check(["--replay", join(known, "old-snapshot.json"), ...skipEarlierRules])
+  expect(difference?.rule).toBe("acknowledged-writes-survive")
+})
+
 test("a default check finds the stale read and the stall, and nothing new", async () => {
-  const report = await check(["--seed", "1", "--known", known])
+  const report = await check(["--seed", "11602", "--known", known])
   expect(report).toMatchObject({ verdict: "passed", leftOut: [], unused: [] })
-  for (const name of ["stale-read", "snapshot-stall"])
-    expect(report.known.find(({ file }: { file: string }) => file.endsWith(`${name}.json`)).runs, name).toBeGreaterThan(
-      0,
-    )
+  // The stall has several saved runs, and a failure counts for the one that is most like it.
+  const filesHit = report.known.flatMap(({ file, runs }: { file: string; runs: number }) => (runs > 0 ? [file] : []))
+  for (const name of ["stale-read", "snapshot-stall"]) expect(filesHit).toContainEqual(expect.stringContaining(name))
   const { operations, messages, seen } = report
   const counts = {
     dequeues: operations.dequeue,
@@ -68,12 +78,16 @@ test("a check without queues and custom steps reports the stale read", async () 
   expect((await check(["--seed", "1"], "--basic")).difference?.rule).toBe("reads-are-linearizable")
 })
 
-test("a write that a missing sync loses is reported as a loss, and its run passes with the sync", async () => {
+test("a missing sync is reported at once and loses a write, and its run passes with the sync", async () => {
   const replay = ["--replay", join(example, "no-sync.json")]
-  expect((await check(replay, "--bug", "no-sync")).difference?.rule).toBe("acknowledged-writes-survive")
+  expect((await check(replay, "--bug", "no-sync")).difference?.rule).toBe("counted-entries-are-stored")
+  const { difference } = await check([...replay, ...skipEarlierRules], "--bug", "no-sync")
+  expect(difference?.rule).toBe("acknowledged-writes-survive")
   expect((await check(replay)).verdict).toBe("passed")
 })
 
 test("a default check finds the missing sync", async () => {
-  expect((await check(["--seed", "1", "--known", known], "--bug", "no-sync")).verdict).toBe("violated")
+  const { difference } = await check(["--seed", "1", "--known", known], "--bug", "no-sync")
+  // A new epoch can be in the same write as new entries, and is then not synced either.
+  expect(difference?.rule).toMatch(/^(counted-entries-are-stored|votes-and-epochs-are-kept)$/)
 })

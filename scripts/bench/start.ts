@@ -42,11 +42,12 @@ export function adapterTable(dist: string, rounds: number): readonly string[] {
   execFileSync("go", ["build", "-buildvcs=false", "-o", etcd, "./nodes"], {
     cwd: join(packageRoot, "examples/etcd-raft"),
   })
+  const known = ["--known", join(packageRoot, "examples/etcd-raft/nodes/removed-leader.json")]
   const checks = {
     "The replicated log, as a partition": [join(dist, "scripts/bench/adapters.js"), "partition"],
     "The Raft in TypeScript": [join(dist, "scripts/bench/adapters.js"), "nodes"],
     "The same without its Raft state": [join(dist, "scripts/bench/adapters.js"), "nodes-without-state"],
-    "etcd's Raft, as a program": [join(dist, "src/cli/bin.js"), "test", "--adapter", "--json", "--", etcd],
+    "etcd's Raft, as a program": [join(dist, "src/cli/bin.js"), "test", "--adapter", "--json", ...known, "--", etcd],
   }
   const rows = Object.entries(checks).map(([name, args]) => {
     const runs = Array.from({ length: rounds }, () => {

@@ -68,5 +68,5 @@ export async function implementationOutput(): Promise<string> {
   const failure = await failureOf(findExample("typescript", "assertImplementation"))
   const [, folder] = /The run is in (.+)difference\.json/.exec(failure) ?? []
   if (folder !== undefined) rmSync(folder, { recursive: true, force: true })
-  return excerpt(failure, /^✗/, /both lead/)
+  return excerpt(failure, /^✗/, /now votes for/)
 }

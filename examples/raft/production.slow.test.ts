@@ -50,7 +50,7 @@ test.each(Object.keys(rules) as (keyof typeof rules)[])(
   },
 )
 
-// It needs an even number of voters, and a leader that restarts between the two steps of its own removal. A default check seldom gets there.
+// It needs an even number of voters, and a leader that restarts between the two steps of its own removal. A default check gets there only after hundreds of runs.
 test("leaving-voter-waits stalls a written run that the correct Raft passes", async () => {
   const replay = `${import.meta.dirname}/leaving-voter.json`
   const { difference } = await testImplementation(productionAdapter("leaving-voter-waits"), { replay })

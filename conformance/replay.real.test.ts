@@ -8,7 +8,7 @@ const quorate = (...words: readonly string[]) => quorateLive(packageRoot, words,
 test("a deposed leader acknowledges a write with acks=1, and truncates it after the network partition", async ({
   expect,
 }) => {
-  const { code, out, err } = await quorate("replay", "test/lockstep/deposed-leader.yaml", "--real", "--json")
+  const { code, out, err } = await quorate("replay", "test/helpers/real-replay/deposed-leader.yaml", "--real", "--json")
   expect(code, err).toBe(1)
   expect(JSON.parse(out).rounds.slice(-2)).toMatchObject([
     {

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { packageRoot } from "../src/support/package-root.ts"
-import { jsonCommands, jsonOf, type Run, refusesFlag } from "../test/interfaces/commands.ts"
-import { exportedTypes, type Tree } from "../test/interfaces/types.ts"
+import { jsonCommands, jsonOf, type Run, refusesFlag } from "../test/helpers/interfaces/commands.ts"
+import { exportedTypes, type Tree } from "../test/helpers/interfaces/types.ts"
 
 const root = resolve(process.argv[2] ?? packageRoot)
 const file = join(packageRoot, "test/released/interfaces.json")

@@ -1,7 +1,7 @@
 /** Sends to real Kafka the request that an event stands for. */
 
 import { committedMetadata, type Simulation } from "quorate"
-import { ask, resourceTypes } from "../../src/commands/lockstep/real/ask.ts"
+import { ask, resourceTypes } from "../../src/commands/real-replay/real/ask.ts"
 import { indexOf, topicOf } from "../../src/model/broker/index.ts"
 import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"

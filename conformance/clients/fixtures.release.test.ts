@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { appProject } from "../../test/chaos/app-project.ts"
+import { appProject } from "../../test/helpers/chaos/app-project.ts"
 import { fencedBlocks } from "../../test/helpers/markdown.ts"
 
 /** Returns only when every process has closed its output, so a cluster that is left behind fails the test. */

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { promisify } from "node:util"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { served } from "../../test/serve/served.ts"
+import { served } from "../../test/helpers/serve/served.ts"
 import { installProgram } from "./install.ts"
 import { libraries } from "./libraries.ts"
 

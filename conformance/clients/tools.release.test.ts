@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { createInterface } from "node:readline"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { served } from "../../test/serve/served.ts"
+import { served } from "../../test/helpers/serve/served.ts"
 import { installProgram } from "./install.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-tools-"))

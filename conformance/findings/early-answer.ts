@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { retryIfDisturbed } from "../../src/commands/lockstep/real/errors.ts"
+import { retryIfDisturbed } from "../../src/commands/real-replay/real/errors.ts"
 import { produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import type { FindingRunOptions, RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { withFixture } from "./fixture.ts"

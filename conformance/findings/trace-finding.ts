@@ -1,17 +1,17 @@
 import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
 import { formatDeviationLines, formatExecutedMove } from "../../src/cli/replay/real-report.ts"
-import { ReproductionRunner } from "../../src/commands/lockstep/pauses/plan-runner.ts"
-import { retryIfDisturbed } from "../../src/commands/lockstep/real/errors.ts"
-import type { RealClusterOptions } from "../../src/commands/lockstep/real/settings.ts"
+import { ReproductionRunner } from "../../src/commands/real-replay/pauses/plan-runner.ts"
+import { retryIfDisturbed } from "../../src/commands/real-replay/real/errors.ts"
+import type { RealClusterOptions } from "../../src/commands/real-replay/real/settings.ts"
 import {
   isObstacle,
   type PlannedMove,
   type ReproductionPlan,
   type ReproductionRound,
-} from "../../src/commands/lockstep/reproduce/plan.ts"
-import { createPlan } from "../../src/commands/lockstep/reproduce/planner.ts"
-import { type ReproductionResult, runPlan } from "../../src/commands/lockstep/reproduce/run-plan.ts"
+} from "../../src/commands/real-replay/reproduce/plan.ts"
+import { createPlan } from "../../src/commands/real-replay/reproduce/planner.ts"
+import { type ReproductionResult, runPlan } from "../../src/commands/real-replay/reproduce/run-plan.ts"
 import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { HistoryRecorder } from "../../src/wire/recorder/history.ts"

@@ -1,3 +1,3 @@
-import { testCheckerProperties } from "../../test/properties/checker-properties.ts"
+import { testCheckerProperties } from "../../test/helpers/properties/checker-properties.ts"
 
 testCheckerProperties(10, 1)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { followSteps } from "../../src/engine/walk.ts"
 import { checkPropertyAt } from "../../src/formats/trace/judge.ts"
-import { buildRun } from "../../test/model/quorum-runs.ts"
+import { buildRun } from "../../test/helpers/model/quorum-runs.ts"
 import { controllersDoNotFail } from "../kraft/quorum/roles.ts"
 import { controllerExemptions } from "./controllers.ts"
 

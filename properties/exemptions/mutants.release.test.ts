@@ -1,3 +1,3 @@
-import { testExemptionMutants } from "../../test/properties/exemption-mutants.ts"
+import { testExemptionMutants } from "../../test/helpers/properties/exemption-mutants.ts"
 
 testExemptionMutants(false)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { exemptionMutants, testExemptionMutants } from "../../test/properties/exemption-mutants.ts"
+import { exemptionMutants, testExemptionMutants } from "../../test/helpers/properties/exemption-mutants.ts"
 import { systems } from "../systems.ts"
 
 testExemptionMutants(true)

@@ -7,8 +7,8 @@ import { withAllowedLosses } from "../../src/formats/spec/allowed-losses.ts"
 import type { Rules } from "../../src/model/rules.ts"
 import type { ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { run } from "../../test/drivers/zookeeper.ts"
-import { scenarioOf } from "../../test/properties/exemption-mutants.ts"
+import { run } from "../../test/helpers/clusters/zookeeper.ts"
+import { scenarioOf } from "../../test/helpers/properties/exemption-mutants.ts"
 import { hasForked } from "../zookeeper/committed.ts"
 
 /** Late notifications can lead a server to a leader whose followers have left. The election in one step leaves them out. */
@@ -28,7 +28,7 @@ test.each([
   ["a rival that proposes the same epoch does not make up for the lost disk of its leader", "contested-epoch"],
   ["a holder of a write with an old current epoch does not make up for a lost disk", "forgotten-epoch"],
 ])("%s", (_, name) => {
-  const trace = parse(readFileSync(join(packageRoot, `test/properties/${name}.yaml`), "utf8"))
+  const trace = parse(readFileSync(join(packageRoot, `test/helpers/properties/${name}.yaml`), "utf8"))
   const names = [trace.property, "acknowledged-writes-are-durable"]
   const { system, model, properties, allowedLosses } = buildScenario(trace, { properties: names })
   const strict = propertiesNamed(properties, names)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { exhaustive, propertiesNamed, retrace } from "../../src/engine/index.ts"
 import { type AllowedLosses, withAllowedLosses } from "../../src/formats/spec/allowed-losses.ts"
-import { electsLastKnownLeader, scenarioOf } from "../../test/properties/exemption-mutants.ts"
+import { electsLastKnownLeader, scenarioOf } from "../../test/helpers/properties/exemption-mutants.ts"
 
 const partition = "orders-0"
 const produce = { action: "Produce", choice: { client: 1, partition, acks: "all" } }

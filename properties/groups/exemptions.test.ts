@@ -5,7 +5,7 @@ import { changeConsumer } from "../../src/model/groups/consumer/process.ts"
 import type { GroupError } from "../../src/model/groups/coordinator/requests.ts"
 import { noteProcessed } from "../../src/model/groups/history.ts"
 import { groupAt } from "../../src/model/groups/state.ts"
-import { GroupRun } from "../../test/model/group-run.ts"
+import { GroupRun } from "../../test/helpers/model/group-run.ts"
 
 const reason = "consumers-fail-for-a-reason"
 const later = { starts: "later" }

@@ -3,7 +3,7 @@ import { isTimeoutExplained } from "../../src/model/groups/causes.ts"
 import { loseAll } from "../../src/model/groups/consumer/positions.ts"
 import { changeConsumer } from "../../src/model/groups/consumer/process.ts"
 import { noteProcessed } from "../../src/model/groups/history.ts"
-import { GroupRun } from "../../test/model/group-run.ts"
+import { GroupRun } from "../../test/helpers/model/group-run.ts"
 
 const properties = ["members-are-kept", "no-needless-wait", "clean-handover"]
 const violated = (run: GroupRun): string[] => properties.filter((name) => run.shows(name))

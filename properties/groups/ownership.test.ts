@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { latestGroup } from "../../src/model/groups/state.ts"
-import { GroupRun } from "../../test/model/group-run.ts"
+import { GroupRun } from "../../test/helpers/model/group-run.ts"
 
 const property = "one-holder-per-epoch"
 const at = { broker: 0 }

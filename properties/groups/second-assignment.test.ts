@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { GroupRun } from "../../test/model/group-run.ts"
+import { GroupRun } from "../../test/helpers/model/group-run.ts"
 
 const at = { broker: 0 }
 const orders = { topic: "orders" }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { describeClients } from "../../src/model/groups/model.ts"
-import { GroupRun } from "../../test/model/group-run.ts"
+import { GroupRun } from "../../test/helpers/model/group-run.ts"
 
 test.each([
   ["missed", true],

@@ -1,7 +1,12 @@
 import { expect, test } from "vitest"
 import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
-import { busyCluster, clusterHistories, kraftHistories, randomRuns } from "../../test/generated/cluster-histories.ts"
+import {
+  busyCluster,
+  clusterHistories,
+  kraftHistories,
+  randomRuns,
+} from "../../test/helpers/generated/cluster-histories.ts"
 import { buildClientHistory } from "./client-history.ts"
 
 const verdict = (events: readonly object[]) => judgeHistory(historyOf(events)).verdict

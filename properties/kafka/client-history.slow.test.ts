@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
-import { clusterHistories, kraftHistories } from "../../test/generated/cluster-histories.ts"
+import { clusterHistories, kraftHistories } from "../../test/helpers/generated/cluster-histories.ts"
 
 test.each([
   ["with ZooKeeper", clusterHistories],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { cluster, clusterConfig } from "../../src/model/zk-mode/index.ts"
-import { run } from "../../test/drivers/zookeeper.ts"
+import { run } from "../../test/helpers/clusters/zookeeper.ts"
 import { followersKeepWhatTheirLeaderHas } from "./followers-keep-what-their-leader-has.ts"
 
 test("the empty log of a second process is no truncation, but only at the broker that it replaces", () => {

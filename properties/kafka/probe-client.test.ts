@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { action } from "../../src/engine/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { threeReplicas } from "../../test/drivers/kraft.ts"
+import { threeReplicas } from "../../test/helpers/clusters/kraft.ts"
 import { startClient } from "./probe-client.ts"
 
 test("a probe in a cluster that never rests does not run each round of the loop", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { administer, type ClusterState, cluster, clusterConfig } from "../../src/model/zk-mode/index.ts"
-import { runUntil, storedState } from "../../test/drivers/cluster.ts"
+import { runUntil, storedState } from "../../test/helpers/clusters/cluster.ts"
 import { reassignmentsEnd } from "../administration/reassignments-end.ts"
 import { isrWithinReplicas } from "./isr-within-replicas.ts"
 import { storedPartitions } from "./stored-partitions.ts"

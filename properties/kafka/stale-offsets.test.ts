@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { exhaustive, propertiesNamed, replay } from "../../src/engine/index.ts"
 import type { Step } from "../../src/engine/model.ts"
 import type { Scenario } from "../../src/formats/spec/scenario.ts"
-import { scenarioOf } from "../../test/properties/exemption-mutants.ts"
+import { scenarioOf } from "../../test/helpers/properties/exemption-mutants.ts"
 import { findRecordBehindStaleOffset } from "./stale-offsets.ts"
 import type { KafkaClusterState } from "./stored-partitions.ts"
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { heal } from "../../src/engine/healing.ts"
 import { replay } from "../../src/engine/index.ts"
 import { type KraftCluster, kraftCluster, kraftClusterConfig } from "../../src/model/kraft/index.ts"
-import { ordersReplica } from "../../test/drivers/kraft.ts"
+import { ordersReplica } from "../../test/helpers/clusters/kraft.ts"
 import { brokersHeal } from "./unhealed-brokers.ts"
 
 test("a former leader is in sync although it has deleted a record that its successor cannot commit yet", () => {

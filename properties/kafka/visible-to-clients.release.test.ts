@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { smallCluster, smallKraftCluster } from "../../test/generated/small-cluster.ts"
+import { smallCluster, smallKraftCluster } from "../../test/helpers/generated/small-cluster.ts"
 import { checkClientHistories } from "./visible-to-clients.ts"
 
 test("all histories of a record, its consumer and a crash are allowed", () => {

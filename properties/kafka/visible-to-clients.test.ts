@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { Model } from "../../src/engine/index.ts"
 import type { DataPlane } from "../../src/model/broker/index.ts"
-import { smallCluster, smallKraftCluster } from "../../test/generated/small-cluster.ts"
+import { smallCluster, smallKraftCluster } from "../../test/helpers/generated/small-cluster.ts"
 import { checkClientHistories } from "./visible-to-clients.ts"
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../test/drivers/kraft.ts"
-import { run } from "../../test/drivers/zookeeper.ts"
+import { threeReplicas } from "../../test/helpers/clusters/kraft.ts"
+import { run } from "../../test/helpers/clusters/zookeeper.ts"
 import { isrMembersAreLive } from "./isr-members-are-live.ts"
 
 const choice = { partition: "orders-0" }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { kraftCluster, kraftClusterConfig } from "../../src/model/kraft/index.ts"
-import { run } from "../../test/drivers/zookeeper.ts"
+import { run } from "../../test/helpers/clusters/zookeeper.ts"
 import { reassignmentsKeepTheIsr } from "./reassignments-keep-the-isr.ts"
 
 test("a member that is fenced just before a reassignment ends was not dropped by the reassignment", () => {

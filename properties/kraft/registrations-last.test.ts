@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../test/drivers/kraft.ts"
-import { run } from "../../test/drivers/zookeeper.ts"
+import { threeReplicas } from "../../test/helpers/clusters/kraft.ts"
+import { run } from "../../test/helpers/clusters/zookeeper.ts"
 import { registrationsLast } from "./registrations-last.ts"
 
 test("a broker that has to read its repeated registration stays fenced in a new session, which only an expiry explains", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { exhaustive, explore } from "../../src/engine/index.ts"
-import { isFixedWithoutBug, mutantTraces } from "../../test/catalogue/stored-traces.ts"
+import { isFixedWithoutBug, mutantTraces } from "../../test/helpers/stored-traces.ts"
 import { createMutantCheck } from "./index.ts"
 
 /** All except LeaderInIsr, which is false from the start in every published model. */

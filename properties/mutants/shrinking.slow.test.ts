@@ -1,3 +1,3 @@
-import { testShrinking } from "../../test/properties/shrinking.ts"
+import { testShrinking } from "../../test/helpers/properties/shrinking.ts"
 
 testShrinking("sample")

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { smallConfigs } from "../../test/model/small-configs.ts"
-import { searchGoals } from "../../test/properties/searched-goals.ts"
+import { smallConfigs } from "../../test/helpers/model/small-configs.ts"
+import { searchGoals } from "../../test/helpers/properties/searched-goals.ts"
 
 test.each(Object.entries(smallConfigs))(
   "%s asks only for goals that a search reaches, and for most of those",

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
-import { smallConfigs } from "../../test/model/small-configs.ts"
-import { searchGoals } from "../../test/properties/searched-goals.ts"
+import { smallConfigs } from "../../test/helpers/model/small-configs.ts"
+import { searchGoals } from "../../test/helpers/properties/searched-goals.ts"
 import { systems } from "../systems.ts"
 
 test.each(systems.filter(({ name }) => name in smallConfigs))("every goal of $name has a need", (system) => {

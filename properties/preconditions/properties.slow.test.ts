@@ -7,7 +7,7 @@ import { readBugs } from "../../src/formats/spec/bugs.ts"
 import { readPlainConfiguration } from "../../src/formats/spec/configuration.ts"
 import { findSystem } from "../../src/formats/spec/scenario.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { scenarioWith, smallConfigs } from "../../test/model/small-configs.ts"
+import { scenarioWith, smallConfigs } from "../../test/helpers/model/small-configs.ts"
 import { systems } from "../systems.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))

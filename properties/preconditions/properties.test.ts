@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { propertiesNamed } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
-import { scenarioWith } from "../../test/model/small-configs.ts"
+import { scenarioWith } from "../../test/helpers/model/small-configs.ts"
 import { systems } from "../systems.ts"
 import { clusterPreconditions, kraftPreconditions, zooKeeperPreconditions } from "./index.ts"
 

@@ -4,8 +4,8 @@ import { kraftTransactions } from "../../src/model/kraft/index.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
 import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
-import { allFixes, transactionHistories } from "../../test/generated/transaction-histories.ts"
-import { scenarioWith } from "../../test/model/small-configs.ts"
+import { allFixes, transactionHistories } from "../../test/helpers/generated/transaction-histories.ts"
+import { scenarioWith } from "../../test/helpers/model/small-configs.ts"
 import { buildTransactionHistory } from "./client-history.ts"
 
 const older = { protocol: "KIP-98" }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
-import { TransactionRun } from "../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../test/helpers/clusters/transactions.ts"
 import { transactionGoals } from "./goals.ts"
 import { allowedOutcomes } from "./not-guaranteed.ts"
 

@@ -3,7 +3,7 @@ import type { TransactionLogs } from "../../src/model/transactions/logs.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import { oneLog } from "../../src/model/transactions/one-log/logs.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
-import { TransactionRun } from "../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../test/helpers/clusters/transactions.ts"
 import { transactionProperties } from "./index.ts"
 
 /** The liveness properties that are violated if a run ends here, while one partition rejects writes. */

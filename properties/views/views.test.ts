@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { always, exhaustive, explore, type Model, replay } from "../../src/engine/index.ts"
 import { defineScenario } from "../../src/index.ts"
-import { oneRecord } from "../../test/library/library-scenario.ts"
+import { oneRecord } from "../../test/helpers/library/library-scenario.ts"
 import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
 import { acknowledgedRecords, brokersOf, isrOf, leaderOf, logOf, partitionsOf } from "./partitions.ts"
 import { quorumLogOf, sessionsOf, votesOf } from "./quorum.ts"

@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { modelRun } from "../../src/engine/index.ts"
 import { zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
-import { verdictOn } from "../../test/generated/judge-quickly.ts"
+import { verdictOn } from "../../test/helpers/generated/judge-quickly.ts"
 import { buildClientHistory } from "./client-history.ts"
 
 interface Given {

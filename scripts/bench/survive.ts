@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import fc from "fast-check"
 import { upTo } from "../../src/model/up-to.ts"
-import { described } from "../../test/survive/operator-files.ts"
+import { described } from "../../test/helpers/survive/operator-files.ts"
 import { measureCommand } from "./command.ts"
 import { markdown, median } from "./table.ts"
 

@@ -1,5 +1,5 @@
 import { exhaustive } from "../../src/engine/index.ts"
-import { consistent, twoPhase } from "../../test/toys/two-phase.ts"
+import { consistent, twoPhase } from "../../test/helpers/toys/two-phase.ts"
 
 /** Searches two-phase commit of as many resource managers as it is told, and prints what the command line would. */
 const start = performance.now()

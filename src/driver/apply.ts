@@ -13,16 +13,20 @@ import type { ClusterDriver, DriverState } from "./driver.ts"
  */
 export function applyEvent<S extends object>(
   { model }: { readonly model: Model<S> },
-  situation: DriverState<S>,
+  driverState: DriverState<S>,
   action: string,
   wanted: Readonly<Record<string, unknown>>,
 ): DriverState<S> | undefined {
   const definition = model.actions.find(({ name }) => name === action)
   invariant(definition, `no action ${action}`)
-  const { state } = situation
+  const { state } = driverState
   const step = listSteps(definition, state).find((one) => hasValues(one.choice, wanted) && isEnabled(state, one))
   return (
-    step && { ...situation, state: take(state, step), trail: { from: state, steps: [step], before: situation.trail } }
+    step && {
+      ...driverState,
+      state: take(state, step),
+      trail: { from: state, steps: [step], before: driverState.trail },
+    }
   )
 }
 
@@ -30,23 +34,23 @@ export const hasValues = (choice: unknown, wanted: Readonly<Record<string, unkno
   Object.entries(wanted).every(([key, value]) => sameData((choice as typeof wanted)[key], value))
 
 /** Cuts links in both directions. The action `CutLink` would need a step for each. */
-export function withCuts(situation: DriverState, isCut: (a: ProcessName, b: ProcessName) => boolean): DriverState {
-  const { state } = situation
+export function withCuts(driverState: DriverState, isCut: (a: ProcessName, b: ProcessName) => boolean): DriverState {
+  const { state } = driverState
   const links = Object.entries(state.links).map(([link, works]) => {
     const { from, to } = splitLink(link)
     return [link, works && !isCut(from, to) && !isCut(to, from)]
   })
-  return { ...situation, state: deepFreeze({ ...state, links: Object.fromEntries(links) }) }
+  return { ...driverState, state: deepFreeze({ ...state, links: Object.fromEntries(links) }) }
 }
 
 /** Brokers and ZooKeeper servers fail in the same moment. The cluster has not noticed it yet. */
 export function crash(
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   brokers: readonly BrokerId[],
   servers: readonly number[] = [],
 ): DriverState {
-  let now = situation
+  let now = driverState
   for (const broker of brokers) now = applyEvent(driver, now, "CrashBroker", { broker }) ?? now
   for (const server of servers) now = applyEvent(driver, now, "CrashServer", { server }) ?? now
   return now
@@ -62,11 +66,11 @@ const restartActions = {
 /** Brokers that are down start again. A broker without records has nothing to lose. */
 export function restartBrokers(
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   brokers: readonly BrokerId[],
   how: keyof typeof restartActions = "whole",
 ): DriverState {
-  let now = situation
+  let now = driverState
   for (const broker of brokers)
     now =
       applyEvent(driver, now, restartActions[how], { broker }) ??
@@ -85,15 +89,15 @@ export function restartBrokers(
  */
 export type QuorumChange = "none" | "failover" | "lost" | "back"
 
-export function withQuorum(driver: ClusterDriver, situation: DriverState, change: QuorumChange): DriverState {
-  if (change === "none" || driver.hasZooKeeper) return situation
-  if (change === "failover") return applyEvent(driver, situation, "ChangeController", {}) ?? situation
+export function withQuorum(driver: ClusterDriver, driverState: DriverState, change: QuorumChange): DriverState {
+  if (change === "none" || driver.hasZooKeeper) return driverState
+  if (change === "failover") return applyEvent(driver, driverState, "ChangeController", {}) ?? driverState
   const links = driver.brokers.flatMap((broker) => [
     { from: brokerProcess(broker), to: controllerProcess },
     { from: controllerProcess, to: brokerProcess(broker) },
   ])
   const action = change === "lost" ? "CutLink" : "HealLink"
-  let now: DriverState = { ...situation, hasQuorum: change === "back" }
+  let now: DriverState = { ...driverState, hasQuorum: change === "back" }
   for (const link of links) now = applyEvent(driver, now, action, link) ?? now
   return now
 }

@@ -32,12 +32,12 @@ const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartitio
 /** The cluster continues on its own along one fair schedule, until it is at rest. */
 export function settle<S extends object>(
   driver: { readonly model: Model<S> },
-  situation: DriverState<S>,
+  driverState: DriverState<S>,
   options: SettleOptions<S> = {},
 ): DriverState<S> {
   const { until, reads = false, heals = false, elects = false, without = [], waits } = options
   const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = options
-  const { state: from, trail: before, hasQuorum, lagging } = situation
+  const { state: from, trail: before, hasQuorum, lagging } = driverState
   const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
   const repairs = (name: string): boolean => heals || (elects && name === "ElectPeriodically")
   const actions = driver.model.actions.filter(
@@ -47,12 +47,12 @@ export function settle<S extends object>(
     action === "HandleFetch" && lagging.includes((choice as { readonly follower: number }).follower)
   const mayRun = (step: EnabledStep<S>, now: S): boolean => !lags(step) && waits?.(step, now) !== true
   const { state, steps } = runFairly(actions, from, stepsMax, { mayRun, ...(until && { until }) })
-  return { ...situation, state, trail: { from, steps, before } }
+  return { ...driverState, state, trail: { from, steps, before } }
 }
 
 /** The same after brokers have come back. In time, one with a new disk may lead, and clients learn of them. */
-export function settleWithClients(driver: ClusterDriver, situation: DriverState): DriverState {
-  const rest = settle(driver, situation, { elects: true })
+export function settleWithClients(driver: ClusterDriver, driverState: DriverState): DriverState {
+  const rest = settle(driver, driverState, { elects: true })
   const state = withExpiredMetadata(rest.state)
   return state === rest.state ? rest : settle(driver, { ...rest, state })
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
-import { dieHard } from "../../test/toys/jugs.ts"
-import { everyoneServed, ring } from "../../test/toys/ring.ts"
+import { dieHard } from "../../test/helpers/toys/jugs.ts"
+import { everyoneServed, ring } from "../../test/helpers/toys/ring.ts"
 import { always, assertModel, exhaustive, explore, type Model, modelRun, replay } from "./index.ts"
 import { PlainWalk } from "./random/walk/plain-walk.ts"
 

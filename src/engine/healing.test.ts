@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { ring } from "../../test/toys/ring.ts"
+import { ring } from "../../test/helpers/toys/ring.ts"
 import { heal, isFairIn, runFairly, withHealingLimit } from "./healing.ts"
 import { trackerOf } from "./incremental/step-tracker.ts"
 import { action, type Model } from "./model.ts"

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { dieHard } from "../../test/toys/jugs.ts"
-import { ring } from "../../test/toys/ring.ts"
-import { twoPhase } from "../../test/toys/two-phase.ts"
+import { dieHard } from "../../test/helpers/toys/jugs.ts"
+import { ring } from "../../test/helpers/toys/ring.ts"
+import { twoPhase } from "../../test/helpers/toys/two-phase.ts"
 import { action, type Model } from "./model.ts"
 import { replay } from "./replay.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { remembered } from "../../test/generated/ordinary/sketch.ts"
+import { remembered } from "../../test/helpers/generated/ordinary/sketch.ts"
 import { action, always, alwaysNext, exhaustive, explore, type Model } from "./index.ts"
 import { PlainWalk } from "./random/walk/plain-walk.ts"
 

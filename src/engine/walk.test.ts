@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { dieHard } from "../../test/toys/jugs.ts"
+import { dieHard } from "../../test/helpers/toys/jugs.ts"
 import { exhaustive } from "./exhaustive/exhaustive.ts"
 import { type ActionDefinition, action, type Model } from "./model.ts"
 import { always } from "./property.ts"

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { newTraceDir, nothingAcknowledged, oneRecord } from "../../test/library/library-scenario.ts"
+import { newTraceDir, nothingAcknowledged, oneRecord } from "../../test/helpers/library/library-scenario.ts"
 import {
   assertModel,
   assertScenario,

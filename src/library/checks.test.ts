@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { oneRecord } from "../../test/library/library-scenario.ts"
+import { oneRecord } from "../../test/helpers/library/library-scenario.ts"
 import * as library from "../index.ts"
 
 const scenario = library.defineScenario(oneRecord)

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from "vitest"
 import { ZodError } from "zod"
-import { nothingAcknowledged, oneRecord } from "../../test/library/library-scenario.ts"
+import { nothingAcknowledged, oneRecord } from "../../test/helpers/library/library-scenario.ts"
 import { applyEachAlternative } from "../formats/spec/variations.ts"
 import { applyStep, clusterConfig, defineScenario, enabledSteps, replay, type ZooKeeperState } from "../index.ts"
 

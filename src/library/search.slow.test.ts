@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { nothingAcknowledged, oneRecord } from "../../test/library/library-scenario.ts"
+import { nothingAcknowledged, oneRecord } from "../../test/helpers/library/library-scenario.ts"
 import {
   afterHealing,
   assertModel,

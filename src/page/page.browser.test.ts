@@ -3,8 +3,8 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { readerOf, textOf } from "../../test/helpers/page/reading.ts"
 import { quorate } from "../../test/helpers/toy-io.ts"
-import { readerOf, textOf } from "../../test/page/reading.ts"
 import { packageRoot } from "../support/package-root.ts"
 
 const { folder, reading } = readerOf("quorate-page-")

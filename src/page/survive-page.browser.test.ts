@@ -1,9 +1,9 @@
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { readerOf, textOf } from "../../test/helpers/page/reading.ts"
+import { described } from "../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate } from "../../test/helpers/toy-io.ts"
-import { readerOf, textOf } from "../../test/page/reading.ts"
-import { described } from "../../test/survive/operator-files.ts"
 import { packageRoot } from "../support/package-root.ts"
 
 const { folder, reading } = readerOf("quorate-survive-")

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { readerOf, textOf } from "../../test/helpers/page/reading.ts"
 import { brokenGuarantee, difference, htmlOf, nastyReport, someReport, xmlOf } from "../../test/helpers/test-reports.ts"
 import { fileIn } from "../../test/helpers/toy-io.ts"
-import { readerOf, textOf } from "../../test/page/reading.ts"
 import type { TestReport } from "../commands/test/report.ts"
 
 const { folder, reading } = readerOf("quorate-live-")

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { z } from "zod"
-import { storeRoot, storeScenario } from "../../test/toys/toy-store.ts"
+import { storeRoot, storeScenario } from "../../test/helpers/toys/toy-store.ts"
 import { action, always } from "../engine/index.ts"
 import { extendSystem } from "../formats/spec/extension.ts"
 import { parseOverride } from "../formats/spec/overrides.ts"

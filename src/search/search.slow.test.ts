@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { storeRoot, storeScenario } from "../../test/toys/toy-store.ts"
+import { storeRoot, storeScenario } from "../../test/helpers/toys/toy-store.ts"
 import { always, type Progress, replay, sometimes, type Violation } from "../engine/index.ts"
 import { assertScenario, search } from "../library/search.ts"
 import type { MetDefect } from "./report.ts"

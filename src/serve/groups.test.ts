@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
+import { served } from "../../test/helpers/serve/served.ts"
 import { until } from "../../test/helpers/time.ts"
-import { served } from "../../test/serve/served.ts"
 import { errorCode } from "../wire/kafka/errors.ts"
 import { expireOffsets } from "./cleanup/offsets.ts"
 import { fireTimers, runningTimers } from "./timers.ts"

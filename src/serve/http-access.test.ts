@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel"
 import type { Socket } from "node:net"
 import { expect, onTestFinished, test } from "vitest"
-import { servedEnsemble } from "../../test/serve/served-ensemble.ts"
+import { servedEnsemble } from "../../test/helpers/serve/served-ensemble.ts"
 import { describeExposure, isAuthorized } from "./http-access.ts"
 import { startCluster } from "./index.ts"
 

@@ -1,6 +1,6 @@
 import { createSecureContext } from "node:tls"
 import { expect, onTestFinished, test } from "vitest"
-import { served } from "../../test/serve/served.ts"
+import { served } from "../../test/helpers/serve/served.ts"
 import type { ClientSecurity } from "../wire/access.ts"
 import { generateCertificate } from "../wire/certificates.ts"
 import type { Address } from "../wire/dial.ts"

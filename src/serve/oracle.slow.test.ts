@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../test/serve/served.ts"
+import { served } from "../../test/helpers/serve/served.ts"
 import { testServer } from "../commands/test/library.ts"
 
 test.each([{ brokers: 3 }, { brokers: 1 }, { kafka: "3.9" }])(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../test/serve/served.ts"
+import { served } from "../../test/helpers/serve/served.ts"
 import { parseSettings } from "./pasted-settings.ts"
 
 const expected = { KAFKA_NUM_PARTITIONS: "4", KAFKA_LISTENERS: "A://:1,B://:2" }

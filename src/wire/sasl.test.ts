@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { fakeBroker, listening } from "../../test/serve/fake-broker.ts"
+import { fakeBroker, listening } from "../../test/helpers/serve/fake-broker.ts"
 import { readAccess } from "./client-properties/read-access.ts"
 import { KafkaConnection } from "./kafka/connection.ts"
 import { errorCode } from "./kafka/errors.ts"

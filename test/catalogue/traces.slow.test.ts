@@ -13,7 +13,7 @@ import { readTrace } from "../../src/formats/trace/read.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { listFiles } from "../helpers/project-files.ts"
-import { isFixedWithoutBug, mutantTraces, replayWith } from "./stored-traces.ts"
+import { isFixedWithoutBug, mutantTraces, replayWith } from "../helpers/stored-traces.ts"
 
 const files = listFiles("traces", ".yaml").map((name) => `traces/${name}`)
 

@@ -4,7 +4,7 @@ import { exhaustive } from "../../src/engine/index.ts"
 import { type Portion, selectPortion } from "../helpers/sample.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 
-/** The engines are compared up to these limits. `test/properties/shrinking.ts` finds each usual mutant, and these tests the rare ones. */
+/** The engines are compared up to these limits. `test/helpers/properties/shrinking.ts` finds each usual mutant, and these tests the rare ones. */
 const maxStates = 5_000
 const runs = { runs: 60, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, certifyStatesMax: 0, healEvery: 1 }
 

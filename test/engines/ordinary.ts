@@ -21,7 +21,7 @@ import {
   type Report,
   withInitialStates,
 } from "../../src/index.ts"
-import { type Family, families } from "../generated/ordinary/families.ts"
+import { type Family, families } from "../helpers/generated/ordinary/families.ts"
 import {
   countClasses,
   findViolation,
@@ -29,8 +29,8 @@ import {
   isViolated,
   type Path,
   plainSearch,
-} from "../generated/ordinary/plain-search.ts"
-import { type Claim, describeSketch, type Sketch } from "../generated/ordinary/sketch.ts"
+} from "../helpers/generated/ordinary/plain-search.ts"
+import { type Claim, describeSketch, type Sketch } from "../helpers/generated/ordinary/sketch.ts"
 
 /** Only a small model is certain to be rejected for a flaw, because a large one is compared with plain execution in part. */
 const flawedStatesMax = 150

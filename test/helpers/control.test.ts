@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { everyoneServed, ring } from "../toys/ring.ts"
 import { expectFixed } from "./control.ts"
+import { everyoneServed, ring } from "./toys/ring.ts"
 
 const buggy = { model: ring(3, "forgetful"), properties: [everyoneServed] }
 const fixed = { ...buggy, model: ring(3) }

@@ -4,8 +4,8 @@ import { dirname, join } from "node:path"
 import type { Demonstration } from "../../src/cli/context.ts"
 import { createStyles, escapeOutput, type Io } from "../../src/cli/io.ts"
 import type { System } from "../../src/formats/spec/system.ts"
-import { toySystems } from "../toys/toy-systems.ts"
 import { runMain } from "./all-commands.ts"
+import { toySystems } from "./toys/toy-systems.ts"
 
 /** What a command printed, and its exit code. */
 export interface CommandResult {

@@ -3,9 +3,9 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { jsonOf, pathsIn, type Run, refusesFlag } from "../helpers/interfaces/commands.ts"
+import { missingTypes, type Tree } from "../helpers/interfaces/types.ts"
 import { quorate, toyDemonstration } from "../helpers/toy-io.ts"
-import { jsonOf, pathsIn, type Run, refusesFlag } from "./commands.ts"
-import { missingTypes, type Tree } from "./types.ts"
 
 const { types, flags, json }: Record<"types" | "flags" | "json", Tree> = JSON.parse(
   readFileSync(join(packageRoot, "test/released/interfaces.json"), "utf8"),

@@ -78,7 +78,7 @@ test("the core imports only the core, and the table allows it nothing else", () 
 })
 
 test.each<Import>([
-  ["adapters", "commands/lockstep"],
+  ["adapters", "commands/real-replay"],
   ["driver/served/a.ts", "serve/index.ts"],
   ["model/kraft", "cli"],
   ["search", "library"],

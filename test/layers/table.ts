@@ -136,7 +136,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/replay", "formats incidents", "Loads a trace or an incident, and names what a trace has lost"],
   ["commands/knockout", "formats", "Disables one rule at a time"],
   ["commands/survive", "deployment driver model formats wire", "Tries the failures of a cluster"],
-  ["commands/lockstep", "driver model formats real-servers wire", "The files of recordings, and `replay --real`"],
+  ["commands/real-replay", "driver model formats real-servers wire", "The files of recordings, and `replay --real`"],
   ["commands/test", "oracle wire", "Tests a running server"],
   ["commands/chaos", "serve/index real-servers wire", "Runs an application under random faults"],
   ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],

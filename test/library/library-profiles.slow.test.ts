@@ -15,8 +15,8 @@ import {
 import { noBudgets } from "../../src/model/zk-mode/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { parseText } from "../../src/support/yaml/document.ts"
-import { recordsAt, runUntil } from "../drivers/cluster.ts"
-import { run } from "../drivers/zookeeper.ts"
+import { recordsAt, runUntil } from "../helpers/clusters/cluster.ts"
+import { run } from "../helpers/clusters/zookeeper.ts"
 
 const systemCalled = (name: string): System => systems.find((system) => system.name === name) as System
 

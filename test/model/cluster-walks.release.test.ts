@@ -7,7 +7,7 @@ import { enabledSteps } from "../../src/engine/walk.ts"
 import { findScenario } from "../../src/formats/spec/find-scenario.ts"
 import { readScenario } from "../../src/formats/spec/scenario.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { generalScenarios } from "../search/general-scenarios.ts"
+import { generalScenarios } from "../helpers/search/general-scenarios.ts"
 
 // A walk skips most guards and goals. That goes wrong if a model derives a value from anything but the state.
 test.each([...generalScenarios, "groups"])(

@@ -12,7 +12,7 @@ import { findScenario } from "../../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
 import { readScenario } from "../../src/formats/spec/scenario.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { generalScenarios } from "../search/general-scenarios.ts"
+import { generalScenarios } from "../helpers/search/general-scenarios.ts"
 
 const copies = new WeakMap<object, unknown>()
 

@@ -5,7 +5,7 @@ import { enabledSteps, take } from "../../src/engine/walk.ts"
 import { kraftCluster, kraftClusterConfig, noKraftBudgets } from "../../src/model/kraft/index.ts"
 import type { NetworkedState } from "../../src/model/network/faults.ts"
 import type { WithLateChannels } from "../../src/model/network/late-channels.ts"
-import { clusterOf } from "../drivers/cluster.ts"
+import { clusterOf } from "../helpers/clusters/cluster.ts"
 
 type State = NetworkedState & Partial<WithLateChannels>
 type Build = (timing: object) => Model<State>

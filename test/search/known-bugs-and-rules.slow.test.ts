@@ -4,7 +4,7 @@ import { buildScenario } from "../../src/formats/spec/scenario.ts"
 import type { System } from "../../src/formats/spec/system.ts"
 import { search } from "../../src/library/search.ts"
 import { parseText } from "../../src/support/yaml/document.ts"
-import { store, storeRoot, storeText } from "../toys/toy-store.ts"
+import { store, storeRoot, storeText } from "../helpers/toys/toy-store.ts"
 
 type State = { nodes: Record<number, { value: number; epoch: number }> }
 type StoreRules = Record<string, (input: object, original: () => unknown) => unknown>

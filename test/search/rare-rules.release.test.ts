@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { retrace } from "../../src/engine/index.ts"
 import { defineScenario, search } from "../../src/index.ts"
-import { joinAtLogEnd, rareUnsafeRules } from "./rare-rules.ts"
+import { joinAtLogEnd, rareUnsafeRules } from "../helpers/search/rare-rules.ts"
 
 test.each(Object.entries(rareUnsafeRules))("a default check finds %s", (_, [name, rules]) => {
   expect(search(defineScenario({ extends: name as "kraft", rules })).verdict).toBe("violated")

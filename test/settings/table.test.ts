@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { kafkaSettings, topicSettings } from "../../src/model/broker/known-settings/table.ts"
 import { loadTable } from "../../src/wire/kafka/settings/catalogue.ts"
-import { interpretOne } from "../survive/operator-files.ts"
+import { interpretOne } from "../helpers/survive/operator-files.ts"
 
 test.each([
   ["broker", kafkaSettings],

@@ -2,7 +2,7 @@
 
 import type { Step } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
-import type { Quorum } from "../../../test/drivers/kraft-quorum.ts"
+import type { Quorum } from "../../../test/helpers/clusters/kraft-quorum.ts"
 import type { Aim, Weights } from "../weighted-runs.ts"
 
 /** The weights limit most faults. Those that can end a quorum for good have a small budget. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { replay, retrace } from "../../../src/engine/index.ts"
-import { withVoters } from "../../../test/drivers/kraft.ts"
+import { withVoters } from "../../../test/helpers/clusters/kraft.ts"
 import { resignedLeadersAreForgotten } from "./leaders.ts"
 
 test("a follower may reject a binding vote in the epoch of a leader that has resigned", () => {

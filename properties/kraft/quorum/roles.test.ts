@@ -1,7 +1,7 @@
 import { assert, expect, test } from "vitest"
 import { applyStep, initialState, kraftCluster, kraftClusterConfig } from "../../../src/index.ts"
-import { withVoters } from "../../../test/drivers/kraft.ts"
-import { run } from "../../../test/drivers/zookeeper.ts"
+import { withVoters } from "../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../test/helpers/clusters/zookeeper.ts"
 import { onlyVotersStand, rolesChangeAsAllowed } from "./roles.ts"
 
 test("only the controller that has lost its disk may forget its vote", () => {

@@ -1,6 +1,6 @@
 // Measures how soon a default check finds unsafe rules that seldom make a difference: `npm run bench -- rules`. BENCHMARKS.md has the method.
 import { parseArgs } from "node:util"
-import { rareUnsafeRules } from "../../../test/search/rare-rules.ts"
+import { rareUnsafeRules } from "../../../test/helpers/search/rare-rules.ts"
 import { machine, report } from "../report.ts"
 import { markdown } from "../table.ts"
 import type { BlindSearchResult } from "./examine.ts"

@@ -1,4 +1,4 @@
-import { type RegisterLine, registerHistory } from "../../../test/generated/register-history.ts"
+import { type RegisterLine, registerHistory } from "../../../test/helpers/generated/register-history.ts"
 
 /** A value that is written, overwritten and then read. No other operation writes it. */
 const staleRead: readonly RegisterLine[] = [

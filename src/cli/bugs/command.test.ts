@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { parse } from "yaml"
 import { fileIn, quorate } from "../../../test/helpers/toy-io.ts"
-import { entry, figures, outside, rootWith, run } from "../../../test/toys/toy-bugs.ts"
+import { entry, figures, outside, rootWith, run } from "../../../test/helpers/toys/toy-bugs.ts"
 
 describe("bugs", () => {
   const corpus = { "LAMP-1": entry("LAMP-1", ""), "LAMP-9": outside }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { quorate } from "../../../test/helpers/toy-io.ts"
-import { entry, outside, rootWith, run } from "../../../test/toys/toy-bugs.ts"
+import { entry, outside, rootWith, run } from "../../../test/helpers/toys/toy-bugs.ts"
 
 describe("bugs --matrix", () => {
   const line = (out: string, id: string): string | undefined => out.split("\n").find((one) => one.startsWith(id))

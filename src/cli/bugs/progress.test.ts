@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { fileIn, quorate } from "../../../test/helpers/toy-io.ts"
-import { entry, rootWith } from "../../../test/toys/toy-bugs.ts"
+import { entry, rootWith } from "../../../test/helpers/toys/toy-bugs.ts"
 
 const newRoot = (): string => rootWith({ "LAMP-1": entry("LAMP-1", "") })
 

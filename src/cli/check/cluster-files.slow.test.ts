@@ -2,11 +2,17 @@ import { readFileSync, rmSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import {
+  compose,
+  described,
+  kraftNodes,
+  threeReplicas,
+  withZooKeeper,
+} from "../../../test/helpers/survive/operator-files.ts"
+import { survive } from "../../../test/helpers/survive/survive-command.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { compose, described, kraftNodes, threeReplicas, withZooKeeper } from "../../../test/survive/operator-files.ts"
-import { survive } from "../../../test/survive/survive-command.ts"
-import { isObstacle } from "../../commands/lockstep/reproduce/plan.ts"
-import { planOrSubstitute } from "../../commands/lockstep/reproduce/substitute.ts"
+import { isObstacle } from "../../commands/real-replay/reproduce/plan.ts"
+import { planOrSubstitute } from "../../commands/real-replay/reproduce/substitute.ts"
 import { readTrace } from "../../formats/trace/read.ts"
 import { assertRuns, clusterRuns, lostRecords, readScenario, saveIncident, search, simulate } from "../../index.ts"
 import { packageRoot } from "../../support/package-root.ts"

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { fileIn, quorate, toyDemonstration } from "../../../test/helpers/toy-io.ts"
-import { store, storeRoot, storeText } from "../../../test/toys/toy-store.ts"
+import { store, storeRoot, storeText } from "../../../test/helpers/toys/toy-store.ts"
 
 const root = storeRoot()
 const run = (...words: string[]) => quorate(root, words, { width: 200 }, toyDemonstration, [store])

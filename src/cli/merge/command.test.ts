@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
 import { type CommandResult, fileIn, narrowTerminal, quorate, rowsOf, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { jugs } from "../../../test/toys/toy-systems.ts"
+import { jugs } from "../../../test/helpers/toys/toy-systems.ts"
 import { hashData } from "../../commands/check/shard-json.ts"
 import type { Io } from "../io.ts"
 

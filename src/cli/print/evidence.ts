@@ -1,4 +1,4 @@
-import { listStoredRecordings } from "../../commands/lockstep/recording/stored.ts"
+import { listStoredRecordings } from "../../commands/real-replay/recording/stored.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
 import type { System } from "../../formats/spec/system.ts"

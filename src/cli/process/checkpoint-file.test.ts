@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { posixTest } from "../../../test/helpers/posix.ts"
 import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { twoPhase } from "../../../test/toys/two-phase.ts"
+import { twoPhase } from "../../../test/helpers/toys/two-phase.ts"
 import { exhaustive } from "../../engine/index.ts"
 import { openCheckpointFile } from "./checkpoint-file.ts"
 

@@ -3,7 +3,7 @@ import { once } from "node:events"
 import { text } from "node:stream/consumers"
 import { setTimeout as sleep } from "node:timers/promises"
 import { expect, test } from "vitest"
-import { appProject } from "../../../test/chaos/app-project.ts"
+import { appProject } from "../../../test/helpers/chaos/app-project.ts"
 
 const serve = "quorate serve --port 0 --http 0 --json"
 

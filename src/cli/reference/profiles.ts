@@ -1,4 +1,4 @@
-import { listStoredRecordings } from "../../commands/lockstep/recording/stored.ts"
+import { listStoredRecordings } from "../../commands/real-replay/recording/stored.ts"
 import { profileChoices } from "../../formats/spec/choices.ts"
 import { newOmissionFinder, type ProfileOmission } from "../../formats/spec/left-out.ts"
 import { describeUnknownProfile, type Profile, readProfiles, resolveProfile } from "../../formats/spec/profiles.ts"

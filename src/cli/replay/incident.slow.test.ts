@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, quorateLive, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { createPlan } from "../../commands/lockstep/reproduce/planner.ts"
+import { createPlan } from "../../commands/real-replay/reproduce/planner.ts"
 import { replay as replaySteps } from "../../engine/index.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { loadIncident } from "../../incidents/load.ts"

@@ -1,4 +1,4 @@
-import type { TopicDeviation } from "../../commands/lockstep/reproduce/expectation.ts"
+import type { TopicDeviation } from "../../commands/real-replay/reproduce/expectation.ts"
 import {
   isObstacle,
   type PlannedMove,
@@ -6,8 +6,8 @@ import {
   type ReproductionPlan,
   type ReproductionRound,
   stillOpen,
-} from "../../commands/lockstep/reproduce/plan.ts"
-import type { ExecutedMove, ReproductionResult } from "../../commands/lockstep/reproduce/run-plan.ts"
+} from "../../commands/real-replay/reproduce/plan.ts"
+import type { ExecutedMove, ReproductionResult } from "../../commands/real-replay/reproduce/run-plan.ts"
 import type { TopicObservation } from "../../driver/instance/difference.ts"
 import { describeMove, formatObservation } from "../../driver/instance/format.ts"
 import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../driver/instance/recording.ts"

@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { posixTest } from "../../../test/helpers/posix.ts"
+import { traceFile, uncleanElection } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import { type CommandResult, quorateLive } from "../../../test/helpers/toy-io.ts"
-import { traceFile, uncleanElection } from "../../../test/lockstep/reproduction-traces.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const replay = (...words: readonly string[]): Promise<CommandResult> =>

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { retryIfDisturbed } from "../../commands/lockstep/real/errors.ts"
+import { retryIfDisturbed } from "../../commands/real-replay/real/errors.ts"
 import {
   isObstacle,
   newObstacle,
   type PlannedMove,
   type ReproductionPlan,
-} from "../../commands/lockstep/reproduce/plan.ts"
-import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/lockstep/reproduce/run-plan.ts"
-import { planOrSubstitute } from "../../commands/lockstep/reproduce/substitute.ts"
+} from "../../commands/real-replay/reproduce/plan.ts"
+import { type ExecutedMove, type ReproductionResult, runPlan } from "../../commands/real-replay/reproduce/run-plan.ts"
+import { planOrSubstitute } from "../../commands/real-replay/reproduce/substitute.ts"
 import type { RecordedRound } from "../../driver/instance/recording.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { wrapText } from "../../support/text.ts"
@@ -67,7 +67,7 @@ export async function replayReal(
 /** No server outlives the run. */
 async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
-  const { ReproductionRunner } = await import("../../commands/lockstep/pauses/plan-runner.ts")
+  const { ReproductionRunner } = await import("../../commands/real-replay/pauses/plan-runner.ts")
   const runner = await ReproductionRunner.start(plan, { room: sessionFactor, say: io.err })
   const executed: ExecutedMove[] = []
   const runMove = (plannedMove: PlannedMove): Promise<RecordedRound> => {

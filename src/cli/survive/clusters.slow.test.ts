@@ -6,8 +6,8 @@ import {
   kraftNodes,
   threeReplicas,
   withZooKeeper,
-} from "../../../test/survive/operator-files.ts"
-import { anyBroker, minimum, survive, three } from "../../../test/survive/survive-command.ts"
+} from "../../../test/helpers/survive/operator-files.ts"
+import { anyBroker, minimum, survive, three } from "../../../test/helpers/survive/survive-command.ts"
 
 const strimzi = (config: object, ...pools: readonly object[]): string =>
   [

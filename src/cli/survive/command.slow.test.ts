@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
+import { described } from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { described } from "../../../test/survive/operator-files.ts"
 import type { LossResult } from "../../commands/survive/losses.ts"
 
 const root = toyRoot()

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest"
-import { compose, kraftNodes, threeReplicas, threeServers, zooServers } from "../../../test/survive/operator-files.ts"
-import { anyBroker, survive, three } from "../../../test/survive/survive-command.ts"
+import {
+  compose,
+  kraftNodes,
+  threeReplicas,
+  threeServers,
+  zooServers,
+} from "../../../test/helpers/survive/operator-files.ts"
+import { anyBroker, survive, three } from "../../../test/helpers/survive/survive-command.ts"
 import { analyzeInputs } from "../../commands/survive/survive.ts"
 import { buildSurvivePage } from "./page.ts"
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { compose, described, kraftNodes, service, withZooKeeper } from "../../../test/survive/operator-files.ts"
-import { minimum, survive, three } from "../../../test/survive/survive-command.ts"
+import { compose, described, kraftNodes, service, withZooKeeper } from "../../../test/helpers/survive/operator-files.ts"
+import { minimum, survive, three } from "../../../test/helpers/survive/survive-command.ts"
 
 describe("several clusters", () => {
   const single = (zookeeper: string, id: number, copies: number) =>

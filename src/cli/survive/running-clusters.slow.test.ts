@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { compose, described, kraftNodes, threeReplicas } from "../../../test/survive/operator-files.ts"
-import { anyBroker, minimum, survive, three } from "../../../test/survive/survive-command.ts"
+import { compose, described, kraftNodes, threeReplicas } from "../../../test/helpers/survive/operator-files.ts"
+import { anyBroker, minimum, survive, three } from "../../../test/helpers/survive/survive-command.ts"
 
 describe("the real cluster", () => {
   const inRacks = (roles: readonly string[]) =>

@@ -1,9 +1,9 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { requirePlan } from "../../../test/helpers/real-replay/reproduction-traces.ts"
+import { survive } from "../../../test/helpers/survive/survive-command.ts"
 import { toyRoot } from "../../../test/helpers/toy-io.ts"
-import { requirePlan } from "../../../test/lockstep/reproduction-traces.ts"
-import { survive } from "../../../test/survive/survive-command.ts"
 import { readTrace } from "../../formats/trace/read.ts"
 
 test("the story of a requirement becomes a trace that can be staged", () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { type FakeZooKeeper, startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
+import { type FakeZooKeeper, startFakeZooKeeper } from "../../../test/helpers/fake-zookeeper/index.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { liveSystems, selectRules } from "../../commands/test/catalog.ts"
 import { packageRoot } from "../../support/package-root.ts"

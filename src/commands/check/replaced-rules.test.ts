@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { scenarioOf } from "../../../test/properties/exemption-mutants.ts"
+import { scenarioOf } from "../../../test/helpers/properties/exemption-mutants.ts"
 import { applyStep, retrace, type Violation } from "../../engine/index.ts"
 import type { EngineResult } from "./outcome.ts"
 import { needsReplacedRules } from "./replaced-rules.ts"

@@ -6,7 +6,7 @@ import {
   interpretOne,
   kraftNodes,
   threeReplicas,
-} from "../../../test/survive/operator-files.ts"
+} from "../../../test/helpers/survive/operator-files.ts"
 import type { ClusterOverrides } from "../../deployment/interpret/cluster-overrides.ts"
 import { findAdvice } from "./advice.ts"
 

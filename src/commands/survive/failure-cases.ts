@@ -2,7 +2,7 @@ import type { ClusterLayout } from "../../deployment/layout.ts"
 import type { ClusterFailure } from "./failures.ts"
 import type { PartitionPlacement } from "./placements.ts"
 import { byHarm, type PartitionOutcome, probeRun } from "./runs/outcome.ts"
-import { applyIncident, type PartitionRun, startCurrentRun } from "./runs/run.ts"
+import { applyServerEvent, type PartitionRun, startCurrentRun } from "./runs/run.ts"
 
 /** One way in which a failure happens to a partition, and what it leads to. */
 export interface FailureCase {
@@ -10,17 +10,17 @@ export interface FailureCase {
   readonly outcome: PartitionOutcome
 }
 
-/** Lets a failure happen to a partition in each way. An incident that cannot happen is left out. */
+/** Lets a failure happen to a partition in each way. An event that cannot happen is left out. */
 export function runFailureCases(
   layout: ClusterLayout,
   placement: PartitionPlacement,
   { cases }: ClusterFailure,
 ): readonly FailureCase[] {
   const start = startCurrentRun(layout, placement)
-  return cases(start).map((incidents) => {
-    const needsEnsemble = incidents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
+  return cases(start).map((serverEvents) => {
+    const needsEnsemble = serverEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
     const first = needsEnsemble ? startCurrentRun(layout, placement, true) : start
-    const run = incidents.reduce((now, incident) => applyIncident(now, incident) ?? now, first)
+    const run = serverEvents.reduce((now, serverEvent) => applyServerEvent(now, serverEvent) ?? now, first)
     return { run, outcome: probeRun(run) }
   })
 }

@@ -14,7 +14,7 @@ import {
 import { groupBy } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import { findEquivalentFollower, type PartitionPlacement, rackTraitsOf, traitsOf } from "./placements.ts"
-import type { Incident } from "./runs/run.ts"
+import type { ServerEvent } from "./runs/run.ts"
 
 /** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
 export interface FailureScope {
@@ -28,8 +28,8 @@ export interface FailureScope {
 /** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
 export interface ClusterFailure {
   readonly says: string
-  /** The incidents of each way that can differ for the partition. */
-  readonly cases: (scope: FailureScope) => readonly (readonly Incident[])[]
+  /** The events of each way that can differ for the partition. */
+  readonly cases: (scope: FailureScope) => readonly (readonly ServerEvent[])[]
   /** The servers that it names. */
   readonly named?: readonly LayoutServer[]
   /** The kind of the processes that fail, if they are all of one kind. */
@@ -43,22 +43,22 @@ export interface ClusterFailure {
 
 export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]], getsAdvice: true }
 
-const incident =
-  (does: Incident["does"], says: string) =>
-  (server: LayoutServer): Incident => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
+const serverEvent =
+  (does: ServerEvent["does"], says: string) =>
+  (server: LayoutServer): ServerEvent => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
 
-export const failureOf = incident("fail", "fails")
-const shutdownOf = incident("shutDown", "shuts down")
+export const failureOf = serverEvent("fail", "fails")
+const shutdownOf = serverEvent("shutDown", "shuts down")
 
 const emptyDisk = (server: LayoutServer): string => (server.isEphemeral ? " with an empty disk" : "")
 
-export const returnOf = (server: LayoutServer): Incident =>
-  incident("comeBack", `comes back${emptyDisk(server)}`)(server)
+export const returnOf = (server: LayoutServer): ServerEvent =>
+  serverEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
 
-const lateReturnOf = (server: LayoutServer): Incident =>
-  incident("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
+const lateReturnOf = (server: LayoutServer): ServerEvent =>
+  serverEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
 
-export const returnWithoutDisk = (server: LayoutServer): Incident => ({
+export const returnWithoutDisk = (server: LayoutServer): ServerEvent => ({
   ...returnOf({ ...server, isEphemeral: true }),
   servers: [server],
   losesDisk: true,
@@ -82,7 +82,7 @@ export const failServers = (servers: readonly LayoutServer[]): ClusterFailure =>
 /** What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them. */
 export type RackFault = "fail" | "cutOff"
 
-const rackIncident = (does: RackFault, rack: string, servers: readonly LayoutServer[]): Incident => ({
+const rackServerEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ServerEvent => ({
   does,
   servers,
   says: `rack ${rack} ${does === "fail" ? "fails" : "is cut off"}`,
@@ -101,13 +101,13 @@ export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => 
     )
     return selectFromPools([...pools.values()], count)
       .flatMap((chosen) => (count === 1 ? [chosen] : [chosen, chosen.toReversed()]))
-      .map((chosen) => chosen.map(([rack, servers]) => rackIncident(does, rack, servers)))
+      .map((chosen) => chosen.map(([rack, servers]) => rackServerEvent(does, rack, servers)))
   },
 })
 
 export const failRack = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ClusterFailure => ({
   says: `rack ${rack}`,
-  cases: () => [[rackIncident(does, rack, servers)]],
+  cases: () => [[rackServerEvent(does, rack, servers)]],
   named: servers,
 })
 
@@ -152,8 +152,8 @@ export const restartWithoutWaiting: ClusterFailure = {
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
 function listRestarts(
   scope: FailureScope,
-  comesBack: (server: LayoutServer) => Incident,
-): readonly (readonly Incident[])[] {
+  comesBack: (server: LayoutServer) => ServerEvent,
+): readonly (readonly ServerEvent[])[] {
   const pools = groupIntoPools({ ...scope, placement: undefined }, mainKindOf(scope.layout))
   const servers = isEnsemble(scope.layout) ? pools.flat() : pools.flatMap((pool) => pool.slice(0, 1))
   const restarts = servers.map((last, index) => [
@@ -179,7 +179,7 @@ export const combineFailures = (says: string, first: ClusterFailure, second: Clu
   named: [...(first.named ?? []), ...(second.named ?? [])],
 })
 
-const downAfter = (down: readonly LayoutServer[], { does, servers }: Incident): readonly LayoutServer[] =>
+const downAfter = (down: readonly LayoutServer[], { does, servers }: ServerEvent): readonly LayoutServer[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
 /** A voter's rack matters if a rack fails too. A larger quorum would have too many cases, so its racks are ignored. */

@@ -4,8 +4,14 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { lawRuns } from "../../../test/helpers/incidents.ts"
+import {
+  combined,
+  compose,
+  described,
+  kraftNodes,
+  withZooKeeper,
+} from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { combined, compose, described, kraftNodes, withZooKeeper } from "../../../test/survive/operator-files.ts"
 import { resolveClusterKey } from "../../deployment/index.ts"
 import type { InterpretedCluster } from "../../deployment/interpret/interpret.ts"
 import { type ClusterLayout, type ClusterTopic, type LayoutServer, nameOf } from "../../deployment/layout.ts"

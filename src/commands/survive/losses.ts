@@ -3,7 +3,7 @@ import { type ClusterLayout, canExist } from "../../deployment/layout.ts"
 import { labelsOf, type TopicClass } from "../../deployment/topic-classes.ts"
 import { failureOf, returnOf, returnWithoutDisk } from "./failures.ts"
 import { groupPartitions, type PartitionPlacement } from "./placements.ts"
-import { applyIncident, type Incident, type PartitionRun, startCurrentRun, startEmptyRun } from "./runs/run.ts"
+import { applyServerEvent, type PartitionRun, type ServerEvent, startCurrentRun, startEmptyRun } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 import { findShortestLosses, hasLost } from "./shortest-losses.ts"
 
@@ -108,26 +108,26 @@ function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   ]
 }
 
-const write: Incident = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
+const write: ServerEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
 
 /** All that can happen in a timeline. */
-export const listIncidents = ({ replicas }: PartitionRun): readonly Incident[] => [
+export const listServerEvents = ({ replicas }: PartitionRun): readonly ServerEvent[] => [
   write,
-  ...[failureOf, returnOf, returnWithoutDisk].flatMap((incident) => replicas.map(incident)),
+  ...[failureOf, returnOf, returnWithoutDisk].flatMap((serverEvent) => replicas.map(serverEvent)),
 ]
 
 /** `longest` says how many events a timeline of each kind may have. With 0 it is not wanted. */
 function search(start: PartitionRun, longest: (kind: LossKind) => number): Found {
   const { replicas } = start
-  const { withDisks, withoutDisk } = findShortestLosses(start, listIncidents(start), {
+  const { withDisks, withoutDisk } = findShortestLosses(start, listServerEvents(start), {
     withDisks: longest("failures"),
     withoutDisk: longest("lostDisk"),
   })
-  const lossBy = (kind: LossKind, ...some: readonly Incident[]): readonly SurvivalEvent[] | undefined => {
+  const lossBy = (kind: LossKind, ...some: readonly ServerEvent[]): readonly SurvivalEvent[] | undefined => {
     if (longest(kind) === 0) return undefined
     let run: PartitionRun | undefined = start
-    for (const incident of some) {
-      run = run && applyIncident(run, incident)
+    for (const serverEvent of some) {
+      run = run && applyServerEvent(run, serverEvent)
       if (run !== undefined && hasLost(run)) return run.story
     }
     return undefined

@@ -1,6 +1,12 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { combined, compose, kraftNodes, threeReplicas, withZooKeeper } from "../../../test/survive/operator-files.ts"
+import {
+  combined,
+  compose,
+  kraftNodes,
+  threeReplicas,
+  withZooKeeper,
+} from "../../../test/helpers/survive/operator-files.ts"
 import { survive } from "./survive.ts"
 
 const small = fc.integer({ min: 1, max: 3 })

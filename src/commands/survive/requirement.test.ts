@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { interpretOne } from "../../../test/survive/operator-files.ts"
+import { interpretOne } from "../../../test/helpers/survive/operator-files.ts"
 import type { ClusterOverrides } from "../../deployment/interpret/cluster-overrides.ts"
 import { parseFailure } from "./required-failure.ts"
 import { checkRequirement } from "./requirement.ts"

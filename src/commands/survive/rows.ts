@@ -67,7 +67,7 @@ function quorumFailures(layout: ClusterLayout): readonly ClusterFailure[] {
   const endsQuorum = (count: number): boolean =>
     failAny(kind, count)
       .cases({ layout, replicas: [], down })
-      .map((incidents) => [...down, ...incidents.flatMap(({ servers }) => servers)])
+      .map((serverEvents) => [...down, ...serverEvents.flatMap(({ servers }) => servers)])
       .some((gone) => locateQuorum({ layout, down: gone, cutOff: [] }) === "none")
   const count = upTo(voters.length).find(endsQuorum) ?? voters.length
   const last = failAny(kind, count)

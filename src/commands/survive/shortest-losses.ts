@@ -3,7 +3,7 @@ import { isUp } from "../../model/broker/liveness.ts"
 import { traitsOf } from "./placements.ts"
 import { partition } from "./runs/one-partition.ts"
 import { acknowledgedRecords, findLostRecord, storedPartition } from "./runs/records.ts"
-import { applyIncident, type Incident, locateQuorum, modelIds, type PartitionRun } from "./runs/run.ts"
+import { applyServerEvent, locateQuorum, modelIds, type PartitionRun, type ServerEvent } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
 /** The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does. */
@@ -19,17 +19,17 @@ interface Node {
 }
 
 /** Whether an acknowledged record is gone. */
-export const hasLost = ({ driver, situation, hasLostMetadata }: PartitionRun): boolean =>
-  findLostRecord(driver, situation) !== undefined || (hasLostMetadata && acknowledgedRecords(situation).length > 0)
+export const hasLost = ({ driver, driverState, hasLostMetadata }: PartitionRun): boolean =>
+  findLostRecord(driver, driverState) !== undefined || (hasLostMetadata && acknowledgedRecords(driverState).length > 0)
 
 /**
- * Tries every order of one incident, then every order of two, and so on, with at most one write and one failed disk. So no shorter
+ * Tries every order of one event, then every order of two, and so on, with at most one write and one failed disk. So no shorter
  * order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted. A test compares the
  * results with those that it gets without `takesShortcuts`.
  */
 export function findShortestLosses(
   start: PartitionRun,
-  incidents: readonly Incident[],
+  serverEvents: readonly ServerEvent[],
   most: Readonly<Record<keyof LossTimelines, number>>,
   takesShortcuts = true,
 ): LossTimelines {
@@ -46,16 +46,19 @@ export function findShortestLosses(
   let nodes: readonly Node[] = [{ run: start, hasWritten: false, hasLostDisk: false }]
   for (let length = 1; nodes.length > 0; length += 1)
     nodes = nodes.flatMap((node) =>
-      (isSymmetric ? dropSymmetric(node.run, incidents) : incidents).flatMap((incident) => {
-        const kind = node.hasLostDisk || incident.losesDisk ? "withoutDisk" : "withDisks"
+      (isSymmetric ? dropSymmetric(node.run, serverEvents) : serverEvents).flatMap((serverEvent) => {
+        const kind = node.hasLostDisk || serverEvent.losesDisk ? "withoutDisk" : "withDisks"
         const left = Math.max(limits[kind], limits.withoutDisk) - length
-        if (left < (isOrderly ? countIncidentsNeeded(node.run, incident) : 0) || !canLose(node, incident, left))
+        if (
+          left < (isOrderly ? countServerEventsNeeded(node.run, serverEvent) : 0) ||
+          !canLose(node, serverEvent, left)
+        )
           return []
-        const run = applyIncident(node.run, incident)
+        const run = applyServerEvent(node.run, serverEvent)
         if (run === undefined) return []
         const reached = {
           run,
-          hasWritten: node.hasWritten || incident.does === "write",
+          hasWritten: node.hasWritten || serverEvent.does === "write",
           hasLostDisk: kind === "withoutDisk",
         }
         if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
@@ -68,16 +71,17 @@ export function findShortestLosses(
 }
 
 /**
- * How many more incidents a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every record.
+ * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every record.
  * So each of them must fail, and without unclean elections a broker must then come back.
  */
-function countIncidentsNeeded(run: PartitionRun, { does, servers }: Incident): number {
-  const { driver, situation, placement } = run
+function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEvent): number {
+  const { driver, driverState, placement } = run
   const failing = does === "fail" ? modelIds(run, servers) : []
   const inSync =
-    storedPartition(driver, situation.state)?.isr.filter((id) => isUp(situation.state, id) && !failing.includes(id)) ??
-    []
-  const needsWrite = does !== "write" && acknowledgedRecords(situation).length === 0
+    storedPartition(driver, driverState.state)?.isr.filter(
+      (id) => isUp(driverState.state, id) && !failing.includes(id),
+    ) ?? []
+  const needsWrite = does !== "write" && acknowledgedRecords(driverState).length === 0
   const rejoins = does === "comeBack" && inSync.length > 0
   let needed = inSync.length
   if (rejoins) needed += 1
@@ -86,19 +90,19 @@ function countIncidentsNeeded(run: PartitionRun, { does, servers }: Incident): n
   return needed
 }
 
-/** Of the incidents that do the same to replicas in the same state, the first. */
-function dropSymmetric(run: PartitionRun, incidents: readonly Incident[]): readonly Incident[] {
+/** Of the events that do the same to replicas in the same state, the first. */
+function dropSymmetric(run: PartitionRun, serverEvents: readonly ServerEvent[]): readonly ServerEvent[] {
   const replicaKeys = computeReplicaKeys(run)
   const known = new Set<string>()
-  return incidents.filter(({ does, losesDisk, servers }) =>
+  return serverEvents.filter(({ does, losesDisk, servers }) =>
     isNew(known, `${does} ${losesDisk} ${modelIds(run, servers).map((id) => replicaKeys[id - 1])}`),
   )
 }
 
-/** Only an acknowledged record can be lost, by an incident after it. So a timeline that has too few incidents left is not followed. */
-function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: Incident, left: number): boolean {
+/** Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not followed. */
+function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: ServerEvent, left: number): boolean {
   if (does === "write") return !hasWritten && left > 0
-  if (acknowledgedRecords(run.situation).length > 0) return !(losesDisk && hasLostDisk)
+  if (acknowledgedRecords(run.driverState).length > 0) return !(losesDisk && hasLostDisk)
   return !losesDisk && left > 1
 }
 
@@ -110,15 +114,15 @@ function isNew(known: Set<string>, text: string): boolean {
 
 /** The key of a settled cluster. It has all that decides how the cluster continues, so equal keys are searched once. */
 function computeStateKey({ run, hasWritten, hasLostDisk }: Node, isSymmetric: boolean): string {
-  const { situation } = run
+  const { driverState } = run
   const replicaKeys = isSymmetric ? computeReplicaKeys(run).toSorted() : computeReplicaKeys(run)
-  return `${hasWritten} ${hasLostDisk} ${situation.hasQuorum} ${acknowledgedRecords(situation)} ${replicaKeys}`
+  return `${hasWritten} ${hasLostDisk} ${driverState.hasQuorum} ${acknowledgedRecords(driverState)} ${replicaKeys}`
 }
 
 /** The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by their rank. */
 function computeReplicaKeys({
   driver,
-  situation: { state, lagging },
+  driverState: { state, lagging },
   replicas: servers,
 }: PartitionRun): readonly string[] {
   const { leader, lastLeader, isr = [], elr = [] } = storedPartition(driver, state) ?? {}

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { combined, compose, interpretOne, kraftNodes } from "../../../test/survive/operator-files.ts"
+import { combined, compose, interpretOne, kraftNodes } from "../../../test/helpers/survive/operator-files.ts"
 import type { ClusterOverrides } from "../../deployment/interpret/cluster-overrides.ts"
 import { type LossKind, searchLosses } from "./losses.ts"
 import { computeRows, type FailureRow } from "./rows.ts"

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest"
+import {
+  combined,
+  compose,
+  described,
+  kraftNodes,
+  threeReplicas,
+} from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { combined, compose, described, kraftNodes, threeReplicas } from "../../../test/survive/operator-files.ts"
 import type { SurviveOptions } from "./options.ts"
 import { survive } from "./survive.ts"
 

@@ -1,7 +1,13 @@
 import { basename } from "node:path"
 import { expect, test } from "vitest"
 import { listFiles } from "../../../test/helpers/project-files.ts"
-import { combined, compose, interpretOne, kraftNodes, threeReplicas } from "../../../test/survive/operator-files.ts"
+import {
+  combined,
+  compose,
+  interpretOne,
+  kraftNodes,
+  threeReplicas,
+} from "../../../test/helpers/survive/operator-files.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { computeRows } from "./rows.ts"
 

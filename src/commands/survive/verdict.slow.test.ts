@@ -1,7 +1,13 @@
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
-import { compose, described, service, threeReplicas, withZooKeeper } from "../../../test/survive/operator-files.ts"
-import { gate } from "../../../test/survive/survive-gate.ts"
+import {
+  compose,
+  described,
+  service,
+  threeReplicas,
+  withZooKeeper,
+} from "../../../test/helpers/survive/operator-files.ts"
+import { gate } from "../../../test/helpers/survive/survive-gate.ts"
 
 const kcat = (audit: string) => `Metadata for all topics (from broker 1: b1:9092/1):
  3 brokers:

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest"
-import type { FakeServerBug } from "../../../test/fake-zookeeper/flaws.ts"
-import { startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
+import type { FakeServerBug } from "../../../test/helpers/fake-zookeeper/flaws.ts"
+import { startFakeZooKeeper } from "../../../test/helpers/fake-zookeeper/index.ts"
 import { assertServer, type TestOptions, testServer } from "../../index.ts"
 
 async function urlOf(flaw?: FakeServerBug): Promise<string> {

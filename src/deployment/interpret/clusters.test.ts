@@ -8,7 +8,7 @@ import {
   kraftNodes,
   service,
   withZooKeeper,
-} from "../../../test/survive/operator-files.ts"
+} from "../../../test/helpers/survive/operator-files.ts"
 import { nameOf } from "../layout.ts"
 
 const shapes = (...texts: readonly string[]) =>

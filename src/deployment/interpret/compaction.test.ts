@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { described, interpretOne } from "../../../test/survive/operator-files.ts"
+import { described, interpretOne } from "../../../test/helpers/survive/operator-files.ts"
 
 const topic = (configs: string, replicas = "1,2,3") => described("prices", configs, replicas)
 const broker = (more: string, id = 1) => `broker.id=${id}\nzookeeper.connect=zk:2181\n${more}\n`

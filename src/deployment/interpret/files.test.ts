@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { clusterIn, interpretOne } from "../../../test/survive/operator-files.ts"
+import { clusterIn, interpretOne } from "../../../test/helpers/survive/operator-files.ts"
 
 describe("docker-compose.yml", () => {
   test("Confluent's images: a mapping with an anchor, and a tool beside the brokers", () => {

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { toyRoot } from "../../../test/helpers/toy-io.ts"
 import {
   compose,
   described,
@@ -9,7 +8,8 @@ import {
   interpretOne,
   service,
   withZooKeeper,
-} from "../../../test/survive/operator-files.ts"
+} from "../../../test/helpers/survive/operator-files.ts"
+import { toyRoot } from "../../../test/helpers/toy-io.ts"
 import { readInputs } from "../files/read-inputs.ts"
 import { interpretInputs } from "./interpret.ts"
 

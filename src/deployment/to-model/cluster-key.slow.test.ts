@@ -1,7 +1,6 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import {
   combined,
   compose,
@@ -10,7 +9,8 @@ import {
   threeReplicas,
   threeServers,
   withZooKeeper,
-} from "../../../test/survive/operator-files.ts"
+} from "../../../test/helpers/survive/operator-files.ts"
+import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { readConfiguration } from "../../formats/spec/configuration.ts"
 import { normaliseDocument } from "../../formats/spec/normalise.ts"
 import { parseOverride } from "../../formats/spec/overrides.ts"

@@ -13,14 +13,14 @@ import { controllerIn, findLockedOut, viewPartitions } from "./view.ts"
 export interface TopicTracker {
   readonly topic: string
   readonly instance: TopicModel
-  readonly situation: DriverState
+  readonly driverState: DriverState
   /** See `computeEpochLeads`. */
   readonly leads: readonly number[]
 }
 
 /** The model at rest after a round, under one schedule. */
 export interface ScheduleAttempt {
-  readonly situation: DriverState
+  readonly driverState: DriverState
   /** The steps that led to rest, before the recorder killed a broker that was locked out. */
   readonly trail: StepHistory | null
   readonly model: TopicObservation
@@ -39,19 +39,19 @@ export function prepareAttempts(
   const real = observeTopic(round, topic)
   const request = ofTopic(round.requests, topic)
   const shown = { before: ofTopic(before, topic), after: real.partitions }
-  const sent = request && sendRequest(instance, tracker.situation, request, shown)
-  const asked = { ...tracker.situation, state: sent?.state ?? tracker.situation.state, trail: null }
+  const sent = request && sendRequest(instance, tracker.driverState, request, shown)
+  const asked = { ...tracker.driverState, state: sent?.state ?? tracker.driverState.state, trail: null }
   const begun = round.server ? applyServerEvent(instance, asked, round.server, context) : asked
-  const isIdle = begun === undefined || begun.state === tracker.situation.state
+  const isIdle = begun === undefined || begun.state === tracker.driverState.state
   return (schedule) => {
     const rest = isIdle ? asked : settleWithSchedule(instance, begun, schedule)
     const locksOut = context.hasQuorum ? findLockedOut(instance, rest.state, paused.broker, context.cut) : []
-    const situation = withCheckpoints(instance, withoutLockedOut(instance, rest, context), context)
+    const driverState = withCheckpoints(instance, withoutLockedOut(instance, rest, context), context)
     // Another topic can be the cause of a real lock-out. `compareRecording` checks that some topic is.
     const lockedOut = [...real.lockedOut, ...locksOut.filter((broker) => !real.lockedOut.includes(broker))]
-    const model = { ...observeModel(instance, situation, context), lockedOut, answer: sent?.responseAt(rest.state) }
+    const model = { ...observeModel(instance, driverState, context), lockedOut, answer: sent?.responseAt(rest.state) }
     return {
-      situation,
+      driverState,
       trail: rest.trail,
       model,
       locksOut,
@@ -63,8 +63,8 @@ export function prepareAttempts(
 const cannotFollow: ObservationMismatch = { kind: "state", fields: ["event"] }
 
 /** The recorder kills a broker that is locked out. */
-function withoutLockedOut(instance: TopicModel, situation: DriverState, context: RecordedRoundContext): DriverState {
-  let now = situation
+function withoutLockedOut(instance: TopicModel, driverState: DriverState, context: RecordedRoundContext): DriverState {
+  let now = driverState
   for (const id of context.round.lockedOut ?? []) {
     const killed = applyServerEvent(instance, now, { is: "kill", role: "broker", id }, context)
     if (killed) now = settleWithSchedule(instance, killed, { winner: context.winner })

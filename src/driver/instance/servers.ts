@@ -20,17 +20,17 @@ export function applyServerEvent(
   event: ServerEvent,
   context: ServerConditions,
 ): DriverState | undefined {
-  const situation = withPartition(withPauses(instance, before, context), context.cut)
+  const driverState = withPartition(withPauses(instance, before, context), context.cut)
   if (event.role === "quorum" && instance.mode === "kraft")
-    return withQuorum(instance, situation, context.isFailover ? "failover" : "none")
-  if (event.is === "pause" || event.is === "resume" || event.is === "cut" || event.is === "heal") return situation
-  if (event.role === "quorum") return applyEvent(instance, situation, ofZooKeeper[event.is], { server: event.id })
+    return withQuorum(instance, driverState, context.isFailover ? "failover" : "none")
+  if (event.is === "pause" || event.is === "resume" || event.is === "cut" || event.is === "heal") return driverState
+  if (event.role === "quorum") return applyEvent(instance, driverState, ofZooKeeper[event.is], { server: event.id })
   const broker = event.id
-  if (event.is === "start-empty") return startEmpty(instance, situation, broker)
-  if (event.is === "start") return applyEvent(instance, situation, "RestartBroker", { broker })
+  if (event.is === "start-empty") return startEmpty(instance, driverState, broker)
+  if (event.is === "start") return applyEvent(instance, driverState, "RestartBroker", { broker })
   // A broker that has not finished its start has nothing to hand over.
-  const stopping = event.is === "stop" ? applyEvent(instance, situation, "ShutDownBroker", { broker }) : undefined
-  return stopping ?? applyEvent(instance, situation, "CrashBroker", { broker })
+  const stopping = event.is === "stop" ? applyEvent(instance, driverState, "ShutDownBroker", { broker }) : undefined
+  return stopping ?? applyEvent(instance, driverState, "CrashBroker", { broker })
 }
 
 const ofZooKeeper = {
@@ -41,10 +41,10 @@ const ofZooKeeper = {
 } as const
 
 /** Cuts the links of a network partition. The KRaft controllers are one process, so they have no links among them. */
-export function withPartition(situation: DriverState, cut: ActiveCut): DriverState {
-  if (cut === undefined) return situation
+export function withPartition(driverState: DriverState, cut: ActiveCut): DriverState {
+  if (cut === undefined) return driverState
   const own = cut.role === "broker" ? brokerProcess(cut.id) : serverProcess(cut.id)
-  return withCuts(situation, (one, other) => {
+  return withCuts(driverState, (one, other) => {
     if (one !== own || other === own || other.startsWith("client")) return false
     return cut.from === "all" || cut.from === (other.startsWith("broker") ? "brokers" : "quorum")
   })
@@ -53,22 +53,22 @@ export function withPartition(situation: DriverState, cut: ActiveCut): DriverSta
 /** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
 function withPauses(
   { atRest, mode }: TopicModel,
-  situation: DriverState,
+  driverState: DriverState,
   { paused, hasQuorum }: ServerConditions,
 ): DriverState {
   const { links, budgets } = atRest.state
   const silent: string[] = paused.broker.map(brokerProcess)
   if (mode === "zookeeper") silent.push(...paused.quorum.map(serverProcess))
   else if (!hasQuorum) silent.push(controllerProcess)
-  const state = deepFreeze({ ...situation.state, links, budgets })
-  const healed = { ...situation, state, hasQuorum: hasQuorum || mode === "zookeeper" }
+  const state = deepFreeze({ ...driverState.state, links, budgets })
+  const healed = { ...driverState, state, hasQuorum: hasQuorum || mode === "zookeeper" }
   return withCuts(healed, (process) => silent.includes(process))
 }
 
 /** The model lets only a broker with records lose its disk. */
-const startEmpty = (instance: TopicModel, situation: DriverState, broker: BrokerId): DriverState | undefined =>
-  situation.state.brokers[broker]?.status === "crashed"
-    ? forceStep(instance, situation, "RestartBrokerWithoutDisk", broker)
+const startEmpty = (instance: TopicModel, driverState: DriverState, broker: BrokerId): DriverState | undefined =>
+  driverState.state.brokers[broker]?.status === "crashed"
+    ? forceStep(instance, driverState, "RestartBrokerWithoutDisk", broker)
     : undefined
 
 /**
@@ -77,20 +77,20 @@ const startEmpty = (instance: TopicModel, situation: DriverState, broker: Broker
  */
 export function withCheckpoints(
   instance: TopicModel,
-  situation: DriverState,
+  driverState: DriverState,
   { hosts }: RecordedRoundContext,
 ): DriverState {
-  const { checkpoints, replicas } = situation.state
+  const { checkpoints, replicas } = driverState.state
   const hasUnused = (broker: BrokerId): boolean =>
     Object.keys(checkpoints[broker] ?? {}).some((partition) => !replicas[replicaName(broker, partition)]?.inUse)
   return hosts
     .filter(hasUnused)
-    .reduce((now, id) => forceStep(instance, now, "CheckpointHighWatermarks", id), situation)
+    .reduce((now, id) => forceStep(instance, now, "CheckpointHighWatermarks", id), driverState)
 }
 
 /** Takes a step whose guard would hold if the model had the other topics of the recording. */
-function forceStep({ model }: TopicModel, situation: DriverState, action: string, broker: BrokerId): DriverState {
-  const step = findStep(model, situation.state, { action, choice: { broker } })
+function forceStep({ model }: TopicModel, driverState: DriverState, action: string, broker: BrokerId): DriverState {
+  const step = findStep(model, driverState.state, { action, choice: { broker } })
   invariant(step, `no step ${action} of broker ${broker}`)
-  return { ...situation, state: take(situation.state, step) }
+  return { ...driverState, state: take(driverState.state, step) }
 }

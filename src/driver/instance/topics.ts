@@ -15,7 +15,7 @@ export interface TopicRoundResult {
   readonly topic: string
   readonly context: RecordedRoundContext
   /** Undefined once the state has differed. */
-  readonly followed: Omit<FollowedRound, "situation"> | undefined
+  readonly followed: Omit<FollowedRound, "driverState"> | undefined
 }
 
 /** Follows each topic from its first request on. */
@@ -35,7 +35,7 @@ export function followTopics(
     return alike.flatMap((topic, at) => {
       const first = firsts[at] ?? 0
       return followRounds(
-        { topic, instance, situation: starts[first] ?? instance.atRest, leads: [] },
+        { topic, instance, driverState: starts[first] ?? instance.atRest, leads: [] },
         contexts.slice(first),
       )
     })
@@ -47,11 +47,11 @@ function followRounds(start: TopicTracker, contexts: readonly RecordedRoundConte
   let tracker: TopicTracker | undefined = start
   return contexts.map((context): TopicRoundResult => {
     if (tracker === undefined) return { topic, context, followed: undefined }
-    const { situation, ...followed } = follow(tracker, context)
+    const { driverState, ...followed } = follow(tracker, context)
     const leads = context.round.topics
       ? computeEpochLeads(observeTopic(context.round, topic), followed.model)
       : tracker.leads
-    tracker = followed.mismatch?.kind === "state" ? undefined : { ...tracker, situation, leads }
+    tracker = followed.mismatch?.kind === "state" ? undefined : { ...tracker, driverState, leads }
     return { topic, context, followed }
   })
 }
@@ -62,11 +62,11 @@ function withoutTopic(
   contexts: readonly RecordedRoundContext[],
   last: number,
 ): readonly DriverState[] {
-  let situation = settleWithSchedule(instance, instance.atRest, { winner: contexts[0]?.winner })
-  const situations = [situation]
+  let driverState = settleWithSchedule(instance, instance.atRest, { winner: contexts[0]?.winner })
+  const situations = [driverState]
   for (const context of contexts.slice(0, last)) {
-    situation = follow({ topic: "", instance, situation, leads: [] }, context).situation
-    situations.push(situation)
+    driverState = follow({ topic: "", instance, driverState, leads: [] }, context).driverState
+    situations.push(driverState)
   }
   return situations
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, newServedRun, randomEvents } from "../../../test/serve/served-run.ts"
+import { type Events, newServedRun, randomEvents } from "../../../test/helpers/serve/served-run.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { ServedRules } from "../../model/served/cluster.ts"
 import { findBuiltInSystem } from "../release.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { type Events, newServedRun } from "../../../test/serve/served-run.ts"
+import { type Events, newServedRun } from "../../../test/helpers/serve/served-run.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import type { ServedRules } from "../../model/served/cluster.ts"
 import { findBuiltInSystem } from "../release.ts"

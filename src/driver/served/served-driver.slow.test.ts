@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { type Events, newServedRun, randomEvents, type ServedRun } from "../../../test/serve/served-run.ts"
+import { type Events, newServedRun, randomEvents, type ServedRun } from "../../../test/helpers/serve/served-run.ts"
 import { deepFreeze, sameData } from "../../engine/data.ts"
 import { applyEffect } from "../../engine/draft/index.ts"
 import { findFirstKept } from "../../model/broker/replica/sparse-log.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { oneToken, ring } from "../../../test/toys/ring.ts"
+import { oneToken, ring } from "../../../test/helpers/toys/ring.ts"
 import type { Always } from "../property.ts"
 import { confirmViolation } from "./confirm.ts"
 

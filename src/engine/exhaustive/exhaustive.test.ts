@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { dieHard, neverFour } from "../../../test/toys/jugs.ts"
-import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
-import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
+import { dieHard, neverFour } from "../../../test/helpers/toys/jugs.ts"
+import { budgetsFall, everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/helpers/toys/ring.ts"
+import { consistent, someoneCommits, twoPhase } from "../../../test/helpers/toys/two-phase.ts"
 import { exhaustive } from "./exhaustive.ts"
 
 test("the jugs have 16 states, and four gallons take six steps", () => {

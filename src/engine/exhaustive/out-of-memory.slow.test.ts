@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { consistent, someoneCommits, twoPhase } from "../../../test/toys/two-phase.ts"
+import { consistent, someoneCommits, twoPhase } from "../../../test/helpers/toys/two-phase.ts"
 import { action, type Model } from "../model.ts"
 import { afterHealing, type Property, sometimes } from "../property.ts"
 import { replay } from "../replay.ts"

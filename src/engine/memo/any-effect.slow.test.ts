@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { effects, modelOf } from "../../../test/generated/any-effect.ts"
+import { effects, modelOf } from "../../../test/helpers/generated/any-effect.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
 
 test("any effect changes a row and a plain state in the same way", () => {

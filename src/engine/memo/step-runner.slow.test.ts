@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { effects, stagedModelOf } from "../../../test/generated/any-effect.ts"
+import { effects, stagedModelOf } from "../../../test/helpers/generated/any-effect.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
 import { action, type Model } from "../model.ts"
 import { inStages } from "../stages.ts"

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { afterAll, afterEach, describe, expect, test } from "vitest"
-import { everyoneServed, oneToken, ring } from "../../../test/toys/ring.ts"
+import { everyoneServed, oneToken, ring } from "../../../test/helpers/toys/ring.ts"
 import { assertModel } from "./assert-model.ts"
 import { explore } from "./explore.ts"
 import type { Run } from "./run-context.ts"

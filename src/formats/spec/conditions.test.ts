@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import * as z from "zod"
 import { systems } from "../../../properties/systems.ts"
-import { jugs } from "../../../test/toys/toy-systems.ts"
+import { jugs } from "../../../test/helpers/toys/toy-systems.ts"
 import { describeKey, type KeyMetadata } from "../../model/key-description.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { toySystems } from "../../../test/toys/toy-systems.ts"
+import { toySystems } from "../../../test/helpers/toys/toy-systems.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { buildTrace } from "../trace/read.ts"
 import { parseOverride } from "./overrides.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { toySystems } from "../../../test/toys/toy-systems.ts"
+import { toySystems } from "../../../test/helpers/toys/toy-systems.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"

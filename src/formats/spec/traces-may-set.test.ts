@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { storeRoot, storeScenario } from "../../../test/toys/toy-store.ts"
+import { storeRoot, storeScenario } from "../../../test/helpers/toys/toy-store.ts"
 
 const root = storeRoot()
 const read = (key: string, ...set: string[]) => storeScenario(root, { tracesMaySet: [key] }, ...set).tracesMaySet

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { scenarioWith } from "../../../test/model/small-configs.ts"
+import { scenarioWith } from "../../../test/helpers/model/small-configs.ts"
 import { drawDiagram } from "../picture/picture.ts"
 import { buildTimeline } from "./timeline.ts"
 

@@ -10,7 +10,7 @@ import {
   violationsOf,
 } from "quorate"
 import { describe, expect, test } from "vitest"
-import { safeLastInIsr, unsafeRules } from "../../../test/library/unsafe-rules.ts"
+import { safeLastInIsr, unsafeRules } from "../../../test/helpers/library/unsafe-rules.ts"
 
 const small = { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1 }
 

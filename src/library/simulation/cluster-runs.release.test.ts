@@ -1,8 +1,8 @@
 import * as fc from "fast-check"
 import { assertRuns, clusterRuns, clusterSetups } from "quorate"
 import { expect, test } from "vitest"
-import { findShrunk, knownBugs } from "../../../test/library/generated-bugs.ts"
-import { unsafeRules } from "../../../test/library/unsafe-rules.ts"
+import { findShrunk, knownBugs } from "../../../test/helpers/library/generated-bugs.ts"
+import { unsafeRules } from "../../../test/helpers/library/unsafe-rules.ts"
 
 test.each(knownBugs)("19 of 20 seeds find $name, and shrink it to six events in the smallest cluster", (bug) => {
   const found = Array.from({ length: 20 }, (_, index) => findShrunk(bug, 1_001 + index) ?? []).flat()

@@ -18,7 +18,7 @@ import {
 import { describe, expect, test } from "vitest"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { systems } from "../../../properties/systems.ts"
-import { findShrunk, knownBugs } from "../../../test/library/generated-bugs.ts"
+import { findShrunk, knownBugs } from "../../../test/helpers/library/generated-bugs.ts"
 import { loadIncident } from "../../incidents/load.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"

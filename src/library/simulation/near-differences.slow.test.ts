@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { unsafeRules } from "../../../test/library/unsafe-rules.ts"
+import { unsafeRules } from "../../../test/helpers/library/unsafe-rules.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { drawRacingRun } from "./draw-racing-run.ts"
 import { judgeRun } from "./judge-run.ts"

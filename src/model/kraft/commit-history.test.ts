@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { reassignmentsStand } from "../../../properties/kafka/reassignments-stand.ts"
-import { threeReplicas } from "../../../test/drivers/kraft.ts"
-import { run } from "../../../test/drivers/zookeeper.ts"
+import { threeReplicas } from "../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../test/helpers/clusters/zookeeper.ts"
 
 const orders = { expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 }
 const model = threeReplicas(

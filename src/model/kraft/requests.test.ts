@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { administered } from "../../../test/drivers/kraft-admin.ts"
+import { administered } from "../../../test/helpers/clusters/kraft-admin.ts"
 import type { AdminRequest } from "../broker/requests.ts"
 
 const reassign = (...replicas: number[]): AdminRequest => ({ is: "reassign", replicas })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { clusterOf } from "../../../test/drivers/cluster.ts"
+import { clusterOf } from "../../../test/helpers/clusters/cluster.ts"
 import { applyStep, enabledSteps, initialState } from "../../engine/index.ts"
 import { kraftCluster, kraftClusterConfig } from "../../library/models.ts"
 import { clusterConfig } from "../zk-mode/index.ts"

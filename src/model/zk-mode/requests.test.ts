@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { adminDriver } from "../../../test/drivers/admin.ts"
-import { storedState } from "../../../test/drivers/cluster.ts"
+import { adminDriver } from "../../../test/helpers/clusters/admin.ts"
+import { storedState } from "../../../test/helpers/clusters/cluster.ts"
 import type { AdminRequest } from "../broker/requests.ts"
 import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
 

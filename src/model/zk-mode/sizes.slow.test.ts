@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../properties/kafka/bootstrap-answers-agree.ts"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
-import { clusterOf, runUntil } from "../../../test/drivers/cluster.ts"
-import { clusterHeals } from "../../../test/properties/cluster-heals.ts"
+import { clusterOf, runUntil } from "../../../test/helpers/clusters/cluster.ts"
+import { clusterHeals } from "../../../test/helpers/properties/cluster-heals.ts"
 
 const sizes = [1, 2, 3, 4, 5, 6, 7]
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../properties/kafka/bootstrap-answers-agree.ts"
-import { clusterOf, runUntil } from "../../../test/drivers/cluster.ts"
-import { clusterHeals } from "../../../test/properties/cluster-heals.ts"
+import { clusterOf, runUntil } from "../../../test/helpers/clusters/cluster.ts"
+import { clusterHeals } from "../../../test/helpers/properties/cluster-heals.ts"
 import { applyStep } from "../../engine/walk.ts"
 import type { ClusterState } from "./state.ts"
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import type { z } from "zod"
-import { run } from "../../../test/drivers/zookeeper.ts"
+import { run } from "../../../test/helpers/clusters/zookeeper.ts"
 import { enabledSteps } from "../../engine/index.ts"
 import { zooKeeperConfig } from "./config.ts"
 import { zooKeeper } from "./model.ts"

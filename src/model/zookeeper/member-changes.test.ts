@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { noSplitBrainInZooKeeper } from "../../../properties/zookeeper/no-split-brain-in-zookeeper.ts"
 import { treesConverge } from "../../../properties/zookeeper/trees-converge.ts"
-import { canRun, run } from "../../../test/drivers/zookeeper.ts"
+import { canRun, run } from "../../../test/helpers/clusters/zookeeper.ts"
 import { zooKeeperConfig } from "./config.ts"
 import { describeViolation } from "./descriptions/violations.ts"
 import { isSupported } from "./leaders.ts"

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as fc from "fast-check"
 import { describe, expect, test } from "vitest"
+import { does, fetched, final, outcomeOf, reportOn, wrote } from "../../../test/helpers/histories/kafka-lines.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { does, fetched, final, outcomeOf, reportOn, wrote } from "../../../test/histories/kafka-lines.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 describe("a transaction that another process commits", () => {

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { readerOf, textOf } from "../../../test/helpers/page/reading.ts"
 import { fileIn } from "../../../test/helpers/toy-io.ts"
-import { readerOf, textOf } from "../../../test/page/reading.ts"
 import { buildChaosPage } from "../../cli/chaos/page.ts"
 import { renderPage } from "../../cli/print/page-text.ts"
 import type { ChaosReport, RunTimeline, ShrunkFailure } from "../../commands/chaos/types.ts"

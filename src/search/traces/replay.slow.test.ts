@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { joinAtLogEnd, rareUnsafeRules } from "../../../test/search/rare-rules.ts"
+import { joinAtLogEnd, rareUnsafeRules } from "../../../test/helpers/search/rare-rules.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import { extendSystems } from "../../formats/spec/extension.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../../test/serve/served.ts"
+import { served } from "../../../test/helpers/serve/served.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
 import type { KafkaRequests } from "../../wire/kafka/messages.ts"
 import { type NewWireRecord, newBatch, type WireBatch } from "../../wire/kafka/records/batch.ts"

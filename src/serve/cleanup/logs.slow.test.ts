@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { served } from "../../../test/serve/served.ts"
+import { served } from "../../../test/helpers/serve/served.ts"
 import { errorName } from "../../wire/kafka/errors.ts"
 import { newBatch, type WireBatch } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"

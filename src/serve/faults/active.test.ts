@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../../test/serve/served.ts"
+import { served } from "../../../test/helpers/serve/served.ts"
 
 test("an undo ends only its own fault, even where two overlap", async () => {
   const { cluster, write } = await served()

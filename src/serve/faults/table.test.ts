@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { served } from "../../../test/serve/served.ts"
+import { served } from "../../../test/helpers/serve/served.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
 import { readRecords } from "../../wire/kafka/records.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { served } from "../../../test/serve/served.ts"
+import { served } from "../../../test/helpers/serve/served.ts"
 import { buildErrorResponse } from "../../wire/kafka/error-response.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
 import { struct, type WireField } from "../../wire/kafka/fields.ts"

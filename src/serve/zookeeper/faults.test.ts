@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { servedEnsemble } from "../../../test/serve/served-ensemble.ts"
+import { servedEnsemble } from "../../../test/helpers/serve/served-ensemble.ts"
 import { newSessionCredentials } from "../../wire/zookeeper/connection.ts"
 import { requests } from "../../wire/zookeeper/requests.ts"
 

@@ -1,7 +1,7 @@
 import { connect } from "node:net"
 import { text } from "node:stream/consumers"
 import { expect, test } from "vitest"
-import { servedEnsemble } from "../../../test/serve/served-ensemble.ts"
+import { servedEnsemble } from "../../../test/helpers/serve/served-ensemble.ts"
 import { requests } from "../../wire/zookeeper/requests.ts"
 import { readStatus } from "../../wire/zookeeper/responses.ts"
 import { startEnsemble } from "../index.ts"

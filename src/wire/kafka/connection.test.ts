@@ -1,6 +1,6 @@
 import { cpuUsage } from "node:process"
 import { describe, expect, onTestFinished, test } from "vitest"
-import { type Call, fakeBroker, type Handlers, listening, offerOf } from "../../../test/serve/fake-broker.ts"
+import { type Call, fakeBroker, type Handlers, listening, offerOf } from "../../../test/helpers/serve/fake-broker.ts"
 import { listen } from "../listen.ts"
 import { readMessages } from "../message-socket.ts"
 import { bootstrap } from "./bootstrap.ts"

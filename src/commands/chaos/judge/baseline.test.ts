@@ -16,7 +16,7 @@ import {
   specOf,
   verdictText,
   worked,
-} from "../../../../test/chaos/chaos-events.ts"
+} from "../../../../test/helpers/chaos/chaos-events.ts"
 import type { ChaosOptions } from "../options/types.ts"
 import { cannotDetectLoss } from "./baseline.ts"
 import { sinks } from "./events.ts"

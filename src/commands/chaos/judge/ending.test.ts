@@ -19,7 +19,7 @@ import {
   specOf,
   started,
   worked,
-} from "../../../../test/chaos/chaos-events.ts"
+} from "../../../../test/helpers/chaos/chaos-events.ts"
 import { decideEnd, findInputToProbe } from "./ending.ts"
 import type { RunSpecification } from "./specification.ts"
 

@@ -27,7 +27,7 @@ import {
   uses,
   verdictText,
   worked,
-} from "../../../../test/chaos/chaos-events.ts"
+} from "../../../../test/helpers/chaos/chaos-events.ts"
 import type { ApplicationProperty } from "../types.ts"
 import { sinks } from "./events.ts"
 import { explainUntestable, findUnusedOption } from "./obstacles.ts"

@@ -1,6 +1,6 @@
 import { devNull } from "node:os"
 import { expect, test } from "vitest"
-import { lockEvents } from "../../../../test/chaos/lock-events.ts"
+import { lockEvents } from "../../../../test/helpers/chaos/lock-events.ts"
 import { RunLog } from "../core/log.ts"
 import { findLastErrorLine } from "./evidence.ts"
 import type { LockRun } from "./run/run-plan.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { claims, type Line, lockEvents, releases, sends } from "../../../../test/chaos/lock-events.ts"
+import { claims, type Line, lockEvents, releases, sends } from "../../../../test/helpers/chaos/lock-events.ts"
 import { lockFixes, suggestLockFix } from "./fixes.ts"
 
 const removal: Line[] = [[1, "fault", { fault: { kind: "remove-instance" }, lanes: ["A"] }]]

@@ -15,7 +15,7 @@ import {
   outputs,
   runOf,
   specOf,
-} from "../../../../test/chaos/chaos-events.ts"
+} from "../../../../test/helpers/chaos/chaos-events.ts"
 import { formatContent } from "../judge/differences.ts"
 import type { RunSpecification } from "../judge/specification.ts"
 import { decideVerdict } from "../judge/verdict.ts"

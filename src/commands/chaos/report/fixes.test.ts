@@ -18,7 +18,7 @@ import {
   specOf,
   uses,
   worked,
-} from "../../../../test/chaos/chaos-events.ts"
+} from "../../../../test/helpers/chaos/chaos-events.ts"
 import type { RunSpecification } from "../judge/specification.ts"
 import { decideVerdict } from "../judge/verdict.ts"
 import type { FailureCauseName } from "./fixes.ts"

@@ -109,12 +109,12 @@ function logEvents(journal: KafkaRunJournal, log: RunLog): void {
       const line = describe(event)
       if (line) log.write("quorate", line)
     })
-  logEach("input", ({ id, topic, place, message: describe }) => {
+  logEach("input", ({ id, topic, place, message }) => {
     if (place) return `input ${id} is at offset ${place.offset} of ${place.partition}`
-    return topic ? undefined : describe
+    return topic ? undefined : message
   })
   logEach("commit", ({ to, partition }) => `offset ${to} of ${partition} is committed`)
-  logEach("fault", ({ message: describe, fault }) => `fault: ${describe ?? fault.kind}`)
+  logEach("fault", ({ message, fault }) => `fault: ${message ?? fault.kind}`)
   logEach("end", ({ ending }) => `the run is over (${ending}), and its instances are stopped`)
 }
 

@@ -12,12 +12,12 @@ import {
 import type { RequirementVerdict } from "../requirement.ts"
 import type { FailureRow } from "../rows.ts"
 import { byHarm } from "../runs/outcome.ts"
-import { runIncidents } from "./run.ts"
+import { runServerEvents } from "./run.ts"
 
 /** The worst case of a failure. What only Kafka has is false or null. */
 export function computeEnsembleRow(layout: ClusterLayout, { says, cases }: ClusterFailure): FailureRow {
   const { outcome, story } = cases({ layout, replicas: [], down: layout.servers.filter(({ isDown }) => isDown) })
-    .map((incidents) => runIncidents(layout, incidents))
+    .map((serverEvents) => runServerEvents(layout, serverEvents))
     .reduce((worst, way) => (byHarm(way.outcome, worst.outcome) < 0 ? way : worst))
   return { fails: says, outcome: { ...outcome, newTopics: false, groups: false, transactions: null }, story }
 }

@@ -17,7 +17,7 @@ import {
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { PartitionOutcome } from "../runs/outcome.ts"
-import type { Incident } from "../runs/run.ts"
+import type { ServerEvent } from "../runs/run.ts"
 import { drawEvent, renumber, type SurvivalEvent } from "../runs/timeline-event.ts"
 
 /** The model of an ensemble after some steps. Its servers 1, 2, … are the voters, by their seats. */
@@ -34,14 +34,14 @@ export interface EnsembleCase {
   readonly story: readonly SurvivalEvent[]
 }
 
-/** Writes a node, lets the incidents happen one after another, and tries what still works. */
-export function runIncidents(layout: ClusterLayout, incidents: readonly Incident[]): EnsembleCase {
+/** Writes a node, lets the events happen one after another, and tries what still works. */
+export function runServerEvents(layout: ClusterLayout, serverEvents: readonly ServerEvent[]): EnsembleCase {
   const start = cached(starts, layout, () => startRun(layout))
   const story: SurvivalEvent[] = []
   let end = start
-  for (const incident of incidents) {
-    const next = runAndSettle(end, stepsFor(end, incident))
-    story.push(createTimelineEvent(layout, end, next, incident.says))
+  for (const serverEvent of serverEvents) {
+    const next = runAndSettle(end, stepsFor(end, serverEvent))
+    story.push(createTimelineEvent(layout, end, next, serverEvent.says))
     end = next
   }
   const written = runAndSettle(end, [write])
@@ -85,7 +85,7 @@ const restart = ({ seat, isEphemeral }: LayoutServer, losesDisk = isEphemeral): 
 
 const linksIn = ({ state }: Run): readonly ReturnType<typeof splitLink>[] => Object.keys(state.links).map(splitLink)
 
-function stepsFor(run: Run, { does, servers, losesDisk }: Incident): readonly Step[] {
+function stepsFor(run: Run, { does, servers, losesDisk }: ServerEvent): readonly Step[] {
   if (does === "comeBack") return servers.filter((one) => !one.cannotRejoin).map((one) => restart(one, losesDisk))
   if (does !== "cutOff") return servers.map(crash)
   const inside = servers.map(({ seat = 0 }) => serverProcess(seat))

@@ -6,29 +6,29 @@ import { newTopic, partition } from "./one-partition.ts"
 
 /** What became of a record that a client has sent. */
 export interface WriteAttempt {
-  readonly situation: DriverState
+  readonly driverState: DriverState
   readonly isAcknowledged: boolean
 }
 
 /** A client sends a record with acks=all, and the cluster settles. */
-export function write(driver: ClusterDriver, situation: DriverState): WriteAttempt {
-  const sent = applyEvent(driver, situation, "Produce", { partition, acks: "all" })
-  if (sent === undefined) return { situation, isAcknowledged: false }
+export function write(driver: ClusterDriver, driverState: DriverState): WriteAttempt {
+  const sent = applyEvent(driver, driverState, "Produce", { partition, acks: "all" })
+  if (sent === undefined) return { driverState, isAcknowledged: false }
   const after = settle(driver, sent)
   const { history, counters } = after.state
   const isAcknowledged = history.acknowledged[partition]?.some(({ value }) => value === counters.records) === true
-  return { situation: after, isAcknowledged }
+  return { driverState: after, isAcknowledged }
 }
 
 /** Whether a consumer that starts from the beginning gets a record. */
-export function canRead(driver: ClusterDriver, situation: DriverState): boolean {
+export function canRead(driver: ClusterDriver, driverState: DriverState): boolean {
   const isRead = ({ history }: DataPlane): boolean => (history.consumed[partition]?.length ?? 0) > 0
-  return isRead(settle(driver, situation, { until: isRead, reads: true }).state)
+  return isRead(settle(driver, driverState, { until: isRead, reads: true }).state)
 }
 
 /** Whether a topic can be created, and its partition gets a leader. */
-export function canCreateTopic(driver: ClusterDriver, situation: DriverState): boolean {
-  const requested = applyEvent(driver, situation, "CreateTopic", { topic: newTopic })
+export function canCreateTopic(driver: ClusterDriver, driverState: DriverState): boolean {
+  const requested = applyEvent(driver, driverState, "CreateTopic", { topic: newTopic })
   if (requested === undefined) return false
   const created = partitionName(newTopic, 0)
   const isLed = (state: DataPlane): boolean =>

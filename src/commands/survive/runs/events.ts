@@ -10,7 +10,7 @@ import { partition } from "./one-partition.ts"
 
 /** Something that happens to the processes of the model, after which the cluster settles. */
 export interface PartitionEvent {
-  readonly does: IncidentKind
+  readonly does: ServerEventKind
   readonly brokers?: readonly BrokerId[]
   /** Of the brokers that come back, these have an empty disk. */
   readonly emptied?: readonly BrokerId[]
@@ -20,11 +20,11 @@ export interface PartitionEvent {
   readonly quorum?: QuorumChange | "inside"
 }
 
-export type IncidentKind = keyof typeof effects
+export type ServerEventKind = keyof typeof effects
 
 type Effect = (
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   event: Required<PartitionEvent>,
 ) => DriverState | undefined
 
@@ -33,95 +33,99 @@ const replicationActions = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
 
 const quorumAfter = (
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   { quorum }: Required<PartitionEvent>,
-): DriverState => withQuorum(driver, situation, quorum === "inside" ? "none" : quorum)
+): DriverState => withQuorum(driver, driverState, quorum === "inside" ? "none" : quorum)
 
 function comeBack(
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   event: Required<PartitionEvent>,
   lagging: readonly BrokerId[],
 ): DriverState {
-  const started = restartBrokers(driver, restartBrokers(driver, situation, event.emptied, "withoutDisk"), event.brokers)
+  const started = restartBrokers(
+    driver,
+    restartBrokers(driver, driverState, event.emptied, "withoutDisk"),
+    event.brokers,
+  )
   return settleWithClients(driver, { ...quorumAfter(driver, started, event), lagging })
 }
 
 /** With acks=1 the leader alone acknowledges a record. No follower has copied it yet. */
-function writeToLeader(driver: ClusterDriver, situation: DriverState): DriverState | undefined {
-  const sent = applyEvent(driver, situation, "Produce", { partition, acks: "1" })
+function writeToLeader(driver: ClusterDriver, driverState: DriverState): DriverState | undefined {
+  const sent = applyEvent(driver, driverState, "Produce", { partition, acks: "1" })
   const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
   return sent && settle(driver, sent, { without: replicationActions, until: isAnswered })
 }
 
 const effects = {
-  fail: (driver, situation, event) =>
-    settle(driver, quorumAfter(driver, crash(driver, situation, event.brokers, event.servers), event)),
+  fail: (driver, driverState, event) =>
+    settle(driver, quorumAfter(driver, crash(driver, driverState, event.brokers, event.servers), event)),
 
   /** A combined node stops its broker first, and then its controller. */
-  shutDown(driver, situation, event) {
+  shutDown(driver, driverState, event) {
     const stopping = event.brokers.reduce(
       (now, broker) => applyEvent(driver, now, "ShutDownBroker", { broker }) ?? crash(driver, now, [broker]),
-      situation,
+      driverState,
     )
     return settle(driver, quorumAfter(driver, settle(driver, stopping), event))
   },
 
-  comeBack(driver, situation, event) {
-    const lagging = situation.lagging.filter((broker) => !event.brokers.includes(broker))
-    return comeBack(driver, situation, event, lagging)
+  comeBack(driver, driverState, event) {
+    const lagging = driverState.lagging.filter((broker) => !event.brokers.includes(broker))
+    return comeBack(driver, driverState, event, lagging)
   },
 
   /** Brokers start again, and do not catch up, as if they had much to replicate. */
-  comeBackLate: (driver, situation, event) =>
-    comeBack(driver, situation, event, [...situation.lagging, ...event.brokers]),
+  comeBackLate: (driver, driverState, event) =>
+    comeBack(driver, driverState, event, [...driverState.lagging, ...event.brokers]),
 
   /** Brokers have no address of some ZooKeeper servers. */
-  forget(driver, situation, { brokers, servers }) {
+  forget(driver, driverState, { brokers, servers }) {
     const links = brokers.flatMap((broker) => servers.map((server) => [brokerProcess(broker), serverProcess(server)]))
     const cut = [...links, ...links.map((link) => link.toReversed())].reduce(
       (now, [from, to]) => applyEvent(driver, now, "CutLink", { from, to }) ?? now,
-      situation,
+      driverState,
     )
     return settle(driver, cut)
   },
   /** A firewall keeps clients from a broker. It reaches all others, so it stays registered and keeps its partitions. */
-  loseClients(driver, situation, { brokers }) {
+  loseClients(driver, driverState, { brokers }) {
     const hidden = brokers.map(brokerProcess)
     return settle(
       driver,
-      withCuts(situation, (a, b) => hidden.includes(a) && b === clientProcess(1)),
+      withCuts(driverState, (a, b) => hidden.includes(a) && b === clientProcess(1)),
     )
   },
 
   /** The processes of a site run on, and reach only each other. Clients are elsewhere. */
-  cutOff(driver, situation, event) {
+  cutOff(driver, driverState, event) {
     const inside = [...event.brokers.map(brokerProcess), ...event.servers.map(serverProcess)]
     if (event.quorum === "inside") inside.push(controllerProcess)
-    const cut = withCuts(situation, (a, b) => inside.includes(a) && !inside.includes(b))
+    const cut = withCuts(driverState, (a, b) => inside.includes(a) && !inside.includes(b))
     return settle(driver, quorumAfter(driver, cut, event))
   },
 
   /** A record that is rejected cannot be lost, so then nothing has happened. */
-  write(driver, situation) {
-    const written = write(driver, situation)
-    return written.isAcknowledged ? written.situation : undefined
+  write(driver, driverState) {
+    const written = write(driver, driverState)
+    return written.isAcknowledged ? written.driverState : undefined
   },
 
   /** A record for consumers, if acks=all writes never work. */
-  writeUnguaranteed(driver, situation) {
-    const written = writeToLeader(driver, situation)
+  writeUnguaranteed(driver, driverState) {
+    const written = writeToLeader(driver, driverState)
     return written && settle(driver, written)
   },
 
-  writeEarly(driver, situation) {
-    const written = writeToLeader(driver, situation)
+  writeEarly(driver, driverState) {
+    const written = writeToLeader(driver, driverState)
     return written && { ...written, early: [...written.early, written.state.counters.records] }
   },
 
   /** All brokers stop in one moment, before their disks have the last record. Kafka leaves it to the system when to write. */
-  losePower(driver, situation, { brokers, emptied }) {
-    const off = restartBrokers(driver, crash(driver, situation, brokers), emptied, "withoutDisk")
+  losePower(driver, driverState, { brokers, emptied }) {
+    const off = restartBrokers(driver, crash(driver, driverState, brokers), emptied, "withoutDisk")
     return settle(driver, restartBrokers(driver, off, brokers, "withoutTail"))
   },
 } satisfies Readonly<Record<string, Effect>>
@@ -134,14 +138,14 @@ const known = new WeakMap<DriverState, Map<string, DriverState | undefined>>()
  */
 export function runEvent(
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   event: PartitionEvent,
 ): DriverState | undefined {
   const { does, brokers = [], emptied = [], servers = [], quorum = "none" } = event
-  if (!does.startsWith("write") && brokers.length + servers.length === 0 && quorum === "none") return situation
-  const events = cached(known, situation, () => new Map<string, DriverState | undefined>())
+  if (!does.startsWith("write") && brokers.length + servers.length === 0 && quorum === "none") return driverState
+  const events = cached(known, driverState, () => new Map<string, DriverState | undefined>())
   const effect: Effect = effects[does]
   return cached(events, `${does} ${brokers} ${emptied} ${servers} ${quorum}`, () =>
-    effect(driver, situation, { does, brokers, emptied, servers, quorum }),
+    effect(driver, driverState, { does, brokers, emptied, servers, quorum }),
   )
 }

@@ -25,21 +25,21 @@ export interface PartitionOutcome {
 /** Tries out what still works. Of the brokers that are down, some come back with an empty disk. */
 export function probePartition(
   driver: ClusterDriver,
-  situation: DriverState,
+  driverState: DriverState,
   emptied: readonly number[] = [],
 ): PartitionOutcome {
-  const written = write(driver, situation)
-  const last = acknowledgedRecords(written.situation).at(-1)
+  const written = write(driver, driverState)
+  const last = acknowledgedRecords(written.driverState).at(-1)
   const heal = (): DriverState => {
-    const back = restartBrokers(driver, { ...written.situation, lagging: [] }, emptied, "withoutDisk")
+    const back = restartBrokers(driver, { ...written.driverState, lagging: [] }, emptied, "withoutDisk")
     return settle(driver, withQuorum(driver, back, back.hasQuorum ? "none" : "back"), { heals: true })
   }
   // The whole ISR has the log of a leader that still acknowledges, and those who come back copy that log.
-  const healed = written.isAcknowledged ? written.situation : heal()
+  const healed = written.isAcknowledged ? written.driverState : heal()
   return {
     writes: written.isAcknowledged,
-    copies: last === undefined ? 0 : holdersOf(driver, written.situation.state, last).length,
-    reads: canRead(driver, situation),
+    copies: last === undefined ? 0 : holdersOf(driver, written.driverState.state, last).length,
+    reads: canRead(driver, driverState),
     keepsRecords: findLostRecord(driver, healed) === undefined,
   }
 }
@@ -48,13 +48,13 @@ const outcomes = new WeakMap<DriverState, Map<string, PartitionOutcome>>()
 
 /** What still works for the partition of a run. */
 export function probeRun(run: PartitionRun): PartitionOutcome {
-  const { driver, situation, down } = run
+  const { driver, driverState, down } = run
   const emptied = modelIds(
     run,
     down.filter(({ isEphemeral }) => isEphemeral),
   )
-  const known = cached(outcomes, situation, () => new Map<string, PartitionOutcome>())
-  const outcome = cached(known, emptied.join(), () => probePartition(driver, situation, emptied))
+  const known = cached(outcomes, driverState, () => new Map<string, PartitionOutcome>())
+  const outcome = cached(known, emptied.join(), () => probePartition(driver, driverState, emptied))
   return run.hasLostMetadata || losesMetadata(run) ? { ...outcome, keepsRecords: false } : outcome
 }
 
@@ -98,10 +98,10 @@ export function probeTopicCreation(run: PartitionRun, settings: ReplicationSetti
     ...(layout.profiles && { profiles: layout.profiles }),
   })
   const missing = replicationFactor - left
-  const situation = runEvent(driver, driver.atRest, { does: "fail", brokers: upTo(Math.max(missing, 0)) })
-  if (situation === undefined) return "refused"
-  return cached(creations, situation, () => {
-    if (!canCreateTopic(driver, situation)) return "refused"
-    return runEvent(driver, situation, { does: "write" }) === undefined ? "unwritable" : "writable"
+  const driverState = runEvent(driver, driver.atRest, { does: "fail", brokers: upTo(Math.max(missing, 0)) })
+  if (driverState === undefined) return "refused"
+  return cached(creations, driverState, () => {
+    if (!canCreateTopic(driver, driverState)) return "refused"
+    return runEvent(driver, driverState, { does: "write" }) === undefined ? "unwritable" : "writable"
   })
 }

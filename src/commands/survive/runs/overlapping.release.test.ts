@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { interpretOne } from "../../../../test/survive/operator-files.ts"
+import { interpretOne } from "../../../../test/helpers/survive/operator-files.ts"
 import { type Always, exhaustive } from "../../../engine/index.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { losesRecords } from "../losses.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { interpretOne } from "../../../../test/survive/operator-files.ts"
+import { interpretOne } from "../../../../test/helpers/survive/operator-files.ts"
 import type { ClusterOverrides } from "../../../deployment/interpret/cluster-overrides.ts"
 import { type AfterHealing, explore } from "../../../engine/index.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
@@ -34,8 +34,8 @@ function asRowsSay(given: ClusterOverrides): AfterHealing<DataPlane> {
       const hasReturned = crashes - (state.budgets.brokerCrashes ?? 0) > down
       const row = rows.find(({ fails }) => fails === `${down} broker${down === 1 ? "" : "s"}`)
       if (row === undefined || hasReturned) return null
-      const situation = { ...driver.atRest, state: { ...state, budgets } }
-      const found = { ...probePartition(driver, situation), newTopics: canCreateTopic(driver, situation) }
+      const driverState = { ...driver.atRest, state: { ...state, budgets } }
+      const found = { ...probePartition(driver, driverState), newTopics: canCreateTopic(driver, driverState) }
       // Without an acknowledged record there may be nothing to read.
       const isEmpty = (state.history.acknowledged[partition] ?? []).length === 0
       const { writes, reads, newTopics, keepsRecords } = row.outcome

@@ -24,9 +24,9 @@ export const acknowledgedRecords = ({ state, early }: DriverState): readonly num
  * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided: the record
  * may come back with a broker.
  */
-export function findLostRecord(driver: ClusterDriver, situation: DriverState): number | undefined {
-  const { state } = situation
+export function findLostRecord(driver: ClusterDriver, driverState: DriverState): number | undefined {
+  const { state } = driverState
   const leader = storedPartition(driver, state)?.leader ?? null
   if (leader === null || !isUp(state, leader)) return undefined
-  return acknowledgedRecords(situation).find((record) => !has(state, leader, record))
+  return acknowledgedRecords(driverState).find((record) => !has(state, leader, record))
 }

@@ -2,27 +2,27 @@ import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import type { PartitionPlacement } from "../placements.ts"
-import { type IncidentKind, type PartitionEvent, runEvent } from "./events.ts"
+import { type PartitionEvent, runEvent, type ServerEventKind } from "./events.ts"
 import { getDriver } from "./one-partition.ts"
 import { createTimelineEvent, type SurvivalEvent } from "./timeline-event.ts"
 
 /** Something that happens to some processes of the real cluster. */
-export interface Incident {
+export interface ServerEvent {
   readonly says: string
-  readonly does: IncidentKind
+  readonly does: ServerEventKind
   readonly servers: readonly LayoutServer[]
   /** Whether they come back with an empty disk, even if their storage is persistent. */
   readonly losesDisk?: true
 }
 
-/** One partition of a real cluster after some incidents. The model's brokers 1, 2, … have its replicas. */
+/** One partition of a real cluster after some events. The model's brokers 1, 2, … have its replicas. */
 export interface PartitionRun {
   readonly layout: ClusterLayout
   readonly replicas: readonly LayoutServer[]
-  /** Where the partition was before the first incident. */
+  /** Where the partition was before the first event. */
   readonly placement: PartitionPlacement
   readonly driver: ClusterDriver
-  readonly situation: DriverState
+  readonly driverState: DriverState
   readonly down: readonly LayoutServer[]
   /** They run, and reach only each other. */
   readonly cutOff: readonly LayoutServer[]
@@ -56,14 +56,14 @@ export function startEmptyRun(
     ...(layout.profiles && { profiles: layout.profiles }),
   })
   const replicas = copies.map(({ broker }) => broker)
-  let situation = driver.atRest
+  let driverState = driver.atRest
   if (metadata === layout.metadata) {
     for (const [index, { unknownSeats: servers }] of replicas.entries()) {
       if (servers === undefined) continue
-      situation = runEvent(driver, situation, { does: "forget", brokers: [index + 1], servers }) ?? situation
+      driverState = runEvent(driver, driverState, { does: "forget", brokers: [index + 1], servers }) ?? driverState
     }
   }
-  return { layout, replicas, placement, driver, situation, down: [], cutOff: [], hasLostMetadata: false, story: [] }
+  return { layout, replicas, placement, driver, driverState, down: [], cutOff: [], hasLostMetadata: false, story: [] }
 }
 
 /**
@@ -90,11 +90,12 @@ export function startCurrentRun(
   const down = layout.servers.filter(({ isDown }) => isDown)
   const quorum = locateQuorum({ ...run, down }) === "none" ? "lost" : "none"
   const written =
-    runEvent(driver, run.situation, { does: "write" }) ?? runEvent(driver, run.situation, { does: "writeUnguaranteed" })
+    runEvent(driver, run.driverState, { does: "write" }) ??
+    runEvent(driver, run.driverState, { does: "writeUnguaranteed" })
   const events: readonly PartitionEvent[] = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum }]
-  let situation = written ?? run.situation
-  for (const event of events) situation = runEvent(driver, situation, event) ?? situation
-  return { ...run, situation, down }
+  let driverState = written ?? run.driverState
+  for (const event of events) driverState = runEvent(driver, driverState, event) ?? driverState
+  return { ...run, driverState, down }
 }
 
 /** Where the voters that run have a quorum: among the processes that clients reach, or among those that are cut off. */
@@ -122,11 +123,11 @@ export const losesMetadata = ({ layout, down }: PartitionRun, emptied: readonly 
     down.filter((server) => server.isEphemeral || emptied.includes(server)),
   )
 
-const returns: readonly IncidentKind[] = ["comeBack", "comeBackLate"]
+const returns: readonly ServerEventKind[] = ["comeBack", "comeBackLate"]
 
-/** The run after an incident. Undefined if that cannot happen. */
-export function applyIncident(run: PartitionRun, incident: Incident): PartitionRun | undefined {
-  const { does, servers, says, losesDisk } = incident
+/** The run after an event. Undefined if that cannot happen. */
+export function applyServerEvent(run: PartitionRun, serverEvent: ServerEvent): PartitionRun | undefined {
+  const { does, servers, says, losesDisk } = serverEvent
   const isStop = does === "fail" || does === "shutDown"
   const isReturn = returns.includes(does)
   const changing = servers.filter((server) => run.down.includes(server) === isReturn)
@@ -134,17 +135,17 @@ export function applyIncident(run: PartitionRun, incident: Incident): PartitionR
   const down = isStop ? [...run.down, ...changing] : run.down.filter((one) => !isReturn || !changing.includes(one))
   const cutOff = does === "cutOff" ? [...run.cutOff, ...changing] : run.cutOff
   const emptied = isReturn || does === "losePower" ? changing.filter((one) => losesDisk || one.isEphemeral) : []
-  const situation = runEvent(run.driver, run.situation, {
+  const driverState = runEvent(run.driver, run.driverState, {
     does,
     brokers: modelIds(run, changing),
     emptied: modelIds(run, emptied),
     servers: zooKeeperSeats(changing),
     quorum: quorumChange(run, { ...run, down, cutOff }, isReturn || does === "loseClients" ? [] : changing),
   })
-  if (situation === undefined) return undefined
+  if (driverState === undefined) return undefined
   const hasLostMetadata = run.hasLostMetadata || (isReturn && losesMetadata(run, emptied))
-  const story = [...run.story, createTimelineEvent(run, situation, says)]
-  return { ...run, situation, down, cutOff, hasLostMetadata, story }
+  const story = [...run.story, createTimelineEvent(run, driverState, says)]
+  return { ...run, driverState, down, cutOff, hasLostMetadata, story }
 }
 
 /** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */

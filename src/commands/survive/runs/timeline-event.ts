@@ -48,11 +48,11 @@ export interface EventDiagram {
 interface Before {
   readonly replicas: readonly { readonly id: number }[]
   readonly driver: ClusterDriver
-  readonly situation: DriverState
+  readonly driverState: DriverState
 }
 
 export function createTimelineEvent(
-  { replicas, driver, situation }: Before,
+  { replicas, driver, driverState }: Before,
   after: DriverState,
   event: string,
 ): SurvivalEvent {
@@ -64,7 +64,7 @@ export function createTimelineEvent(
     isr: isr.map(realId),
     draw: () =>
       renumber(
-        drawEvent(driver.model, situation.state, after.state, trailsBetween(situation.trail, after.trail)),
+        drawEvent(driver.model, driverState.state, after.state, trailsBetween(driverState.trail, after.trail)),
         realId,
         brokerWords,
       ),

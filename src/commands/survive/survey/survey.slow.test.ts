@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest"
+import {
+  type FakeBroker,
+  fakeBroker,
+  type Handlers,
+  listening,
+  offerOf,
+} from "../../../../test/helpers/serve/fake-broker.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../../test/helpers/toy-io.ts"
-import { type FakeBroker, fakeBroker, type Handlers, listening, offerOf } from "../../../../test/serve/fake-broker.ts"
 import { errorCode } from "../../../wire/kafka/errors.ts"
 import { survive } from "../survive.ts"
 import { surviveLive } from "../survive-live.ts"

@@ -13,10 +13,7 @@ export function pick<Item>(items: readonly Item[], generated: number): Item {
 }
 
 /** Generates steps without end, a few at a time. */
-export function* generateForever<ZooKeeperClientStep>(
-  steps: fc.Arbitrary<ZooKeeperClientStep>,
-  seed: number,
-): Generator<ZooKeeperClientStep> {
+export function* generateForever<Step>(steps: fc.Arbitrary<Step>, seed: number): Generator<Step> {
   for (let round = 0; ; round += 1)
     yield* fc.sample(steps, { seed: Math.imul(seed, 1_000_003) + round, numRuns: 50, unbiased: true })
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { KafkaRecorder } from "../../../../test/generated/kafka-recorder.ts"
+import { KafkaRecorder } from "../../../../test/helpers/generated/kafka-recorder.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
 import { generateCalls } from "../../../oracle/strict/core/cases.ts"
 import { checkResponse, type ExchangeSteps } from "../../../oracle/strict/core/exchange.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { counterServer, counters } from "../../../../test/toys/toy-counters.ts"
+import { counterServer, counters } from "../../../../test/helpers/toys/toy-counters.ts"
 import { TestCampaign } from "./campaign.ts"
 import { createResults, decideVerdict, listNotes } from "./results.ts"
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest"
-import type { FakeServerBug } from "../../../../test/fake-zookeeper/flaws.ts"
-import { type FakeZooKeeper, startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
+import type { FakeServerBug } from "../../../../test/helpers/fake-zookeeper/flaws.ts"
+import { type FakeZooKeeper, startFakeZooKeeper } from "../../../../test/helpers/fake-zookeeper/index.ts"
 import type { CommandCall } from "../../../oracle/strict/core/feature.ts"
 import type { TestOptions } from "../options.ts"
 import { testServer } from "../test-server.ts"

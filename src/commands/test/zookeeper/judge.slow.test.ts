@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { generateAllowedHistory } from "../../../../test/generated/imagined-zookeeper.ts"
+import { generateAllowedHistory } from "../../../../test/helpers/generated/imagined-zookeeper.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
 import { collectCommands } from "../../../oracle/strict/core/feature.ts"
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"

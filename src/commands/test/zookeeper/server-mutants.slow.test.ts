@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest"
-import { type FakeServerBug, ruleViolatedBy } from "../../../../test/fake-zookeeper/flaws.ts"
-import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
+import { type FakeServerBug, ruleViolatedBy } from "../../../../test/helpers/fake-zookeeper/flaws.ts"
+import { startFakeZooKeeper } from "../../../../test/helpers/fake-zookeeper/index.ts"
 import { parseUrl } from "../../../wire/url.ts"
 import { models } from "../catalog.ts"
 import { TestCampaign } from "../run/campaign.ts"

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of a shell
 import { expect, test } from "vitest"
-import { linesOf, notesOf, readResources, resource } from "../../../../test/survive/kubernetes.ts"
+import { linesOf, notesOf, readResources, resource } from "../../../../test/helpers/survive/kubernetes.ts"
 
 const file = "node.id=1\nprocess.roles=broker\nmin.insync.replicas=1\n#broker.rack=none\nlog.dirs=/data/logs\n"
 const stock = "/opt/kafka/config/kraft/server.properties"

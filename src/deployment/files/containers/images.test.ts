@@ -1,5 +1,10 @@
 import { describe, expect, test } from "vitest"
-import { clusterIn, interpretOne, threeReplicas, withZooKeeper } from "../../../../test/survive/operator-files.ts"
+import {
+  clusterIn,
+  interpretOne,
+  threeReplicas,
+  withZooKeeper,
+} from "../../../../test/helpers/survive/operator-files.ts"
 import { decideDefaultRequirement } from "../../../commands/survive/verdict.ts"
 import { findImageRelease } from "../../../formats/spec/images.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { linesOf, notesOf } from "../../../../test/survive/kubernetes.ts"
+import { linesOf, notesOf } from "../../../../test/helpers/survive/kubernetes.ts"
 import { parseYamlDocuments } from "../yaml-part.ts"
 import { isBitnamiValues, readBitnamiValues } from "./bitnami-values.ts"
 

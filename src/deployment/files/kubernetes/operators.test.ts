@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { linesOf, notesOf, readResources, resource } from "../../../../test/survive/kubernetes.ts"
+import { linesOf, notesOf, readResources, resource } from "../../../../test/helpers/survive/kubernetes.ts"
 
 describe("Confluent for Kubernetes", () => {
   const of = (kind: string, name: string, spec: object, offset?: number) =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { linesOf, notesOf, readResources, resource } from "../../../../test/survive/kubernetes.ts"
+import { linesOf, notesOf, readResources, resource } from "../../../../test/helpers/survive/kubernetes.ts"
 
 const api = "kafka.strimzi.io/v1beta2"
 const ofShop = { labels: { "strimzi.io/cluster": "shop" } }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { linesOf, notesOf, readResources, resource } from "../../../../test/survive/kubernetes.ts"
+import { linesOf, notesOf, readResources, resource } from "../../../../test/helpers/survive/kubernetes.ts"
 import { parseYamlDocuments } from "../yaml-part.ts"
 import { isResource } from "./resources.ts"
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { shownBy, spaced, wrapped } from "../../../../test/survive/tool-output.ts"
+import { shownBy, spaced, wrapped } from "../../../../test/helpers/survive/tool-output.ts"
 import { isToolOutput } from "./outputs.ts"
 
 const heading = (configs = "", count = 1): string =>

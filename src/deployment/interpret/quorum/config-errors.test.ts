@@ -6,7 +6,7 @@ import {
   kraftNodes,
   threeServers,
   zooServers,
-} from "../../../../test/survive/operator-files.ts"
+} from "../../../../test/helpers/survive/operator-files.ts"
 import { configErrorsOf } from "../../layout.ts"
 
 const found = (...texts: readonly string[]): string =>

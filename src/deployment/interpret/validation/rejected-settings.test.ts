@@ -6,7 +6,7 @@ import {
   kraftNodes,
   threeReplicas,
   threeServers,
-} from "../../../../test/survive/operator-files.ts"
+} from "../../../../test/helpers/survive/operator-files.ts"
 import { decideDefaultRequirement } from "../../../commands/survive/verdict.ts"
 
 const zooCfg = `initLimit=5\nsyncLimit=2\ndataDir=/d\nclientPort=2181\n${[1, 2, 3].map((id) => `server.${id}=z${id}:2888:3888\n`).join("")}`

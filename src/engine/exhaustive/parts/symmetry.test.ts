@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { referenceSearch } from "../../../../test/engines/reference-search.ts"
+import { referenceSearch } from "../../../../test/helpers/reference-search.ts"
 import { type Action, type ActionDefinition, action, type Model, type Symmetry } from "../../model.ts"
 import { afterHealing, always, type Property } from "../../property.ts"
 import { replay } from "../../replay.ts"

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { consistent, twoPhase } from "../../../../test/toys/two-phase.ts"
+import { consistent, twoPhase } from "../../../../test/helpers/toys/two-phase.ts"
 import { type Action, type ActionKind, action, explore, type Model, type RunTally, strategies } from "../../index.ts"
 import { newRowModel } from "../../memo/row-model.ts"
 import { noObserver } from "../count/run-counter.ts"

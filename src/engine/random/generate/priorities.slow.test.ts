@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { consistent, twoPhase } from "../../../../test/toys/two-phase.ts"
+import { consistent, twoPhase } from "../../../../test/helpers/toys/two-phase.ts"
 import { action, type Model } from "../../model.ts"
 import { always } from "../../property.ts"
 import { explore } from "../explore.ts"

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../../test/toys/ring.ts"
+import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../../test/helpers/toys/ring.ts"
 import { always, type ExploreOptions, explore, type Model, type Property, strategies } from "../../index.ts"
 import type { RunTally } from "../../report.ts"
 import { newRunSetup } from "../run-setup.ts"

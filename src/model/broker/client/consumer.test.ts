@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { consumersSkipNothing } from "../../../../properties/kafka/consumers-skip-nothing.ts"
-import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const added = { client: 1, partition: "orders-1" }
 const produce = ["Produce", { ...added, acks: "all" }] as const

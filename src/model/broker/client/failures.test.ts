@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { clientsDoNotFail } from "../../../../properties/kafka/clients-do-not-fail.ts"
-import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { applyEffect } from "../../../engine/index.ts"
 
 const partition = "orders-0"

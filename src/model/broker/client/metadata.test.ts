@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const record = { client: 1, partition: "orders-0", acks: "1" } as const
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { clientsDoNotFail } from "../../../../properties/kafka/clients-do-not-fail.ts"
 import { recordsKeepTheirOrder } from "../../../../properties/kafka/records-keep-their-order.ts"
-import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
 const handle = ["HandleProduce", { broker: 1, client: 1 }] as const

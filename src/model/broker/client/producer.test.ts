@@ -1,7 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { idempotentRecordsAppearOnce } from "../../../../properties/kafka/idempotent-records-appear-once.ts"
-import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
 const appended = [produce, ["HandleProduce", { broker: 2, client: 1 }]] as const

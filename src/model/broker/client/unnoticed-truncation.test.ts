@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { consumersNoticeTruncation } from "../../../../properties/kafka/consumers-notice-truncation.ts"
-import { readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { readsOf, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { KraftCluster } from "../../kraft/state.ts"
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../properties/kafka/deleted-topics-stay-deleted.ts"
-import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const topic = (startIndex: number) => ({ partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex })
 const pair = { follower: 2, leader: 1, partition: "orders-0" }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = (partition: string) => ["Produce", { client: 1, partition, acks: "1" }] as const
 

@@ -1,8 +1,15 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
 import { replicasAgree } from "../../../../properties/kafka/replicas-agree.ts"
-import { clusterOf, controllerOf, isOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  recordsAt,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
 
 const produce = (acks: string) => ["Produce", { client: 1, partition: "orders-0", acks }] as const

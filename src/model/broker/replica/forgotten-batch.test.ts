@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { ordersReplica, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersReplica, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 
 const topics = { orders: { replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }

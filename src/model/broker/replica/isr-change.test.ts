@@ -1,6 +1,6 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
-import { ordersReplica, threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { ordersReplica, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
 import { kraftClusterConfig } from "../../kraft/index.ts"
 import { createKraft } from "../../kraft/kraft.ts"
 import { settleIsrChange } from "./isr-change.ts"

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, recordsAt } from "../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt } from "../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const partition = "orders-0"
 const produce = ["Produce", { client: 1, partition, acks: "all" }] as const

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { clusterOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const broker = { broker: 1 }
 const partition = "orders-0"

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, runUntil } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
 

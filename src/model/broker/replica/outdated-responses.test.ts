@@ -1,8 +1,15 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
 import { consumersReadWhatStays } from "../../../../properties/kafka/consumers-read-what-stays.ts"
-import { clusterOf, controllerOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  recordsAt,
+  runUntil,
+  storedState,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../../zk-mode/state.ts"
 

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest"
-import { ordersPartition, ordersReplica, readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  ordersPartition,
+  ordersReplica,
+  readsOf,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import { kraftClusterConfig } from "../../kraft/index.ts"
 import { createKraft } from "../../kraft/kraft.ts"

@@ -7,9 +7,9 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 const generations = ["fetch", "kip320", "kip279", "kip101", "highWatermark"]
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "1" }] as const

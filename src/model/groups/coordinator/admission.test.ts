@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { heartbeat, join, profile } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, join, profile } from "../../../../test/helpers/model/group-coordinator.ts"
 import { validateGroupRequest } from "./admission.ts"
 import type { GroupError, GroupInput } from "./requests.ts"
 

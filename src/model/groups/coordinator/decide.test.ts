@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { heartbeat, join, newCoordinator, profile } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, join, newCoordinator, profile } from "../../../../test/helpers/model/group-coordinator.ts"
 import { upTo } from "../../up-to.ts"
 import type { ConsumerMember } from "./group.ts"
 import { replayRecord } from "./records.ts"

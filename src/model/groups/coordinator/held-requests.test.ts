@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { heartbeat, join, newCoordinator } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, join, newCoordinator } from "../../../../test/helpers/model/group-coordinator.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import type { GroupInput, JoinGroup } from "./requests.ts"
 

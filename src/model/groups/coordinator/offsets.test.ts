@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { heartbeat, newCoordinator } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, newCoordinator } from "../../../../test/helpers/model/group-coordinator.ts"
 
 test("a member may commit a partition that it is revoking with the epoch in which it got it, but no older one", () => {
   const { ask } = newCoordinator()

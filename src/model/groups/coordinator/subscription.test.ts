@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { heartbeat, newCoordinator, profile } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, newCoordinator, profile } from "../../../../test/helpers/model/group-coordinator.ts"
 
 test("a pattern is resolved after the response, and follows new topics", () => {
   const partitions = ["t-0", "other-0"]

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { heartbeat, join, newCoordinator, profile } from "../../../../test/model/group-coordinator.ts"
+import { heartbeat, join, newCoordinator, profile } from "../../../../test/helpers/model/group-coordinator.ts"
 import type { GroupMetadata } from "./group.ts"
 import { emptyClassicGroup, emptyConsumerGroup } from "./group.ts"
 import type { GroupError, GroupInput } from "./requests.ts"

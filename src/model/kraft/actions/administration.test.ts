@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { KraftCluster } from "../state.ts"
 
 test("an administrator makes a replica outside the ISR the leader, if nobody else can lead", () => {

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest"
-import { ordersPartition, ordersReplica, readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  ordersPartition,
+  ordersReplica,
+  readsOf,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 import { newestVersion } from "../metadata-log.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { administered } from "../../../../test/drivers/kraft-admin.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { administered } from "../../../../test/helpers/clusters/kraft-admin.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { newestVersion } from "../metadata-log.ts"
 
 const withNewDisk = (kraft: object) =>

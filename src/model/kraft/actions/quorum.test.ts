@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { newestVersion } from "../metadata-log.ts"
 
 describe("a controller that is replaced", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const topics = { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 0 } }
 const model = threeReplicas({ cuts: 1, secondBrokers: 1, records: 1 }, { kafka: { topics } })

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest"
-import { ordersPartition, ordersReplica, readsOf, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  ordersPartition,
+  ordersReplica,
+  readsOf,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test("a broker that is fenced while it runs goes on leading until it reads of it, and comes back", () => {
   const model = threeReplicas({ sessionExpiries: 1 })

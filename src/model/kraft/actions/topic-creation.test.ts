@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { ordersReplica, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersReplica, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test("a deleted topic is there again if a client asks a broker that does not know it any more", () => {
   const model = threeReplicas({ topicsDeleted: 1, missingTopicsCreated: 1 })

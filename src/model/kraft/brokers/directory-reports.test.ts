@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { ordersPartition, runUntil, threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { ordersPartition, runUntil, threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"

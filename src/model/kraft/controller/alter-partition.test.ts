@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
 import type { IsrChange } from "../../broker/messages.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { withAlteredPartition } from "./alter-partition.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { administered } from "../../../../test/drivers/kraft-admin.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { administered } from "../../../../test/helpers/clusters/kraft-admin.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { applyRegistration, applyReregistration } from "./brokers.ts"
 import type { ControllerRules } from "./elections.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { MetadataImage } from "../state.ts"
 import type { ControllerRules } from "./elections.ts"

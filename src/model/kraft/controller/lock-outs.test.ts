@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
 import { kraftBehaviour } from "../behaviour.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { MetadataImage } from "../state.ts"

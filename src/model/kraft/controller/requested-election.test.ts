@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { mapValues } from "../../tables.ts"
 import { kraftClusterConfig } from "../config.ts"
 import { createKraft } from "../kraft.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { threeReplicas } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { threeReplicas } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test("a trace names what controllers do among themselves", () => {
   const model = threeReplicas({ controllerCrashes: 1 }, { kraft: { grain: "raft" } })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { runUntil, withVoters } from "../../../../test/helpers/clusters/kraft.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { KraftCluster } from "../state.ts"
 import type { Voter } from "./voters.ts"

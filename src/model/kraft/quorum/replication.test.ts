@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { withVoters } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { withVoters } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test("a late answer has no records for a follower whose log differs", () => {
   const model = withVoters(

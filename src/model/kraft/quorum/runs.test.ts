@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { withVoters } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
-import { buildRun, quorumRuns } from "../../../../test/model/quorum-runs.ts"
+import { withVoters } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { buildRun, quorumRuns } from "../../../../test/helpers/model/quorum-runs.ts"
 import { replay } from "../../../engine/index.ts"
 import { followSteps } from "../../../engine/walk.ts"
 

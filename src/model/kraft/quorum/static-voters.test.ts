@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { runUntil, withVoters } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { kraftClusterConfig } from "../config.ts"
 import type { KraftCluster } from "../state.ts"
 import { lastVersionOf, votersOf } from "./voters.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { runUntil, withVoters } from "../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { runUntil, withVoters } from "../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { heal } from "../../../engine/healing.ts"
 
 test("two controllers that have refused each other try again, although the third is down", () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/drivers/coordinator.ts"
+import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/helpers/clusters/coordinator.ts"
 import { addPartition, verifyPartition } from "./add-partitions.ts"
 
 const present = { producerId: 1, producerEpoch: 5 }

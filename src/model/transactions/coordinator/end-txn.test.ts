@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/drivers/coordinator.ts"
+import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/helpers/clusters/coordinator.ts"
 import type { TxnProtocol, TxnResult } from "../entries.ts"
 import { prepareComplete, type TxnDecisionContext } from "./decision.ts"
 import { endTxn } from "./end-txn.ts"

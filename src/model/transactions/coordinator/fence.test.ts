@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 import { transactionLog } from "../entries.ts"
 
 const open = (run: TransactionRun) => run.begin(1).until("HandleEndTxn")

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/drivers/coordinator.ts"
+import { decisionText, newCoordinatorContext, whileWriting } from "../../../../test/helpers/clusters/coordinator.ts"
 import type { TxnDecisionContext } from "./decision.ts"
 import { initProducerId } from "./init-producer-id.ts"
 

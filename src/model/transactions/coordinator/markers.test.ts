@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 
 const prepared = (rules = {}, partitions = ["orders-0"]) =>
   new TransactionRun(rules).begin(1, partitions).until("AppendMarker")

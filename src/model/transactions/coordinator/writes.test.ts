@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 
 const deciding = (run: TransactionRun) => run.begin(1).until("HandleEndTxn").do("HandleEndTxn")
 const status = (run: TransactionRun) => run.state.coordinators[0]?.ids.app?.state.status

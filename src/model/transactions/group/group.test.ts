@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 import { offsetsLog } from "../entries.ts"
 import { committedOffset, hasPendingOffset } from "./offsets-log.ts"
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 
 const appended = (rules = {}) => new TransactionRun(rules).begin(1).until("CommitEntry")
 const fetched = (run: TransactionRun) => run.state.history.fetched["orders-0"]

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { ReplicatedRun } from "../../../../test/drivers/replicated.ts"
+import { ReplicatedRun } from "../../../../test/helpers/clusters/replicated.ts"
 import { heal } from "../../../engine/healing.ts"
 
 const budgets = { records: 1, applicationAborts: 1, failedSends: 1 }

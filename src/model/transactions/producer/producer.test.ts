@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { TransactionRun } from "../../../../test/drivers/transactions.ts"
+import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 
 const both = ["orders-0", "orders-1"]
 const older = (rules = {}) => new TransactionRun({ version: "KIP-98", ...rules })

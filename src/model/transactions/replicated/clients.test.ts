@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { ReplicatedRun } from "../../../../test/drivers/replicated.ts"
+import { ReplicatedRun } from "../../../../test/helpers/clusters/replicated.ts"
 
 const read = ({ state }: ReplicatedRun) => (state.history.consumed["orders-0"] ?? []).map(({ offset }) => offset)
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { ReplicatedRun, type Steps } from "../../../../test/drivers/replicated.ts"
+import { ReplicatedRun, type Steps } from "../../../../test/helpers/clusters/replicated.ts"
 import { transactionLog } from "../entries.ts"
 
 const both = { partitions: ["orders-0", "payments-0"], result: "commit" }

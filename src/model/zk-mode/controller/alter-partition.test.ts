@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { leadersKnowTheirIsr } from "../../../../properties/kafka/leaders-know-their-isr.ts"
-import { clusterOf, controllerOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import { clusterOf, controllerOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 import type { ClusterState } from "../state.ts"
 
 /**

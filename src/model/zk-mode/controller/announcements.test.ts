@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { clusterOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test.each([1, 2, 3])("a client that knows only broker %i learns the whole cluster from it", (broker) => {
   const model = clusterOf({ ...threeReplicas(), start: "cold" })

@@ -6,9 +6,9 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 /** Broker 2 leads a partition, and broker 4 follows it. Broker 1 is the controller. */
 const given = (behaviour: Record<string, unknown>) => ({

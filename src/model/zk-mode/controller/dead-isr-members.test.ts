@@ -6,9 +6,9 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 /** Versions in which any follower that has caught up can join the ISR, and fetches carry no leader epoch. */
 const before = { truncation: "highWatermark", ineligibleReplicas: "accepted" }

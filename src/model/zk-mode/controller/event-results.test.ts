@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 
 describe("the first requests of a new controller to another broker", () => {

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest"
-import { clusterOf, recordsAt, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  recordsAt,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
 const orders = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }

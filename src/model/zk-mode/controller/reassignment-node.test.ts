@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, isOf, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, isOf, runUntil, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import { paths } from "../paths.ts"

@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import {
+  clusterOf,
+  controllerOf,
+  isOf,
+  recordsAt,
+  runUntil,
+  storedState,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 import { replicaName } from "../../broker/index.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../../properties/kafka/bootstrap-answers-agree.ts"
 import { partitionsComeBack } from "../../../../properties/kafka/while-faults-stay.ts"
-import { clusterOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import { clusterOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 /** ZooKeeper creates the state of a new partition. The controller, broker 1, loses the response and connects again. */
 function afterLostAnswer(behaviour: Record<string, unknown> = {}) {

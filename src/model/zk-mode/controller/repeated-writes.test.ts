@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { clusterOf, isOf, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import { clusterOf, isOf, runUntil, storedState, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 
 /** The controller is broker 1, and the replicas are brokers 2 and 4. It loses the response to its write after a crash. */

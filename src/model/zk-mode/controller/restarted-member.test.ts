@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { inSyncReplicasHoldAcknowledgedRecords as holdRecords } from "../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, isOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Model, Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../state.ts"
 

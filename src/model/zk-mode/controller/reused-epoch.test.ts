@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, isOf, recordsAt, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Step } from "../../../engine/index.ts"
 import type { ClusterState } from "../state.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { reassignmentsEnd } from "../../../../properties/administration/reassignments-end.ts"
-import { clusterOf, oneByOne, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, oneByOne, runUntil, storedState, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const onTwo = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }
 const modelWith = (behaviour: object) =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { clusterOf, isOf, oneByOne, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, isOf, oneByOne, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { enabledSteps } from "../../../engine/index.ts"
 import type { ClusterState } from "../state.ts"
 

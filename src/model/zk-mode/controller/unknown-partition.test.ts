@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { clusterOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 const given = (alterPartitionUnknown: string, orders: object) => ({
   zookeeper: { servers: 1 },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import { clusterOf, controllerOf, isOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 /** Broker 1 is the controller, broker 2 leads a partition, and the others follow it. */
 const given = (behaviour: Record<string, unknown>) => ({

@@ -7,9 +7,9 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"

@@ -1,6 +1,13 @@
 import { expect, test } from "vitest"
-import { clusterOf, isOf, oneByOne, runUntil, storedState, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  isOf,
+  oneByOne,
+  runUntil,
+  storedState,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 test.each([
   ["retried", { isr: [1, 2, 3] }, [1, 2, 3]],

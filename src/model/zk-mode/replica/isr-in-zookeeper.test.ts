@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { leadersKnowTheirIsr } from "../../../../properties/kafka/leaders-know-their-isr.ts"
-import { clusterOf, isOf, runUntil, storedState } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../test/properties/cluster-heals.ts"
+import { clusterOf, isOf, runUntil, storedState } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../test/helpers/properties/cluster-heals.ts"
 
 /**
  * Broker 2 leads, and has written an ISR without broker 3. Its session ends before the response, and it registers again before

@@ -1,6 +1,6 @@
 import { produce } from "immer"
 import { describe, expect, test } from "vitest"
-import { clusterOf, threeReplicas } from "../../../../test/drivers/cluster.ts"
+import { clusterOf, threeReplicas } from "../../../../test/helpers/clusters/cluster.ts"
 import { createKafka } from "../../broker/config.ts"
 import { clusterConfig } from "../config.ts"
 import { isrInZooKeeper } from "./change-isr.ts"

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  threeReplicas,
+} from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { replicaName } from "../../broker/index.ts"
 import type { ClusterState } from "../state.ts"
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../properties/kafka/deleted-topics-stay-deleted.ts"
-import { clusterOf, controllerOf, recordsAt, runUntil } from "../../../../test/drivers/cluster.ts"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { clusterOf, controllerOf, recordsAt, runUntil } from "../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 
 /** ZooKeeper loses its data under a cluster with a record. Then broker 1 is restarted, with its data or without. */
 function wiped(clusterId: string, restart: "RestartBroker" | "RestartBrokerWithoutDisk") {

@@ -1,6 +1,6 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
-import { canRun, connecting, run, sentTo } from "../../../../test/drivers/zookeeper.ts"
+import { canRun, connecting, run, sentTo } from "../../../../test/helpers/clusters/zookeeper.ts"
 import type { Model } from "../../../engine/model.ts"
 import { defaultZooKeeperBehaviour } from "../behaviour/index.ts"
 import { zooKeeperConfig } from "../config.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { canRun, connecting, run } from "../../../../test/drivers/zookeeper.ts"
+import { canRun, connecting, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { authoritativeTree } from "../authoritative-tree.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"

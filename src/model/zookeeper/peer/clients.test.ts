@@ -1,7 +1,7 @@
 import { produce } from "immer"
 import { describe, expect, test } from "vitest"
 import type { z } from "zod"
-import { canRun, run, sentTo } from "../../../../test/drivers/zookeeper.ts"
+import { canRun, run, sentTo } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { enabledSteps } from "../../../engine/index.ts"
 import type { Model } from "../../../engine/model.ts"
 import { receive, request } from "../client/client.ts"

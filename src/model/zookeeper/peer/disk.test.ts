@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { applied, change, leader, logged, model, server } from "../../../../test/drivers/lone-server.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { applied, change, leader, logged, model, server } from "../../../../test/helpers/clusters/lone-server.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { zxid } from "../data/zxid.ts"
 
 describe("a snapshot that is written during other work", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { type ZooKeeperBehaviour, zooKeeperBehaviour } from "../behaviour/index.ts"
 import { type ZooKeeperConfig, zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"

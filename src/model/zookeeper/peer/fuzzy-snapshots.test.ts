@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"
 

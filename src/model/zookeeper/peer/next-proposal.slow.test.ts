@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { applied, change, leader, logged, model } from "../../../../test/drivers/lone-server.ts"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { applied, change, leader, logged, model } from "../../../../test/helpers/clusters/lone-server.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { explore } from "../../../engine/index.ts"
 import { zxid } from "../data/zxid.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { scripted } from "../../../../test/drivers/scripted-ensemble.ts"
+import { scripted } from "../../../../test/helpers/clusters/scripted-ensemble.ts"
 
 const budgets = { serverCrashes: 1, timeouts: 3, transactions: 1 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { scripted } from "../../../../test/drivers/scripted-ensemble.ts"
+import { scripted } from "../../../../test/helpers/clusters/scripted-ensemble.ts"
 import { zxid } from "../data/zxid.ts"
 
 type Rules = NonNullable<Parameters<typeof scripted>[0]["zookeeper"]>

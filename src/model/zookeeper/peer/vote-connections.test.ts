@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
+import { canRun, run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"
 

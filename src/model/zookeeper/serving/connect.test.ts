@@ -1,6 +1,6 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
-import { run } from "../../../../test/drivers/zookeeper.ts"
+import { run } from "../../../../test/helpers/clusters/zookeeper.ts"
 import { connect } from "../client/connection.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"

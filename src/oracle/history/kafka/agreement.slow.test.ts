@@ -1,3 +1,3 @@
-import { testAgreement } from "../../../../test/generated/small-kafka/agreement.ts"
+import { testAgreement } from "../../../../test/helpers/generated/small-kafka/agreement.ts"
 
 testAgreement("sample")

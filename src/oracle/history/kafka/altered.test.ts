@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { kafkaHistory } from "../../../../test/generated/kafka-history.ts"
+import { kafkaHistory } from "../../../../test/helpers/generated/kafka-history.ts"
 import { newRandom } from "../../../commands/vectors/vector.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"

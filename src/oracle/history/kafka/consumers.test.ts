@@ -8,7 +8,7 @@ import {
   polled,
   timedOut,
   wrote,
-} from "../../../../test/histories/kafka-lines.ts"
+} from "../../../../test/helpers/histories/kafka-lines.ts"
 
 const partitions = ["t-0"]
 /** Somebody has read all three, so that none is lost. */

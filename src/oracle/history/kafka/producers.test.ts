@@ -8,7 +8,7 @@ import {
   reportOn,
   timedOut,
   wrote,
-} from "../../../../test/histories/kafka-lines.ts"
+} from "../../../../test/helpers/histories/kafka-lines.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
 
 const numbers = (sequence: number, epoch = 0, id: number | string = 7) => ({ producer: { id, epoch }, sequence })

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { mutantServers } from "../../../../test/generated/kafka-simulator/mutant-servers.ts"
-import { type Fault, surprises } from "../../../../test/generated/kafka-simulator/names.ts"
-import { type Run, simulate } from "../../../../test/generated/kafka-simulator/simulate.ts"
+import { mutantServers } from "../../../../test/helpers/generated/kafka-simulator/mutant-servers.ts"
+import { type Fault, surprises } from "../../../../test/helpers/generated/kafka-simulator/names.ts"
+import { type Run, simulate } from "../../../../test/helpers/generated/kafka-simulator/simulate.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 

@@ -8,7 +8,7 @@ import {
   reportOn,
   timedOut,
   wrote,
-} from "../../../../test/histories/kafka-lines.ts"
+} from "../../../../test/helpers/histories/kafka-lines.ts"
 
 const committed = { isolation: "read_committed" }
 const uncommitted = { isolation: "read_uncommitted" }

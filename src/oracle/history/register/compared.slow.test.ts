@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { type RegisterLine, registerHistory } from "../../../../test/generated/register-history.ts"
+import { type RegisterLine, registerHistory } from "../../../../test/helpers/generated/register-history.ts"
 import { newRandom } from "../../../commands/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { follow } from "../follow/index.ts"

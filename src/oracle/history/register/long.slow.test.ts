@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { type RegisterRun, registerHistory } from "../../../../test/generated/register-history.ts"
+import { type RegisterRun, registerHistory } from "../../../../test/helpers/generated/register-history.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"

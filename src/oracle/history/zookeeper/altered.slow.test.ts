@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { verdictOn } from "../../../../test/generated/judge-quickly.ts"
-import { alterations } from "../../../../test/generated/wrong-zookeeper-history.ts"
-import { zooKeeperHistory } from "../../../../test/generated/zookeeper-history.ts"
+import { verdictOn } from "../../../../test/helpers/generated/judge-quickly.ts"
+import { alterations } from "../../../../test/helpers/generated/wrong-zookeeper-history.ts"
+import { zooKeeperHistory } from "../../../../test/helpers/generated/zookeeper-history.ts"
 
 const histories = 40
 

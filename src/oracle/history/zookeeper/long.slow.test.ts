@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import type { ZooKeeperEvent } from "../../../../test/generated/zookeeper-history.ts"
-import { type SessionsSize, zooKeeperSessions } from "../../../../test/generated/zookeeper-sessions.ts"
+import type { ZooKeeperEvent } from "../../../../test/helpers/generated/zookeeper-history.ts"
+import { type SessionsSize, zooKeeperSessions } from "../../../../test/helpers/generated/zookeeper-sessions.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { done, type Event, judge, verdict } from "../../../../test/histories/zookeeper-events.ts"
+import { done, type Event, judge, verdict } from "../../../../test/helpers/histories/zookeeper-events.ts"
 import { classifyError } from "./errors.ts"
 
 const empty = { nodes: [] }

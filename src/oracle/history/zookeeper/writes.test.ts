@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { done, type Event, judge, verdict } from "../../../../test/histories/zookeeper-events.ts"
+import { done, type Event, judge, verdict } from "../../../../test/helpers/histories/zookeeper-events.ts"
 
 const empty = { nodes: [] }
 const create = (path: string, more: Event = {}) => ({ f: "create", path, ...more })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { type Line, leads, lockEvents, sends } from "../../../../../test/chaos/lock-events.ts"
+import { type Line, leads, lockEvents, sends } from "../../../../../test/helpers/chaos/lock-events.ts"
 import { hasCompeted } from "./bids.ts"
 
 /** A # stands for a sequence number, and a ! for a node that exists already. */

@@ -8,7 +8,7 @@ import {
   lockEvents,
   releases,
   sends,
-} from "../../../../../test/chaos/lock-events.ts"
+} from "../../../../../test/helpers/chaos/lock-events.ts"
 import type { LockTimeLimits } from "./events.ts"
 import { explainUntestable } from "./obstacles.ts"
 import { learnLimits } from "./terms.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { fault, lockEvents, sends } from "../../../../../test/chaos/lock-events.ts"
+import { fault, lockEvents, sends } from "../../../../../test/helpers/chaos/lock-events.ts"
 import { lockFaultNames } from "../run/faults.ts"
 import { createLockSetup } from "../setup.ts"
 import type { LockOptions } from "../types.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { fakeBroker } from "../../../../../test/serve/fake-broker.ts"
+import { fakeBroker } from "../../../../../test/helpers/serve/fake-broker.ts"
 import { errorCode } from "../../../../wire/kafka/errors.ts"
 import { testServer } from "../../test-server.ts"
 

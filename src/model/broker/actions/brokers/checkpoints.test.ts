@@ -7,8 +7,8 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const
 const crash = (broker: number) => ["CrashBroker", { broker }] as const

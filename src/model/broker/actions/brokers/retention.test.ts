@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import { clusterOf, runUntil, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
 
 const produce = ["Produce", { client: 1, partition: "orders-0", acks: "all" }] as const

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { consumersReadWhatStays } from "../../../../../properties/kafka/consumers-read-what-stays.ts"
-import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = (acks: "1" | "all") => ["Produce", { client: 1, partition: "orders-0", acks }] as const
 const consume = { client: 1, partition: "orders-0" }

@@ -8,8 +8,8 @@ import {
   recordsAt,
   runUntil,
   threeReplicas,
-} from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
 import type { Kafka } from "../../config.ts"
 import { readRecord } from "../../replica/serve-consumer.ts"

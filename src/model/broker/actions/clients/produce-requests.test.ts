@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { idempotentRecordsAppearOnce } from "../../../../../properties/kafka/idempotent-records-appear-once.ts"
-import { clusterOf, recordsAt, runUntil } from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, runUntil } from "../../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 
 const produce = (partition: string) => ["Produce", { client: 1, partition, acks: "all" }] as const
 const answersOf2 = { from: "broker2", to: "client1", inFlight: "dropped" }

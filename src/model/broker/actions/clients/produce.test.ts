@@ -1,8 +1,14 @@
 import { describe, expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, controllerOf, recordsAt, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  threeReplicas,
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 import { paths } from "../../../zk-mode/paths.ts"
 import type { ClusterState } from "../../../zk-mode/state.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"

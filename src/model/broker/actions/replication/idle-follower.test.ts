@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, runUntil, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, runUntil, storedState, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 
 /** Broker 3 has every record of an idle partition, and loses its connection to the leader. */
 function isrWithout(isrShrink: string) {

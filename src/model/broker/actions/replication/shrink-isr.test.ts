@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { runUntil, threeReplicas } from "../../../../../test/drivers/kraft.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
+import { runUntil, threeReplicas } from "../../../../../test/helpers/clusters/kraft.ts"
+import { canRun, run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 import { metadataInLog } from "../../../kraft/index.ts"
 import type { Rules } from "../../../rules.ts"
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, recordsAt, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { clusterOf, recordsAt, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 import type { FetchMessage } from "../../messages.ts"
 import type { Replica, ReplicaFetcher } from "../../state.ts"
 

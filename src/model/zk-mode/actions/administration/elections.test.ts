@@ -1,8 +1,14 @@
 import { expect, test } from "vitest"
 import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/acknowledged-records-survive.ts"
-import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  storedState,
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 
 const partition = "orders-0"
 

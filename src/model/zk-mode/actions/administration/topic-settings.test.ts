@@ -7,8 +7,8 @@ import {
   runUntil,
   storedState,
   threeReplicas,
-} from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 
 const partition = "orders-0"
 const orders = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 }

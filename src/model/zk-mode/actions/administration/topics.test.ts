@@ -1,9 +1,15 @@
 import { describe, expect, test } from "vitest"
 import { deletedTopicsStayDeleted } from "../../../../../properties/kafka/deleted-topics-stay-deleted.ts"
 import { oneControllerActs } from "../../../../../properties/kafka/one-controller-acts.ts"
-import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  storedState,
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 import { sameData } from "../../../../engine/data.ts"
 import type { Step } from "../../../../engine/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"

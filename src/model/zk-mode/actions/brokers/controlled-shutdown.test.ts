@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
-import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import { clusterOf, controllerOf, runUntil, storedState } from "../../../../../test/helpers/clusters/cluster.ts"
+import { canRun, run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 import type { ClusterState } from "../../state.ts"
 
 const given = (replicationFactor: number) => ({

@@ -1,7 +1,13 @@
 import { describe, expect, test } from "vitest"
-import { clusterOf, controllerOf, recordsAt, runUntil, storedState } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import {
+  clusterOf,
+  controllerOf,
+  recordsAt,
+  runUntil,
+  storedState,
+} from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 import type { ClusterState } from "../../state.ts"
 
 const topic = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 0 }

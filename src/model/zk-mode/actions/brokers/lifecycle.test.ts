@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { bootstrapAnswersAgree } from "../../../../../properties/kafka/bootstrap-answers-agree.ts"
-import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import { clusterOf, controllerOf, runUntil, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 
 const audit = { partitions: 1, replicationFactor: 3, minInsyncReplicas: 1, exists: false }
 const orders = { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, startIndex: 0 }

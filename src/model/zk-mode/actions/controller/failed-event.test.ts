@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { clusterOf, runUntil, storedState, threeReplicas } from "../../../../../test/drivers/cluster.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
-import { clusterHeals } from "../../../../../test/properties/cluster-heals.ts"
+import { clusterOf, runUntil, storedState, threeReplicas } from "../../../../../test/helpers/clusters/cluster.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
+import { clusterHeals } from "../../../../../test/helpers/properties/cluster-heals.ts"
 
 const model = clusterOf(threeReplicas({}, 0), { failedEvents: 1, brokerCrashes: 2, topicsDeleted: 1 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { scripted } from "../../../../../test/drivers/scripted-ensemble.ts"
+import { scripted } from "../../../../../test/helpers/clusters/scripted-ensemble.ts"
 import { leaderServer } from "../../leaders.ts"
 
 test.each([

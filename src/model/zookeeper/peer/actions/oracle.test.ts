@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { treesConverge } from "../../../../../properties/zookeeper/trees-converge.ts"
-import { run } from "../../../../../test/drivers/zookeeper.ts"
+import { run } from "../../../../../test/helpers/clusters/zookeeper.ts"
 import { heal } from "../../../../engine/healing.ts"
 import { initialState } from "../../../../engine/index.ts"
 import { zooKeeperConfig } from "../../config.ts"

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { altered } from "../../../../../test/generated/small-kafka/altered.ts"
-import { followedByModel } from "../../../../../test/generated/small-kafka/by-model.ts"
-import { newChance } from "../../../../../test/generated/small-kafka/chance.ts"
-import { smallHistory } from "../../../../../test/generated/small-kafka/history.ts"
-import type { Fields } from "../../../../../test/generated/small-kafka/operations.ts"
+import { altered } from "../../../../../test/helpers/generated/small-kafka/altered.ts"
+import { followedByModel } from "../../../../../test/helpers/generated/small-kafka/by-model.ts"
+import { newChance } from "../../../../../test/helpers/generated/small-kafka/chance.ts"
+import { smallHistory } from "../../../../../test/helpers/generated/small-kafka/history.ts"
+import type { Fields } from "../../../../../test/helpers/generated/small-kafka/operations.ts"
 import { partitionObserver } from "../observer.ts"
 
 const operation = (request: Fields, response: Fields): readonly Fields[] => [

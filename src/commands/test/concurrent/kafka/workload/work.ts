@@ -28,10 +28,10 @@ export interface KafkaClientWork {
 export const batchSize = fc.integer({ min: 1, max: 3 })
 
 /** Runs generated steps until the work is over. It never stops at a step that fails, but waits longer after each one. */
-export async function repeat<ZooKeeperClientStep>(
+export async function repeat<Step>(
   { seed, isOver }: KafkaClientWork,
-  steps: fc.Arbitrary<ZooKeeperClientStep>,
-  run: (step: ZooKeeperClientStep) => Promise<boolean>,
+  steps: fc.Arbitrary<Step>,
+  run: (step: Step) => Promise<boolean>,
 ): Promise<void> {
   let delay = backoff.first
   for (const [step, pause] of generateForever(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {

@@ -1,3 +1,0 @@
-import { testRecordings } from "../../../../test/lockstep/stored-recordings.ts"
-
-testRecordings("rest")

@@ -41,9 +41,10 @@ const once = (effect: Action<State>["effect"], guard: Action<State>["guard"] = (
   action<State>("Mine", { kind: "protocol", guard: (now, choice) => now.own.value === 0 && guard(now, choice), effect })
 
 describe.each([
-  ["kraft", ["checkpoints", "clients", "control", "fetches"]],
-  ["cluster", ["checkpoints", "clients", "control", "fetches", "zookeeper"]],
-])("an extension of %s", (name, prompt) => {
+  ["kraft", ["checkpoints", "clients", "control", "fetches"], {}],
+  // No test here fails a ZooKeeper server. Three would only multiply the states by the servers that the sessions connect to.
+  ["cluster", ["checkpoints", "clients", "control", "fetches", "zookeeper"], { zookeeper: { servers: 1 } }],
+])("an extension of %s", (name, prompt, ensemble) => {
   const define = (
     budgets: object,
     more: { actions: Action<State>[]; rules?: ExtendedRules<typeof state>; properties?: string[] },
@@ -51,7 +52,7 @@ describe.each([
     defineScenario({
       model: name as "kraft",
       otherBudgets: 0,
-      config: { start: "settled", prompt: prompt as [], kafka, budgets },
+      config: { start: "settled", prompt: prompt as [], kafka, budgets, ...ensemble },
       state,
       ...more,
     })

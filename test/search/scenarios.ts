@@ -46,21 +46,31 @@ const met: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** The scenarios of the README. */
-const sample = ["kip-101", "kraft", "slow-handler", "smallest", "split-brain"]
+const sample = ["kip-101", "slow-handler", "smallest", "split-brain"]
 
-/** Checks each bundled scenario without an option. */
+/** `work.slow.test.ts` checks this scenario in the gate, and counts the work of that same search. */
+export const countedScenario = "kraft"
+
+/** Checks a bundled scenario without an option, and returns the JSON report. */
+export function expectVerdict(name: string): object {
+  // With --json, stderr has the report and every note. The clock stands still, as in the first minute.
+  const io = { ...narrowTerminal, now: () => 0 }
+  const { out, err } = quorate(packageRoot, ["check", name, "--json"], io, toyDemonstration, systems)
+  const report = JSON.parse(out)
+  expect(err).toMatch(new RegExp(`^. ${verdicts[name]}: `, "m"))
+  if (verdicts[name] !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(20)
+  if (name === "smallest") expect(report).toMatchObject({ states: { distinct: 336_291 }, depth: 29 })
+  for (const id of met[name] ?? []) expect(report.knownDefects).toContainEqual(expect.objectContaining({ id }))
+  return report
+}
+
 export function testScenarios(portion: Portion): void {
-  test.each(Object.entries(verdicts).filter(([name]) => sample.includes(name) === (portion === "sample")))(
+  const isInPortion = (name: string): boolean =>
+    name !== countedScenario && sample.includes(name) === (portion === "sample")
+  test.each(Object.entries(verdicts).filter(([name]) => isInPortion(name)))(
     "%s: %s, and a pass takes at most twenty rows",
-    (name, verdict) => {
-      // With --json, stderr has the report and every note. The clock stands still, as in the first minute.
-      const io = { ...narrowTerminal, now: () => 0 }
-      const { out, err } = quorate(packageRoot, ["check", name, "--json"], io, toyDemonstration, systems)
-      expect(err).toMatch(new RegExp(`^. ${verdict}: `, "m"))
-      if (verdict !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(20)
-      if (name === "smallest") expect(JSON.parse(out)).toMatchObject({ states: { distinct: 336_291 }, depth: 29 })
-      for (const id of met[name] ?? [])
-        expect(JSON.parse(out).knownDefects).toContainEqual(expect.objectContaining({ id }))
+    (name) => {
+      expectVerdict(name)
     },
   )
 }

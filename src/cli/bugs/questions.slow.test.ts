@@ -237,7 +237,13 @@ test("each ticket and finding that the docs name is an id", () => {
 })
 
 test("check names the releases with the fix of the bug that it meets", () => {
-  const { out } = run("check kraft --set kafka.profile=kafka-3.9.1 --property isr-members-are-live --seed 5077")
+  const config = {
+    kafka: { profile: "kafka-3.9.1", brokers: 2, topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } } },
+    start: "settled",
+    budgets: { brokerCrashes: 1, lateFencings: 1 },
+  }
+  const file = fileIn(toyRoot(), "a.yaml", JSON.stringify({ model: "kraft", about: "A", otherBudgets: 0, config }))
+  const { out } = run(`check ${file} --property isr-members-are-live --seed 1`)
   expect(out.replace(/\s+/g, " ")).toMatch(
     /Known bug: KAFKA-18106\..* Affected: before 4.0.0, with KRaft. Fixed: 4.0.0\./,
   )

@@ -1,10 +1,6 @@
 import { expect, test } from "vitest"
-import { systems } from "../../properties/systems.ts"
-import { countWork } from "../engine/work.ts"
-import { findScenario } from "../formats/spec/find-scenario.ts"
-import { readScenario } from "../formats/spec/scenario.ts"
-import { createPlan } from "./plan.ts"
-import { runSearch } from "./search.ts"
+import { countWork } from "../../src/engine/work.ts"
+import { countedScenario, expectVerdict } from "./scenarios.ts"
 
 /** Another rule changes the runs, and so these counts by some per cent. Before you raise one, find out what the work is for. */
 const recorded = {
@@ -14,13 +10,12 @@ const recorded = {
   probing: { times: 3_000, guards: 2_000_000, effects: 24_000 },
   blaming: { times: 20, guards: 350_000, effects: 10_500 },
   building: { times: 380, guards: 810_000, effects: 11_400 },
-  other: { times: 1, guards: 27_000, effects: 400 },
+  other: { times: 1, guards: 40_000, effects: 470 },
 }
 
-test("check kraft does about the recorded work for each purpose", () => {
-  const plan = createPlan(readScenario(findScenario("kraft").path, systems))
-  const { result, work } = countWork(() => runSearch(plan, {}))
-  expect(result.report).toMatchObject({ verdict: "passed", runs: 1_130 })
+test("check kraft passes in twenty rows, with about the recorded work for each purpose", () => {
+  const { result, work } = countWork(() => expectVerdict(countedScenario))
+  expect(result).toMatchObject({ verdict: "passed", runs: 1_130 })
   expect(Object.keys(work).sort()).toEqual(Object.keys(recorded).sort())
   for (const [purpose, counts] of Object.entries(recorded))
     for (const [name, usual] of Object.entries(counts)) {

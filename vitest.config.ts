@@ -1,15 +1,21 @@
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
+import { affectedTests } from "./test/setup/affected.ts"
 import { compiledImports } from "./test/setup/compile.ts"
 import { type Suite, suites } from "./test/setup/suites.ts"
 
-/** These take minutes. If one of them started last, the other cores would wait for it. */
-const longest = /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|package|job-pool)\.(slow|release)\.test\.ts$/
+/** These take the longest in their suites. If one of them started last, the other cores would wait for it. */
+const longest = [
+  /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|job-pool|brokers|coverage)\.release\.test\.ts$/,
+  /\/(package|laws|overview|work|scenarios|traces|production|oracle)\.slow\.test\.ts$/,
+]
 
+/** Starts the suites in the order of their list, and each with its longest files. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1)
-    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
+    const suiteOf = ({ project }: TestSpecification): number => suites.findIndex(({ name }) => name === project.name)
+    const rank = ({ moduleId }: TestSpecification): number => (longest.some((one) => one.test(moduleId)) ? 0 : 1)
+    return (await super.sort(files)).toSorted((a, b) => suiteOf(a) - suiteOf(b) || rank(a) - rank(b))
   }
 }
 
@@ -32,11 +38,13 @@ const toolFlags = {
 /** More would make the waiting tests miss their time limits on two cores. */
 const workerCounts = { one: 1, several: 2 }
 
+const selection = affectedTests()
+
 const toProject = (
   { name, include, filesAtOnce, globalSetup }: Suite,
   index: number,
 ): TestProjectInlineConfiguration => ({
-  plugins: [compiledImports()],
+  plugins: [compiledImports(), selection],
   test: {
     name,
     include: [...include],

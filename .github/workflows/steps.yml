@@ -1,0 +1,27 @@
+# Compares the model with the real classes of Kafka and ZooKeeper, in runs that take too long for the gate.
+name: Steps
+
+on:
+  schedule:
+    # Each Monday at 03:17 UTC.
+    - cron: 17 3 * * 1
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  steps:
+    # This image has Java 17 and Maven.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci --no-audit --no-fund
+      - run: npm run test:release -- steps

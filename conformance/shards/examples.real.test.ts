@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
@@ -76,24 +76,41 @@ test("a queue on Redis gives the report of one machine, although one shard is lo
   expect(JSON.parse(stdout)).toEqual({ ...alone, seconds: expect.any(Number), workers: expect.any(Number) })
 })
 
-const lastDocument = (name: string) =>
-  parseAllDocuments(readFileSync(join(examples, name), "utf8"))
-    .at(-1)
-    ?.toJS()
-const podScript = (name: string): string => lastDocument(name).spec.template.spec.containers[0].command.at(-1)
-const jobScript = (job: string): string =>
-  lastDocument("github-matrix.yaml").jobs[job].steps.findLast((step: object) => "run" in step).run
+const documentsOf = (name: string) =>
+  parseAllDocuments(readFileSync(join(examples, name), "utf8")).map((document) => document.toJS())
+const containerOf = (name: string) => documentsOf(name).at(-1).spec.template.spec.containers[0]
+const [shardPod, mergePod] = ["kubernetes-shards.yaml", "kubernetes-merge.yaml"].map(containerOf)
+const jobCommand = (job: string): readonly string[] => {
+  const [workflow] = documentsOf("github-matrix.yaml")
+  return ["sh", "-ec", workflow.jobs[job].steps.findLast((step: object) => "run" in step).run]
+}
+
+test("both Kubernetes jobs run on a stock image, and get the package from one ConfigMap", () => {
+  const [{ metadata, data }] = documentsOf("kubernetes-shards.yaml")
+  const stock = { image: "node:22", envFrom: [{ configMapRef: { name: metadata.name } }] }
+  expect([shardPod, mergePod]).toMatchObject([stock, stock])
+  expect(data).toHaveProperty("PACKAGE")
+})
+
+/** A pod has no `quorate` until it has installed a package. This one runs this build, because packing Quorate takes a minute. */
+function createPodEnvironment(): NodeJS.ProcessEnv {
+  const home = mkdtempSync(join(folder, "package-"))
+  writeFileSync(join(home, "package.json"), JSON.stringify({ name: "quorate", version: "1.0.0", bin: "quorate" }))
+  copyFileSync(join(folder, "quorate"), join(home, "quorate"))
+  return { ...environment, PATH: process.env.PATH, PACKAGE: home }
+}
 
 test.each([
-  ["Kubernetes", podScript("kubernetes-shards.yaml"), podScript("kubernetes-merge.yaml")],
-  ["GitHub Actions", jobScript("shard"), jobScript("merge")],
-])("in the commands for %s, a violation fails the merge and no shard", (_name, shard, merge) => {
+  ["Kubernetes", shardPod.command, mergePod.command, createPodEnvironment()],
+  ["GitHub Actions", jobCommand("shard"), jobCommand("merge"), environment],
+])("in the commands for %s, a violation fails the merge and no shard", (_name, shard, merge, env) => {
   const cwd = mkdtempSync(join(folder, "reports-"))
-  const shell = (script: string, more: object) =>
-    spawnSync("sh", ["-ec", script], { cwd, env: { ...environment, ...more }, encoding: "utf8", timeout: 900_000 })
+  const run = ([program = "", ...words]: readonly string[], more: object) =>
+    spawnSync(program, words, { cwd, env: { ...env, ...more }, encoding: "utf8", timeout: 900_000 })
   for (const index of [1, 2]) {
     const given = { CHECK: check.join(" "), SHARDS: "2", INDEX: `${index}`, JOB_COMPLETION_INDEX: `${index - 1}` }
-    expect(shell(shard, given).status).toBe(0)
+    const { status, stderr } = run(shard, given)
+    expect(status, stderr).toBe(0)
   }
-  expect(shell(merge, {})).toMatchObject({ status: 1, stdout: expect.stringContaining(`${alone.runs} runs with`) })
+  expect(run(merge, {})).toMatchObject({ status: 1, stdout: expect.stringContaining(`${alone.runs} runs with`) })
 })

@@ -10,9 +10,18 @@ spec:
       restartPolicy: Never
       containers:
         - name: merge
-          image: your-image-with-quorate
+          image: node:22
           workingDir: /reports
-          command: [sh, -ec, quorate merge shard-*.json --trace-dir found]
+          envFrom:
+            - configMapRef: { name: quorate }
+          command:
+            - sh
+            - -ec
+            - |
+              app=$(mktemp -d)
+              (cd "$app" && npm init --yes >/dev/null && npm install --no-audit --no-fund "$PACKAGE")
+              PATH=$app/node_modules/.bin:$PATH
+              quorate merge shard-*.json --trace-dir found
           volumeMounts:
             - { name: reports, mountPath: /reports }
       volumes:

@@ -1,5 +1,14 @@
 # Sixteen shards as an Indexed Job. docs/guides/parallel.md says how to run it.
 apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: quorate
+data:
+  # What each pod gives to `npm install`: your Git URL, or the URL or path of a file from `npm pack`, such as /reports/quorate.tgz.
+  # Name a commit, because all shards and the merge must run the same build. A pod builds a Git URL first, so a packed file is quicker.
+  PACKAGE: git+https://example.com/quorate.git#COMMIT
+---
+apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: quorate-reports
@@ -22,8 +31,10 @@ spec:
       restartPolicy: Never
       containers:
         - name: shard
-          image: your-image-with-quorate
+          image: node:22
           workingDir: /reports
+          envFrom:
+            - configMapRef: { name: quorate }
           env:
             - { name: SHARDS, value: "16" } # the same as completions
             - { name: CHECK, value: default --runs 100k --workers 2 }
@@ -32,6 +43,9 @@ spec:
             - sh
             - -ec
             - |
+              app=$(mktemp -d)
+              (cd "$app" && npm init --yes >/dev/null && npm install --no-audit --no-fund "$PACKAGE")
+              PATH=$app/node_modules/.bin:$PATH
               index=$((JOB_COMPLETION_INDEX + 1))
               draft=$(mktemp -p .)
               code=0

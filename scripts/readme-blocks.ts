@@ -16,6 +16,7 @@ import { printed } from "./bundled-command.ts"
 import { listBugsByGuarantee } from "./guarantee-bugs.ts"
 import { headlineFigures } from "./headline-figures.ts"
 import { listCurrentBugs, listCurrentEntries } from "./obstacles.ts"
+import { peerTable } from "./peer-table.ts"
 import { conditional, goals, propertiesByTopic } from "./property-tables.ts"
 import { implementationOutput, incidentOutput, suiteOutput } from "./readme-outputs.ts"
 
@@ -49,6 +50,7 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
     { name: "suite", page: "README.md", text: codeBlock("typescript", "examples/durability.test.ts") },
     { name: "figures", page: "README.md", text: headlineFigures() },
+    { name: "peers", page: "BENCHMARKS.md", text: peerTable() },
     { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
     { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
     { name: "properties", page: "docs/reference/modelled.md", text: propertiesByTopic() },

@@ -6,15 +6,15 @@ import { join, resolve } from "node:path"
 import { parseArgs } from "node:util"
 import { buildOurs } from "./build.ts"
 import { measureCommand } from "./command.ts"
-import { machine, report } from "./report.ts"
+import { machine } from "./report.ts"
 import { markdown } from "./table.ts"
 
 const { values } = parseArgs({
-  options: { beside: { type: "string" }, seed: { type: "string", default: "1,2,3,4,5" }, write: { type: "boolean" } },
+  options: { beside: { type: "string" }, seed: { type: "string", default: "1,2,3,4,5" } },
 })
 const otherDist = values.beside && resolve(process.env.INIT_CWD ?? ".", values.beside, "dist")
 if (!otherDist || !existsSync(join(otherDist, "src/cli/bin.js"))) {
-  console.error("Usage: npm run bench -- check --beside FOLDER [--seed 1,2] [--write]")
+  console.error("Usage: npm run bench -- check --beside FOLDER [--seed 1,2]")
   console.error("FOLDER is a checkout of another version, after `npm ci && npm run build`")
   process.exit(64)
 }
@@ -43,7 +43,7 @@ try {
     ["---", "--:", "--:", "--:"],
     ...rows,
   ])
-  report("check", [...table, "", machine].join("\n"), values.write)
+  console.log([...table, "", machine].join("\n"))
 } finally {
   rmSync(directory, { recursive: true, force: true })
 }

@@ -75,6 +75,14 @@ const notes = {
     "If your protocol changes its leader by design, leave out the rule with skipRules (--skip-rule leader-stays).",
 } as const
 
+/**
+ * One check of one adapter, from its options to its report. `run` first replays the known failures, then makes the
+ * planned runs until one has a new failure, and then shrinks and saves that run.
+ *
+ * Invariants:
+ * - `#runCount` runs have been counted, and they are the first ones of the plan, whichever worker made them.
+ * - The verdict is `passed` only if all planned runs were made, or a budget without a number of runs was used up.
+ */
 export class AdapterCheck {
   /** One for each worker. The first also shrinks. */
   readonly #connections: readonly [AdapterConnection, ...AdapterConnection[]]

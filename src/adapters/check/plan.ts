@@ -1,3 +1,5 @@
+// Turns the options of a check into its runs: the cluster size and the seed of each, or the one saved run of a replay.
+
 import fc from "fast-check"
 import { mixHash } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"

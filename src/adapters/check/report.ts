@@ -1,3 +1,5 @@
+// The text of a report. A pass lists what ran and what was not checked, and a violation shows its timeline.
+
 import { alignColumns } from "../../support/columns.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { formatNodeTimeline } from "../nodes/report/timeline.ts"

@@ -1,3 +1,5 @@
+// Reads and writes the files of `--save`, `--replay` and `--known`. docs/reference/adapter-runs.md describes their format.
+
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"

@@ -1,3 +1,6 @@
+// Shrinks one failing run. It removes events, replaces events with simpler ones, and removes pairs of events, until none
+// of these gives a run that fails in the same way.
+
 import { dropChunks } from "../../support/drop-chunks.ts"
 import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
 import { haveSameSymptom } from "./symptom.ts"

@@ -1,3 +1,5 @@
+// Calls the operations of an adapter for a whole cluster, and checks the type of each result.
+
 import * as z from "zod"
 import { type AdapterConnection, AdapterError, callAdapter, parseResult } from "../protocol/connection.ts"
 import type { ImplementationRun, LeadershipClaim, ReadResult, WriteResult } from "../protocol/types.ts"

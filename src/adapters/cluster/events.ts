@@ -1,3 +1,6 @@
+// The events of a whole cluster, such as a crash or a network partition: how they are generated, when each is possible,
+// and how a timeline names them.
+
 import fc from "fast-check"
 import { upTo } from "../../model/up-to.ts"
 import { formatData } from "../../support/text.ts"

@@ -1,3 +1,8 @@
+// Compares an implementation of a Kafka partition with the model, event by event.
+//
+// The model may allow several outcomes of an event, for example because either of two replicas may become the leader.
+// The implementation is right as long as at least one of them agrees with all that it has shown.
+
 import { invariant } from "../../support/errors.ts"
 import { formatNumber } from "../../support/text.ts"
 import type { AdapterRule } from "../protocol/rules.ts"

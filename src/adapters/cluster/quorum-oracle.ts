@@ -1,3 +1,8 @@
+// Judges a running cluster that replicates with majorities, whatever its protocol is.
+//
+// It needs no model. From the crashes and network partitions so far, it knows which nodes form a connected majority.
+// Only those may acknowledge a write, and once they have settled, they must. `QuorumHistory` checks the values.
+
 import { isQuorum } from "../../model/quorum/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { groupBy } from "../../support/collections.ts"

@@ -1,3 +1,5 @@
+// Makes one run of an adapter for a whole cluster. The oracle of its subject performs and judges each event.
+
 import type { AdapterConnection } from "../protocol/connection.ts"
 import { type AdapterRule, RuleViolation } from "../protocol/rules.ts"
 import type { ComparisonRow, ImplementationEvent, ImplementationRun } from "../protocol/types.ts"

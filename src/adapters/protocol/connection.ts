@@ -1,3 +1,6 @@
+// The connection to an adapter, and the ways in which a call can fail. A node that fails violates a rule. Anything else
+// that goes wrong is an error of the adapter, and says nothing about the library.
+
 import { inspect } from "node:util"
 import type * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"

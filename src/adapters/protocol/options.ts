@@ -1,3 +1,5 @@
+// The valid options of a check.
+
 import * as z from "zod"
 import { skippableRules } from "./rules.ts"
 import type { ImplementationOptions } from "./types.ts"

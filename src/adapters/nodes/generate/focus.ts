@@ -1,6 +1,6 @@
 // A third of the runs focus on one or two optional steps. They take those as often as elections, and then stay with the nodes involved.
 //
-// So a rare step meets the other faults at its own nodes, and meets itself, without a script for either.
+// So a rare step, such as a leadership transfer, comes together with other faults at the same nodes, and also comes twice in a row.
 
 import type { EventRecord } from "../simulate/simulation.ts"
 import type { Picker } from "./roles.ts"

@@ -1,7 +1,8 @@
 // Chooses the events of a random run, each once the one before it has run.
 //
-// Each run has a style of its own (swarm testing), because one bug needs many elections, and another many late messages. Of a few
-// random draws it takes the first with a new situation, unless a script is under way.
+// Each run has a style of its own (swarm testing), because one bug needs many elections, and another many late messages. For each
+// event it makes a few random draws, and takes the first that would put a node into a situation which is new in this run.
+// A script or a suspicion that is under way chooses the next events instead.
 
 import fc from "fast-check"
 import { mixHash } from "../../../engine/index.ts"
@@ -55,7 +56,7 @@ const focusWeight = 12
 /** After one event in so many, its node goes down, unless another is. */
 const downOdds = 4
 
-/** Some events are impossible. The last one is a recovery of all nodes. */
+/** The caller skips the events that are impossible at their moment. The last event is a recovery of all nodes. */
 export function* generateEvents(simulation: Simulation, runSeed: number, count: number): Iterable<NodeEvent> {
   const seed = mixHash(runSeed, simulation.nodes.length)
   const pick = newPicker(seed)

@@ -1,3 +1,5 @@
+// What an event in a saved run of single nodes may have.
+
 import * as z from "zod"
 import type { NodeEvent } from "../../protocol/node-types.ts"
 import { memberOperations } from "../../protocol/steps.ts"

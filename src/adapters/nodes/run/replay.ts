@@ -1,4 +1,5 @@
-// Replays a saved run. A run that fails as it is saved always shows that failure. Only one that passes is completed, in three ways.
+// Replays a saved run. If it fails as it is saved, that failure is the result. If it passes, it may have missed its point,
+// so it is made again with one of three additions, which `notes` describes.
 //
 // A fix changes who leads and what is sent, so some events of a saved failure may no longer be possible. They are excused.
 

@@ -1,3 +1,5 @@
+// Makes one run of single nodes: it starts them, and performs saved or random events until a rule is violated.
+
 import { upTo } from "../../../model/up-to.ts"
 import { type AdapterConnection, AdapterError, callAdapter } from "../../protocol/connection.ts"
 import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"

@@ -74,6 +74,19 @@ function parseLabel(given: string): { readonly label: string; readonly type: str
   return { label, type }
 }
 
+/**
+ * The nodes of one run, and everything around them: the network, their local queues, and their clients.
+ *
+ * Every step of a run goes through `take`, which sends it to the adapter, notes its result, and gives that to the safety
+ * rules. So a rule is violated in exactly the step that breaks it, and the run ends there with a `RuleViolation`.
+ * The generator and the recovery read this object to decide what happens next, and the timeline is built from its
+ * `records`.
+ *
+ * Invariants:
+ * - `nodes[id - 1]` has the last status of that node. A node restarts at once after a crash, so each node always runs.
+ * - `records[0]` is the start, and each further record belongs to one event that was performed.
+ * - A request's id is its position in `requests`, counted from 1. It is also the value of a write.
+ */
 export class Simulation {
   readonly settings: NodeSettings
   readonly has: AdapterConnection["has"]

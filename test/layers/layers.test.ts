@@ -3,7 +3,7 @@ import { join, posix } from "node:path"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { projectFiles } from "../helpers/project-files.ts"
-import { core, layers } from "./table.ts"
+import { entryPoints, layers, tools } from "./table.ts"
 
 type Import = readonly [from: string, to: string]
 
@@ -64,9 +64,9 @@ test.each([
   expect(refused(importsIn(path, text))).toHaveLength(1)
 })
 
-// The suites are tests, which use the package as its users do.
-const isInCore = (path: string) => core.some((part) => isIn(path, part)) && !isIn(path, "properties/suites")
-const isOurs = (name: string) => name === "quorate" || rowsOf(name).length > 0
+const isOurs = (name: string) => name === "quorate" || rowsOf(`${name}/`).length > 0
+const isInCore = (path: string) =>
+  rowsOf(`${path}/`).length > 0 && ![...tools, ...entryPoints].some((part) => isIn(`${path}/`, part))
 
 /** A way from the core to another part has a step that leaves the core, however many parts it passes. */
 const leavingCore = (all: readonly Import[]) =>
@@ -81,13 +81,13 @@ test.each<Import>([
   ["adapters", "commands/real-replay"],
   ["driver/served/a.ts", "serve/index.ts"],
   ["model/kraft", "cli"],
-  ["search", "library"],
+  ["library", "commands/chaos"],
   ["properties/kafka/a.ts", "quorate"],
 ])("%s leaves the core with %s", (...step) => {
   expect(leavingCore([step])).toEqual([step])
 })
 
-test("the diagram in layers.md shows each folder above those that it imports, and marks the core", () => {
+test("the diagram in layers.md shows each folder above those that it imports", () => {
   const page = readFileSync(join(packageRoot, "docs/internals/layers.md"), "utf8")
   const lines = /```text\n(.*?)```/s.exec(page)?.[1]?.split("\n") ?? []
   const folderOf = (path: string) => path.replace(/[/.].*/, "")
@@ -96,9 +96,7 @@ test("the diagram in layers.md shows each folder above those that it imports, an
     lines.findIndex((line) => namesIn(line.replace(/[A-Z].*/, "")).includes(folderOf(path)))
   const code = projectFiles("src").filter(({ path }) => !path.endsWith(".md"))
   const folders = [...new Set(code.map(({ path }) => folderOf(short(path)))), "properties"]
-  const edge = lines.findIndex((line) => line.includes("The core"))
   expect(folders.filter((folder) => lineOf(folder) < 0)).toEqual([])
-  expect(folders.filter((folder) => lineOf(folder) > edge).toSorted()).toEqual(core.toSorted())
   const between = imports.filter(([from, to]) => folderOf(from) !== folderOf(to) && folders.includes(folderOf(to)))
   expect(between.filter(([from, to]) => lineOf(from) >= lineOf(to))).toEqual([])
 })

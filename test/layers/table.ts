@@ -160,21 +160,17 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],
 ]
 
-/**
- * The model, the engine, the search, the properties, the trace formats and the oracles, with all that they import.
- * No row of these parts may name a part outside them.
- */
-export const core: readonly string[] = [
-  "support",
-  "engine",
-  "model",
-  "oracle",
-  "formats",
-  "search",
-  "properties",
-  "driver",
-  "deployment",
-  "incidents",
-  "wire",
-  "adapters",
+/** The tools on top of the core. Only the entry points may import them, besides other tools. */
+export const tools: readonly string[] = [
+  "oracle/strict",
+  "real-servers",
+  "serve",
+  "commands/survive",
+  "commands/real-replay",
+  "commands/test",
+  "commands/chaos",
+  "commands/vectors",
 ]
+
+/** These offer the core and the tools to a user, or use the package as a user does. */
+export const entryPoints: readonly string[] = ["page", "cli", "index", "examples", "properties/suites"]

@@ -39,6 +39,18 @@ test.each(["repeated-snapshot", "old-response"])("in %s, a follower lacks a coun
   expect(difference?.rule).toBe("counted-entries-are-stored")
 })
 
+test("after a restart, a write gets the result of an earlier read", async () => {
+  const { err } = await quorateLive(root, [
+    "test",
+    "--adapter",
+    "--replay",
+    example("reused-request.json"),
+    "--",
+    ...adapter,
+  ])
+  expect(err).toContain("request 2 is a write, so its result cannot be []")
+})
+
 // No event breaks a connection between two messages of one step, so this test delivers each message itself.
 test("a repeated snapshot loses an acknowledged write if the leader fails right after it", async () => {
   const program = new AdapterProgram(adapter, () => {})

@@ -106,7 +106,7 @@ const quorumWords: readonly KafkaWord[] = [
     actions: ["TimeOutEarly"],
     spends: "electionTimeouts",
     args: ofController,
-    only: "for a running voter that neither leads nor stands",
+    only: "for a running voter that is neither the leader nor a candidate",
   }),
   stepWord("answer-fetch-late", {
     about: "let the first controller answer an old fetch of the second with records of a later epoch",

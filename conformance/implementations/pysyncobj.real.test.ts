@@ -39,6 +39,11 @@ test.each(["repeated-snapshot", "old-response"])("in %s, a follower lacks a coun
   expect(difference?.rule).toBe("counted-entries-are-stored")
 })
 
+test("an old response lets a leader commit an entry that the next leader lacks", async () => {
+  const { difference } = await check(["--replay", example("old-response-commit.json")])
+  expect(difference?.rule).toBe("leader-has-committed-entries")
+})
+
 test("after a restart, a write gets the result of an earlier read", async () => {
   const { err } = await quorateLive(root, [
     "test",

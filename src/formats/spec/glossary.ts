@@ -10,6 +10,11 @@ export const glossary: readonly GlossaryEntry[] = [
     says: "A YAML file that tells `check` what to search: a model, its configuration, and the faults to inject.",
   },
   {
+    term: "general scenario",
+    also: [],
+    says: "A bundled scenario that allows every fault and request of its model, such as `kraft`, `default` (Kafka with ZooKeeper) or `ensemble`.",
+  },
+  {
     term: "rule",
     also: [],
     says: "One behaviour of Kafka or ZooKeeper, such as how a follower truncates its log, with its source.",
@@ -17,7 +22,7 @@ export const glossary: readonly GlossaryEntry[] = [
   {
     term: "choice",
     also: ["rule choice"],
-    says: "A configuration key that selects a variant of a rule, such as `kafka.truncation`. In a trace step, it holds the action's parameters.",
+    says: "A configuration key that selects a variant of a rule, such as `kafka.truncation`. The key `choice` in a step of a trace is unrelated: it holds the action's parameters.",
   },
   { term: "profile", also: ["release"], says: "The rule choices that match one Kafka or ZooKeeper release." },
   {
@@ -48,17 +53,17 @@ export const glossary: readonly GlossaryEntry[] = [
   {
     term: "prompt",
     also: ["synchronous delivery"],
-    says: "The setting that lists the message types to deliver immediately, which makes a search smaller.",
+    says: "The setting that lists the message types that are always delivered immediately. The search then tries no delays of those messages, so it has fewer states.",
   },
   {
     term: "late",
     also: ["delay bound"],
-    says: "The setting for how many channels may still delay `prompt` messages in one run.",
+    says: "The setting that allows exceptions to `prompt`. With `late: 1`, any one connection in each run may delay its messages in one direction.",
   },
   {
     term: "convention",
     also: ["as Kafka does it", "as ZooKeeper does it"],
-    says: "A rule of `quorate test` about a detail, such as the exact error code. A violation is reported, but the server still passes.",
+    says: "A detail of Kafka's or ZooKeeper's behaviour that `quorate test` compares, such as the exact error code. A server that differs in it is reported, but still passes.",
   },
 ]
 

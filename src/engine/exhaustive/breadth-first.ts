@@ -1,3 +1,13 @@
+// The main loop of the exhaustive search. It decides what the threads do next and when the search ends. The work on
+// single states is done by `SearchLoops`.
+//
+// States are numbered in the order in which they were found, so the queue is only a range of numbers:
+//
+//   0 ...... expanded ...... levelEnd ...... distinct
+//      done     rest of this level   next level
+//
+// A round moves `expanded` and `distinct` forward. When `expanded` reaches `levelEnd`, the next level begins.
+
 import type { RowModel } from "../memo/row-model.ts"
 import type { BoundHit, Progress } from "../report.ts"
 import { newBoundHit } from "../verdict.ts"
@@ -155,7 +165,10 @@ export function searchBreadthFirst<S extends object>(
     return true
   }
 
-  /** Only the loops in TypeScript can run a query without the memo. The kernel does not count its look-ups, so this does. */
+  /**
+   * Moves the search to the TypeScript loops if a query misses its memo so often that it is faster without one, because
+   * the kernel cannot bypass a memo. The kernel does not count its look-ups, so they are derived from the last slice.
+   */
   function leaveKernelIfMemoMisses(threads: number): void {
     const { kernel } = thread
     if (kernel?.store.identity !== "rows") return
@@ -173,6 +186,7 @@ export function searchBreadthFirst<S extends object>(
     leaveKernel(thread, board, expanded)
   }
 
+  /** Runs one round. Returns false if the search has ended in it, at a violation or at `maxStates`. */
   function round(): boolean {
     sendCommand(thread, board, "round", target, distinct)
     expanded = minReported(board, "expandedTo")

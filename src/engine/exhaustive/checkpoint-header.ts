@@ -1,3 +1,7 @@
+// The header of a saved search: its format, its validation, and the identity that decides whether a search may resume
+// it. A file begins with a title line, the length of the header in four bytes, and the header as JSON. The states
+// follow, and checkpoint.ts reads and writes them.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
@@ -75,7 +79,7 @@ const isText = (value: unknown): boolean => typeof value === "string"
 const isListOf = (value: unknown, isRight: (entry: never) => boolean): boolean =>
   Array.isArray(value) && value.every((entry) => isRight(entry as never))
 
-/** Whether a damaged file can be excluded, so far as the header shows it. */
+/** Whether parsed JSON has the fields of a header, with plausible values. */
 function isHeader(value: unknown): value is CheckpointHeader {
   const {
     format,

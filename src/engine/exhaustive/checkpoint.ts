@@ -1,3 +1,9 @@
+// Saves an exhaustive search between two rounds, and resumes it later.
+//
+// A saved row consists of the numbers of values, which mean nothing on their own. So the header lists every value of
+// every component, and `resume` gives them their old numbers before it loads the states. The file does not contain the
+// model's code, so `resume` also checks that the model still leads to the saved states.
+
 import { sameData, toCanonicalJson } from "../data.ts"
 import type { StatePlace } from "../memo/place.ts"
 import type { RowModel } from "../memo/row-model.ts"

@@ -1,3 +1,9 @@
+// How the first thread directs the others. It writes a command with two numbers to the shared board, all threads meet
+// at the barrier, and each runs the command on its own `SearchThread`. A search with one thread takes the same path.
+//
+// The functions at the end of the file read stored states and their parent links for the first thread. They need
+// commands too, because in the TypeScript loops another thread may own the state.
+
 import type { SharedBoard } from "./parts/shared-board.ts"
 import { receiveStates, type SentState, statesAtOnce } from "./parts/state-transfer.ts"
 import type { SearchThread } from "./thread.ts"

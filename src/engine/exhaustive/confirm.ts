@@ -1,3 +1,7 @@
+// Checks a counterexample again before it is reported. Nothing here uses rows, memos or the graph of states: the steps
+// are replayed on plain states, so a bug in the fast search cannot produce a false violation. For a liveness property,
+// the counterexample is a path and a loop, and the loop must also be fair.
+
 import { QuorateError } from "../../support/errors.ts"
 import { sameData } from "../data.ts"
 import { FairnessDebts, newConditionFinder } from "../fairness.ts"

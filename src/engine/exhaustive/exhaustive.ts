@@ -1,3 +1,6 @@
+// The entry point of the exhaustive search. It sets up the threads, runs the breadth-first search, checks the liveness
+// properties, confirms the violations by replay, and builds the report. README.md explains the design and its terms.
+
 import { invariant, OtherThreadFailed, QuorateError } from "../../support/errors.ts"
 import { reportActionCoverage, withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
@@ -114,7 +117,10 @@ function searchAll<S extends object>(
   return leadOrBeginAgain(search, resolved, memory)
 }
 
-/** A search that turns out to be faster in another way begins again, in one thread. */
+/**
+ * Runs the search. If it finds that it would be faster in one thread or with its sets kept whole, or if it is stopped
+ * before the other threads have started, it begins again in one thread.
+ */
 function leadOrBeginAgain<S extends object>(
   search: Search<S>,
   options: ResolvedOptions,
@@ -138,11 +144,13 @@ interface Search<S extends object> {
   /** The model without actions that have no budget. Its actions are in the order of the saved search, if there is one. */
   readonly searchedModel: Model<S>
   readonly properties: readonly Property<S>[]
+  /** The properties that are checked: all, except `afterHealing` if the option `healing` is off. */
   readonly judged: readonly Property<S>[]
   readonly saved: SavedSearch | undefined
   readonly splits: RowSplits
 }
 
+/** The work of the first thread, from the initial or saved state to the report. */
 function leadSearch<S extends object>(
   search: Search<S>,
   options: ResolvedOptions,

@@ -1,3 +1,9 @@
+// The first half of a round in the TypeScript loops: computes the successors of stored states, and writes them to the
+// mailboxes. receive.ts is the second half, and kernel/assembly/expand.ts does the same job in WebAssembly.
+//
+// This is a hot loop, so it reuses its rows and reads the memo's flat lists directly. Transition `t` writes the pairs
+// of slot and value number in `written`, from index `from[t]` up to `from[t + 1]`.
+
 import { afterAt, beforeAt, stepAt } from "../memo/checkers.ts"
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
@@ -25,6 +31,7 @@ export class Expander<S extends object> {
   readonly #parts: ExpanderParts<S>
   #row: Int32Array = new Int32Array(0)
   #after: Int32Array = new Int32Array(0)
+  /** The row that step properties read: the number of the step, and each component before and after it. */
   #both: Int32Array = new Int32Array(0)
   #endsOfRound: number[] = []
 
@@ -181,6 +188,7 @@ export class Expander<S extends object> {
     checkDeadlock(rowModel, report, row, global)
   }
 
+  /** Prepares `#both` for the steps from a state, by copying the state to both its "before" and its "after" slots. */
   #showBefore(row: Int32Array): void {
     const both = this.#both
     const slots = this.#parts.rowModel.catalogue.slots.length
@@ -191,6 +199,7 @@ export class Expander<S extends object> {
     }
   }
 
+  /** Checks the step properties on one transition, and then restores `#both` for the next. */
   #judge(transition: number, row: Int32Array, global: number, ordinal: number): void {
     const { rowModel, report } = this.#parts
     const { from, written, stepNumbers } = rowModel.transitions

@@ -1,3 +1,7 @@
+// The graph on which liveness is checked: states as nodes, and the steps that change them as edges. This file has the
+// interface, and the implementation that computes edges on demand from the memo. recorded-graph.ts has a faster one,
+// which reuses the edges that the kernel saw during the search.
+
 import { IntList } from "../memo/int-list.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { MovingRow } from "./moving-row.ts"

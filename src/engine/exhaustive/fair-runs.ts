@@ -1,3 +1,9 @@
+// Decides `afterHealing` properties for all fair runs from a state, and builds a counterexample where one fails.
+//
+// Tarjan's algorithm completes each strongly connected component (SCC) after all those that it can reach. So one pass
+// gives every state the set of properties that can fail from there: those that fail in a final state or a fair cycle of
+// its own SCC, and those of its successors. Results are kept, so each state is visited once for all roots.
+
 import type { QueryMemo } from "../memo/query-memo.ts"
 import { type FairCycles, findShortestPath } from "./fair-cycles.ts"
 import type { FairEdge, FairGraph } from "./fair-graph.ts"

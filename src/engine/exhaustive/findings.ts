@@ -1,3 +1,6 @@
+// Reads the findings that the threads have written to the shared board, and decides which of them ends the search.
+// "Earliest" means by parent and ordinal, not by time, so the result does not depend on the number of threads.
+
 import type { RowModel } from "../memo/row-model.ts"
 import { noState, type SharedBoard } from "./parts/shared-board.ts"
 import { isBefore } from "./parts/thread-report.ts"

@@ -1,3 +1,6 @@
+// Runs the fair schedule from one state until the system has settled, on rows instead of plain states. liveness.ts does
+// this for the first states of a search, to find a violation of `afterHealing` long before all states are known.
+
 import { runSchedule } from "../fair-schedule.ts"
 import type { ComponentValues } from "../memo/catalogue.ts"
 import { IntList } from "../memo/int-list.ts"

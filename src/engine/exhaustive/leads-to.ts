@@ -1,7 +1,8 @@
-// Decides `leadsTo` properties on the whole graph of states.
+// Decides `leadsTo` properties on the whole graph of states, after a complete search.
 //
-// A state is waiting if `eventually` is false in it. A property is violated exactly if a waiting state in which `whenever` is true
-// has a path of waiting states to a place where a fair run can stay: a state in which it may stop, or a core of waiting states.
+// A state is waiting if `eventually` is false in it, and a trigger if `whenever` is true in it. A property is violated
+// exactly if a waiting trigger has a path of waiting states to a place where a fair run can stay for ever. That is a
+// state in which the run may stop, or a core (a fair cycle) of waiting states.
 
 import { countRoots } from "../initial-states.ts"
 import { listMembers, type MemberLeadsTo } from "../leads-to-members.ts"
@@ -55,7 +56,10 @@ export function checkLeadsTo<S extends object>(
   return { found, verdicts, cut, bytes: graph.bytes() }
 }
 
-/** A property is unreached if it is so for one member, which may be misspelt. */
+/**
+ * Checks a property for each of its members, such as each broker. If `whenever` is never true for one member, the whole
+ * property is unreached, because that member's name may be misspelt.
+ */
 function checkMembers<S extends object>(
   rowModel: RowModel<S>,
   graph: WholeGraph,

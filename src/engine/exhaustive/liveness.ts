@@ -1,3 +1,10 @@
+// Checks `afterHealing` properties in an exhaustive search: from every reachable state, once faults and workload stop,
+// every fair run must make the property true for good.
+//
+// The complete check (fair-runs.ts) is expensive and runs at the end. So the search first tries a single fair run from
+// each early state (heal-row.ts). If that finds a violation, the complete check runs only on the earlier levels, to see
+// whether a shorter one exists.
+
 import { type HealingMode, isFairIn } from "../healing.ts"
 import { newRowStateChecker } from "../memo/checkers.ts"
 import type { RowModel } from "../memo/row-model.ts"

@@ -1,4 +1,12 @@
-// A barrier follows each phase of a round. In a phase, every place on the board has only one writer, so the board needs no lock.
+// The inner loops of the search in TypeScript. Each state belongs to one thread, which is chosen by its hash.
+//
+// A round has three phases, with a barrier between them:
+// 1. Each thread expands its own states, and writes every successor to a mailbox for the owner (expand.ts).
+// 2. Each thread reads its mailboxes, and stores and checks the new states (receive.ts).
+// 3. Each thread gives its new states their numbers in the whole search (parts/state-numbers.ts).
+//
+// Within a phase, every place on the board has only one writer, so the board needs no lock.
+
 import { Expander } from "./expand.ts"
 import { Outbox, ownerOf } from "./outbox.ts"
 import { type SearchLoops, stopCheckInterval, type ThreadParts } from "./parts/loops.ts"

@@ -1,3 +1,6 @@
+// Keeps a search within its memory. breadth-first.ts calls `makeRoom` before each slice, and `prepareRound` after each
+// round, so that the search can change its strategy or end with a report before an allocation fails.
+
 import { sendCommand } from "./commands.ts"
 import { sliceStates } from "./parts/loops.ts"
 import { maxReported, type SharedBoard, sumReported } from "./parts/shared-board.ts"

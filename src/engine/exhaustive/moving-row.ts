@@ -1,3 +1,6 @@
+// A cursor over the states of a `StateStore`, for the liveness graph (fair-graph.ts). To find the state after an edge,
+// the graph changes a few components, looks the result up, and changes them back.
+
 import type { ComponentValues } from "../memo/catalogue.ts"
 import { withSlots } from "../memo/row-capacity.ts"
 import { growLayout, pack } from "./parts/row-layout.ts"

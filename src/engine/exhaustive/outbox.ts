@@ -1,3 +1,7 @@
+// The sending side of the mailboxes in the TypeScript loops. A mailbox is a shared array from one thread to another.
+// Each message in it is a successor: five words (`head` in parts/shared-board.ts), and then the packed row. A state's
+// successors are sent all or not at all, so that a state that did not fit can be expanded in the next round.
+
 import { type RowLayout, repack } from "./parts/row-layout.ts"
 import { enlarge, head, type SharedBoard } from "./parts/shared-board.ts"
 

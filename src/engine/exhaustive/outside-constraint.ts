@@ -1,3 +1,6 @@
+// Corrects the figures of a finished search for a model with a constraint. As in TLC, a constraint bounds the search: a
+// state outside it is checked, but has no successors and does not count as a distinct state.
+
 import type { RowModel } from "../memo/row-model.ts"
 import { newBoundHit } from "../verdict.ts"
 import type { BreadthFirstResult } from "./breadth-first.ts"

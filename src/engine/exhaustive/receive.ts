@@ -1,3 +1,6 @@
+// The second half of a round in the TypeScript loops, after expand.ts. Each sender has filled its mailbox in the order
+// of parent and ordinal, so merging the mailboxes gives the order in which a single thread would find the successors.
+
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Canonicaliser } from "./parts/canon.ts"

@@ -1,9 +1,14 @@
+// A `FairGraph` over the edges that the kernel logged during the search (parts/edge-log.ts). With it, the liveness
+// check need not find all transitions and store all states a second time.
+
 import type { HealingMode } from "../healing.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { FairEdge, FairGraph } from "./fair-graph.ts"
 import type { EdgeLog } from "./parts/edge-log.ts"
 
-/** Only cycles and counterexamples need the step of an edge. So the log has no steps, and an edge looks its own up. */
+/**
+ * An edge that looks up its step on first use. The log omits steps, because only cycles and counterexamples need them.
+ */
 class RecordedEdge implements FairEdge {
   readonly to: number
   readonly #from: number

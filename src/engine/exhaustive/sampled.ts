@@ -1,3 +1,7 @@
+// The last safety check of a search. A pass relies on the memos and on any declared symmetry, and both are wrong if the
+// model's code depends on more than the state. So a sample of states is compared with plain execution (../sampling).
+// This file decides when that is needed, and how large the sample is.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Property } from "../property.ts"

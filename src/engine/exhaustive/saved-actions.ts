@@ -1,3 +1,6 @@
+// Lets a saved search resume although the model's list of actions has changed. That is sound if the saved states would
+// be the same: a removed action was never taken, and a new action is enabled in no state that was expanded.
+
 import type { RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import { type CheckpointHeader, otherSearchError, parseSavedIdentity } from "./checkpoint-header.ts"

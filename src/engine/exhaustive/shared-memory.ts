@@ -1,3 +1,6 @@
+// Allocates everything that the threads of a search share. The first thread creates it, the caller passes it to the
+// worker threads, and each of them builds its own view of the same buffers with `attachBoard`.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { ChoiceBounds } from "../memo/choice-ranges.ts"
 import type { Splits } from "../splits/split.ts"

@@ -1,3 +1,6 @@
+// Decides when the other threads join a search. The first thread begins alone. Once more threads seem worthwhile, it
+// sends `prepare`, and continues while they copy its memos. A little later it sends `join`.
+
 import { sendCommand } from "./commands.ts"
 import type { Crew } from "./options.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
@@ -21,9 +24,9 @@ export interface SoloPhase {
 }
 
 /**
- * Another thread first has to copy what was learned, and V8 compiles its code again. That pays only in a search that has taken a
- * while, and whose levels are still large, or in one that is overdue. Where memory lacks for the copies, the first
- * thread stays alone.
+ * Another thread first has to copy the memos, and V8 compiles its code again. So threads join only if the search has
+ * taken a while and its levels are still large, or if the caller says that they are overdue. Without enough memory for
+ * the copies, the first thread stays alone.
  */
 export function newSoloPhase<S extends object>(
   thread: SearchThread<S>,

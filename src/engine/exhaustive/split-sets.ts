@@ -1,7 +1,11 @@
-// Chooses the sets and bags that a search splits by item. Like any split, that changes only how often the model's code runs.
+// Chooses the sets and bags that a search splits by item, so that each possible item is a component of its own.
 //
-// It pays where the actions use only the functions of `set` and `bag`. It also pays with a symmetry of many permutations, which then
-// move components instead of renaming and sorting each new set.
+// Take a set of messages in flight. Kept whole, every new combination of messages is a new value, and every action that
+// reads the set misses the memo. Split by item, `set.has(messages, m)` reads only the component of `m`. Like any split,
+// this changes only how often the model's code runs, and never a result.
+//
+// It pays if the actions use only the functions of `set` and `bag`. It also pays with a symmetry of many permutations,
+// which then move components instead of renaming and sorting each new set.
 
 import { groupBy } from "../../support/collections.ts"
 import { SearchInterruption } from "../../support/errors.ts"
@@ -80,8 +84,9 @@ export const withWholeSets = (splits: Splits): Splits => mapWholePlaces(splits, 
 export class FasterWithWholeSets extends SearchInterruption {}
 
 /**
- * Throws `FasterWithWholeSets` at a new item, if there are too many. Each also outdates the answers that list the items, so it throws
- * too once the model's code has run far more often than it would without any memo. Returns a function that ends the watch.
+ * Throws `FasterWithWholeSets` if splitting by item turns out badly: there are too many items, or the model's code has
+ * run far more often than it would without a memo. That can happen because each new item invalidates the cached results
+ * that list all items. Returns a function that ends the watch.
  */
 export function watchItems<S extends object>(
   { catalogue, transitions }: RowModel<S>,
@@ -179,7 +184,10 @@ function rowAfterStep<S extends object>(
   return next
 }
 
-/** Each range lists all choices again. That pays only for an action that finds its choices with `where`. */
+/**
+ * Divides the choices of an action into ranges that are memoized separately. Each range lists all choices again, so
+ * this is done only for actions that find their choices with `where`.
+ */
 export function divideChoices<S extends object>(
   model: Model<S>,
   splits: Splits,

@@ -1,3 +1,6 @@
+// Detects that a model's rules have changed since a search was saved. A checkpoint identifies the model only by names,
+// so checkpoint.ts calls this after it has loaded the states.
+
 import type { RowModel } from "../memo/row-model.ts"
 import type { SearchPosition } from "./checkpoint-header.ts"
 import { type CheckpointHeader, cannotResumeError } from "./checkpoint-header.ts"

@@ -1,3 +1,6 @@
+// Fills a search with states that are already known, without checking them: those of a checkpoint, or those of a kernel
+// that the search leaves. It hides whether they go into the kernel's table or through the mailboxes.
+
 import { invariant } from "../../support/errors.ts"
 import { sendCommand } from "./commands.ts"
 import { unpack } from "./parts/row-layout.ts"

@@ -1,3 +1,7 @@
+// Builds one thread of a search: its rows and memos, its view of the shared board, and its loops. The first thread
+// calls `setUpThread` from exhaustive.ts, and each worker thread calls `joinSearch`. All threads must split the state
+// and order the actions in the same way, so the first thread decides both, and passes them on in the shared memory.
+
 import { OtherThreadFailed } from "../../support/errors.ts"
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import { excuseOutside } from "../constraint.ts"
@@ -49,7 +53,10 @@ export function sizesOf<S extends object>(
   return { threads, properties: properties.length + 1, actions: actions.length }
 }
 
-/** A saved search keeps its splits, since its rows depend on them. One that names none had only the declared ones. */
+/**
+ * Decides how a state splits into components: as the model declares, or else from trial runs. A resumed search keeps
+ * its saved splits, because its rows depend on them. A header without splits stands for the declared ones.
+ */
 export function chooseSplits<S extends object>(
   model: Model<S>,
   symmetry: boolean,

@@ -7,7 +7,15 @@ import { unpack } from "./parts/row-layout.ts"
 import { minReported } from "./parts/shared-board.ts"
 import type { SentState } from "./parts/state-transfer.ts"
 
-/** One thread of a search. It uses the kernel as long as there is one, and the loops in TypeScript otherwise. */
+/**
+ * One thread of a search, on which the commands of commands.ts act. It uses the kernel as long as there is one, and the
+ * TypeScript loops otherwise.
+ *
+ * Invariants:
+ * - Once the threads have joined, all run the same commands in the same order, so they reach each barrier together.
+ * - All threads leave the kernel by one command, and never return to it.
+ * - Before a thread reads a row that another has written, `catchUp` has given it the values behind those numbers.
+ */
 export class SearchThread<S extends object> {
   kernel: KernelLoops<S> | undefined
   readonly mailboxes: MailboxLoops<S>

@@ -1,3 +1,6 @@
+// The graph on which leads-to.ts checks its properties. Unlike the graph for `afterHealing`, it includes the steps of
+// faults and workload, and it keeps all its edges, because each property walks them again.
+
 import { IntList } from "../memo/int-list.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { tracePath } from "./fair-cycles.ts"

@@ -1,3 +1,10 @@
+// Shares the work of a kernel round among the threads. The states of a round are divided into batches of consecutive
+// numbers, and each thread takes the next free batch from an atomic counter. A record in shared memory says where the
+// successors of each batch are, so that any thread can insert or commit them later.
+//
+// A batch may end early, for lack of room or of bits. Then all later batches are discarded, because the expanded states
+// must be a range without gaps. The next round expands them again.
+
 import type { PagedMemory } from "./memory.ts"
 import { batchesPerThread, type SharedKernel } from "./shared-kernel.ts"
 import { batchWords, blockStates } from "./sizes.ts"

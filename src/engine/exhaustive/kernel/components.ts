@@ -1,3 +1,6 @@
+// The kernel cannot read JavaScript objects. To unpack and hash rows, it needs each component's position in a packed
+// row, and the hash of each of its values. This file keeps both up to date in the kernel's memory.
+
 import type { ComponentValues } from "../../memo/catalogue.ts"
 import type { RowLayout } from "../parts/row-layout.ts"
 import { Arena, type PagedMemory } from "./memory.ts"

@@ -1,3 +1,6 @@
+// Loads the kernel's WebAssembly module, and declares the functions by which it and TypeScript call each other. Each
+// thread has its own instance, and all instances use one shared memory.
+
 import { binary } from "./binary.ts"
 import { pageBytes } from "./sizes.ts"
 

@@ -1,3 +1,11 @@
+// The kernel's implementation of `SearchLoops`. It puts the phases of a round (round.ts) in order, with a barrier
+// between them:
+// 1. Expand: the threads write the successors of the round's states to their own buffers.
+// 2. Insert: they enter the successors into the shared hash table, where the earliest of equal ones wins.
+// 3. Commit: they number the winners, store their rows, and check the invariants.
+//
+// A thread that works alone does the last two in one pass.
+
 import { hasCapacity, withCapacity } from "../../memo/row-capacity.ts"
 import type { EdgeLog } from "../parts/edge-log.ts"
 import type { SearchLoops, ThreadParts } from "../parts/loops.ts"

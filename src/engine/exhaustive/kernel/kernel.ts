@@ -1,3 +1,9 @@
+// One thread's instance of the WebAssembly kernel, and the code that keeps its tables in step with the memos.
+//
+// On a cache miss, the kernel calls back into TypeScript, which runs the model's code. That can add components, for
+// which the kernel's buffers have no room. The callback then throws `OutgrownError` through the kernel, and `call`
+// rebuilds the buffers and repeats the call.
+
 import type { RowModel } from "../../memo/row-model.ts"
 import type { Canonicaliser } from "../parts/canon.ts"
 import { newLayout, type RowLayout } from "../parts/row-layout.ts"

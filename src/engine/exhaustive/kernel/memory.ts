@@ -1,3 +1,7 @@
+// The allocators for the kernel's memory. The WebAssembly code has no allocator, so TypeScript lays out all its
+// records. `PagedMemory` hands out whole pages to any thread, and an `Arena` divides pages into small records for one
+// thread.
+
 import { QuorateError } from "../../../support/errors.ts"
 import { type KernelMemory, pagesMax } from "./instance.ts"
 import { pageBytes } from "./sizes.ts"

@@ -1,3 +1,9 @@
+// The kernel's copy of a memo, which is filled on demand.
+//
+// A look-up goes from bundle to bundle. A bundle reads one component, and maps its value to a result: the answers that
+// are now known, and the bundles to visit next. If the kernel's table lacks a value, the kernel calls `resolve`, which
+// asks the TypeScript memo and writes the result as a record in the kernel's memory.
+
 import type { LookupBundles } from "../../memo/queries.ts"
 import type { Transitions } from "../../memo/transitions.ts"
 import { Arena, type PagedMemory } from "./memory.ts"

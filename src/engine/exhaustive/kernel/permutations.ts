@@ -1,3 +1,7 @@
+// Symmetry reduction in the kernel needs two tables for each permutation: from which component each component gets its
+// value, and which number that value has after renaming. The first is written in advance. The second is filled as the
+// kernel asks, because renaming a value runs the model's code.
+
 import type { Canonicaliser } from "../parts/canon.ts"
 import { Arena, type PagedMemory } from "./memory.ts"
 

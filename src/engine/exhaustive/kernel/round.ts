@@ -1,5 +1,9 @@
-// A round ends early if a value needs more bits, if a thread has no room for successors, or if the search should stop. It also ends
-// after many cache misses, so that the search can check its memory.
+// The TypeScript side of a kernel round: it takes batches, provides buffers, calls the WebAssembly functions, and
+// copies their counts to the board. kernel-loops.ts calls the phases in order.
+//
+// A round ends early if a value needs more bits, if a thread has no room for successors, or if the search should stop.
+// It also ends after many cache misses, so that the search can check its memory.
+
 import type { EdgeLog } from "../parts/edge-log.ts"
 import { sliceEvaluations, stopCheckInterval, type ThreadParts, tooManyTransitions } from "../parts/loops.ts"
 import { ordinalBits, ordinalMask, workingThreads } from "../parts/shared-board.ts"

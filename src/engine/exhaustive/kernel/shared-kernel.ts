@@ -1,3 +1,6 @@
+// Creates the kernel's memory and the few records in it that all threads use. The first thread does this once, and
+// passes the result to the others.
+
 import { sliceStates } from "../parts/loops.ts"
 import { type KernelMemory, kernelBytesMax, newKernelMemory, pagesMax } from "./instance.ts"
 import { Arena, PagedMemory } from "./memory.ts"

@@ -1,3 +1,7 @@
+// The TypeScript side of the kernel's state store. The WebAssembly code reads and writes the entries
+// (assembly/table.ts), and this file provides the pages for three lists: the hash table, the packed rows, and the links
+// to parents.
+
 import { invariant } from "../../../support/errors.ts"
 import type { RowLayout } from "../parts/row-layout.ts"
 import type { SentState } from "../parts/state-transfer.ts"

@@ -1,3 +1,8 @@
+// Symmetry reduction. If brokers 1 and 2 are interchangeable, "1 leads and 2 is down" behaves like "2 leads and 1 is
+// down", so the search stores only one of the two. A permutation of the members changes a row in two ways: it moves
+// components (`brokers.1` to `brokers.2`), and it renames members inside values (`leader: 1` to `leader: 2`). The
+// result is an image of the row, and the smallest image is the canonical row.
+
 import { QuorateError, shouldPropagate } from "../../../support/errors.ts"
 import { deepFreeze } from "../../data.ts"
 import type { ComponentCatalogue, ComponentValues } from "../../memo/catalogue.ts"
@@ -7,9 +12,7 @@ import { byItem } from "../../splits/items.ts"
 import { type KeyRenaming, renameComponent, renameItem, renamingOf } from "./renaming.ts"
 import { listPermutations } from "./symmetry.ts"
 
-/**
- * With symmetry, many states are equal up to a permutation of their members. A canon chooses one row to represent them.
- */
+/** Chooses the one row that stands for all rows that are equal up to a permutation of members. */
 export interface Canonicaliser {
   /** Replaces a row by the one that represents it, and returns how many rows that one represents. */
   canonise(row: Int32Array): number

@@ -1,3 +1,6 @@
+// The contract between the main loop of the search and its two implementations of the inner loops,
+// kernel/kernel-loops.ts and mailbox-loops.ts, with the constants and checks that both use.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import { isTerminal } from "../../property-checker.ts"
@@ -10,7 +13,7 @@ import type { ThreadReport } from "./thread-report.ts"
 /** States that each thread expands before the search can pause. Several threads take more, so that they wait less often. */
 export const sliceStates = (threads: number): number =>
   threads === 1 ? 4_096 : Math.max(4_096, Math.floor(32_768 / threads))
-/** Learning takes memory too. So with the kernel, a slice ends early once the model's code has run so often. */
+/** The memos take memory too. So with the kernel, a slice ends early after this many runs of the model's code. */
 export const sliceEvaluations = 5_000
 /** Once in so many states, a thread asks whether the search should stop. */
 export const stopCheckInterval = 128
@@ -42,7 +45,15 @@ export interface ThreadParts<S extends object> {
   readonly heap?: ThreadHeap
 }
 
-/** Stores and expands the states of a search, in WebAssembly or in TypeScript. All threads make the same calls. */
+/**
+ * Stores and expands the states of a search, in WebAssembly or in TypeScript. Each thread has one, and all working
+ * threads make the same calls.
+ *
+ * Invariants, which make both implementations and all thread counts give the same results:
+ * - States are numbered by the parent and the ordinal of the earliest transition that leads to them.
+ * - After a round, the expanded states are exactly those before some number, and all their successors are stored.
+ * - A round may end early, for lack of room or of bits. The next one continues with the first state that is left.
+ */
 export interface SearchLoops {
   readonly store: Readonly<Pick<StateStore, "layout" | "identity">>
   /** Adds the initial state. Returns true in the one thread that has stored it. */

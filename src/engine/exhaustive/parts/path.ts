@@ -1,3 +1,6 @@
+// Follows transitions on unpacked rows, outside the hot loops. Its main job is to turn a stored path into the steps of
+// a counterexample: the search keeps only the parent and the ordinal of each state, so the steps must be found again.
+
 import { invariant, QuorateError } from "../../../support/errors.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import type { Transitions } from "../../memo/transitions.ts"

@@ -1,3 +1,10 @@
+// Applies a permutation of symmetric members to the values of a state, for canon.ts.
+//
+// A model's symmetry declares, for each key of the state, up to three functions that rename members. For a record by
+// broker such as `{ 1: { leader: 2 } }`, `entry` renames the name `1`, `value` renames inside `{ leader: 2 }`, and
+// `whole` gets the entire record. The search may have split that record into components, so this file also applies
+// those functions to single parts.
+
 import { canonicalFormOf } from "../../canonical.ts"
 import { isObject } from "../../data.ts"
 import type { Image, Symmetry } from "../../model.ts"

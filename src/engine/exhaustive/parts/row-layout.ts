@@ -1,3 +1,6 @@
+// Packs rows into as few bits as possible, because the stored rows are most of a search's memory. With widths of 1, 2
+// and 0 bits, the row [1, 3, 0] fits into three bits of one word. No component spans two words, and widths only grow.
+
 /**
  * How the numbers of a row are packed into words of 32 bits. Each component has as many bits as its values need. A
  * component that never changed has none.

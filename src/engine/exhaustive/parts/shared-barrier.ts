@@ -1,3 +1,7 @@
+// The barrier at which the threads of a search wait for each other. A thread that is blocked in `Atomics.wait` receives
+// no messages, so stop requests and errors also travel through this shared memory. Otherwise one failed thread would
+// leave the others waiting for ever.
+
 import { type ErrorCode, isOutOfMemory, OtherThreadFailed, QuorateError } from "../../../support/errors.ts"
 import { decodeText, encodeText } from "./shared-log.ts"
 

@@ -1,3 +1,6 @@
+// The board: the arrays through which the threads of a search exchange commands, counts and findings, and in the
+// TypeScript loops also states. A search with one thread has a board too, so that the rest of the code is the same.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { ThreadBarrier } from "./shared-barrier.ts"
 import { growWords, newSharedWords, refreshWords } from "./shared-words.ts"

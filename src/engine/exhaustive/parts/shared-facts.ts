@@ -1,3 +1,6 @@
+// Lets the threads of a search share their memos, so that the model's code need not run in each of them for the same
+// input. A fact is one memoized result, with the components and values that it was computed from.
+
 import type { MemoFact, QueryMemo } from "../../memo/query-memo.ts"
 import { openSharedLog, type SharedLog } from "./shared-log.ts"
 import type { SharedNumbers } from "./shared-numbers.ts"

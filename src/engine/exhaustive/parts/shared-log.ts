@@ -1,3 +1,6 @@
+// An append-only list in shared memory, which threads use to tell each other of new values (shared-numbers.ts) and
+// memoized results (shared-facts.ts). A writer stores the words first and the new length last, so readers need no lock.
+
 import { growWords, refreshWords } from "./shared-words.ts"
 
 /** The first words of a log hold its length and the lock for writing. */

@@ -1,3 +1,6 @@
+// Rows pass between threads, so a number must stand for the same value in all of them. A thread that meets a new value
+// takes the lock of a shared log, adopts what the others have added, and only then appends its own value as text.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { ComponentCatalogue, NumberSync } from "../../memo/catalogue.ts"
 import { decodeText, encodeText, type SharedLog } from "./shared-log.ts"

@@ -1,3 +1,6 @@
+// Helpers for `Int32Array`s over a `SharedArrayBuffer` that can grow. A word is one 32-bit element. A view does not
+// grow with its buffer, so a reader calls `refreshWords` to see what another thread has added.
+
 /**
  * Creates words in shared memory, which can grow to `most`. Address space is reserved for all of them, but memory is needed only
  * for those in use.

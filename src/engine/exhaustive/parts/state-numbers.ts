@@ -1,3 +1,6 @@
+// Used by the TypeScript loops, where each thread stores only the states that it owns. If thread 0 has new states from
+// the parents 4 and 9, and thread 1 has one from parent 7, then thread 0's get the first and the third free number.
+
 import { reportFields, type SharedBoard } from "./shared-board.ts"
 import { refreshWords } from "./shared-words.ts"
 import type { StateStore } from "./store.ts"

@@ -1,3 +1,6 @@
+// Brings stored states to the first thread, which needs them to save a search or to check liveness. In the TypeScript
+// loops they are spread over all threads, so each thread copies its share of a range of numbers into a mailbox.
+
 import type { RowLayout } from "./row-layout.ts"
 import { enlarge, type SharedBoard, updateMailboxes } from "./shared-board.ts"
 import type { StateNumbers } from "./state-numbers.ts"

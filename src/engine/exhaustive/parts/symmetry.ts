@@ -1,3 +1,6 @@
+// Decides whether symmetry reduction is sound for a model and its properties, and lists the permutations of the model's
+// interchangeable members. canon.ts applies them to rows.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { Model, Symmetry } from "../../model.ts"
 import type { Property } from "../../property.ts"

@@ -1,5 +1,10 @@
-// The kernel works on blocks of up to 64 states. A block has a column of 64 words for each component, and a set of its states is
-// a word of 64 bits. States that were found one after another are similar, so they share most steps of a look-up.
+// The kernel works on blocks of up to 64 states. States that were found one after another are similar, so they share
+// most steps of a look-up in a memo.
+//
+// A block is stored by columns: each component has an array of 64 value numbers, and a state's position in these arrays
+// is its lane. A set of states is a 64-bit mask. So "which states have value 3 in this component?" takes a few SIMD
+// comparisons (`statesWith`).
+
 import { blockStates, columnWords } from "../sizes"
 import { componentAt, hashOf, Layout } from "./rows"
 

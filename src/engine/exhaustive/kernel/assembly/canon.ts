@@ -1,3 +1,6 @@
+// Symmetry reduction in the kernel: replaces a row by the smallest of its images under all permutations of the model's
+// interchangeable members. It must choose the same row as ../../parts/canon.ts, which explains the idea.
+
 import { imageOf } from "./host"
 import { componentAt, hashOf } from "./rows"
 
@@ -23,7 +26,7 @@ class Move {
   length: u32
 }
 
-/** Does what `canonise` in parts/canon.ts does. */
+/** Replaces a row by the canonical one, and returns how many different states that one stands for. */
 export function canonise(group: Group, components: usize, row: usize): i32 {
   const positions = group.positions
   const order = group.order

@@ -1,3 +1,10 @@
+// The first phase of a kernel round: computes the successors of stored states, one block of 64 at a time.
+//
+// For each block it unpacks the rows into columns, looks up the transitions of all states together, and reserves room
+// for each state's successors. It then applies each transition to all states that have it. A successor is its parent's
+// packed row and hash with some bits flipped, so without symmetry it is never unpacked. Successors lie in the order of
+// parent and ordinal, which the numbering of new states relies on.
+
 import { blockStates, lacksBits, lacksRoom, transitionsMax } from "../sizes"
 import { columnAt, fillColumn, firstStates, hashColumns, laneOf, scatter, statesWith, unpackColumns } from "./block"
 import { canonise } from "./canon"

@@ -1,4 +1,10 @@
-// Adds successors to the table. One thread does that in one pass. Several threads first `insert` all, and then `commit` them.
+// The second and third phases of a kernel round: finds out which successors are new states, and stores them.
+//
+// A thread that works alone meets the successors in order, and needs one pass (`addInOrder`). Several threads race for
+// the same table entries, so they need two. `insert` claims an entry by compare-and-swap and marks it as pending, and a
+// successor with a smaller parent and ordinal may still take it over. After a barrier, `commit` numbers and stores the
+// winners. So the numbers do not depend on timing.
+
 import { batchWords } from "../sizes"
 import { Layout } from "./rows"
 import { Store } from "./store"

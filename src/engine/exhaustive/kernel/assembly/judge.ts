@@ -1,3 +1,9 @@
+// Checks properties in the kernel, by looking up blocks of states in the memos of the properties. An answer means that
+// a property is violated or a goal is reached, and the earliest state with that answer is reported to TypeScript.
+//
+// A step property reads two states. Its columns (`space.both`) are the number of the step, and then each component
+// twice: before the step, and after it.
+
 import { blockStates } from "../sizes"
 import { columnAt, copyColumn, fillColumn, firstStates, laneOf, scatter, unpackColumns } from "./block"
 import { report } from "./host"
@@ -5,7 +11,7 @@ import { Item, itemBytes, lookUp } from "./lookup"
 import { rowOf, Successor } from "./successor"
 import { Transition, Workspace, writesOf } from "./workspace"
 
-/** Judges the successors in a list. */
+/** Checks the invariants on the new states, which are given as a list of the addresses of successors. */
 export function judge(space: Workspace, list: usize, listEnd: usize): void {
   const memo = space.stateJudge
   const bytes = space.layout.bytes

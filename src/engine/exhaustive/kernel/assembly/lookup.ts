@@ -1,3 +1,10 @@
+// Looks up a block of states in the kernel's copy of a memo, and returns each answer with the set of states that have
+// it.
+//
+// The memo is a tree. A `Bundle` reads one component, and its `Branch` for the value leads to a `Result`, which has
+// answers and further bundles. A set of states goes down the tree together, and divides only where their values differ.
+// If a branch is missing, the host (TypeScript) supplies it, and may run the model's code to do so.
+
 import { blockStates } from "../sizes"
 import { columnAt, firstStates, gather, laneOf, statesWith } from "./block"
 import { allocate, resolve, resolveKnown } from "./host"

@@ -1,3 +1,6 @@
+// Converts all stored rows to a wider layout, after a component has got more values than its bits can number. The rows
+// are transposed into columns in small groups, so that SIMD instructions can move one component of four rows at once.
+
 import { repackedAtOnce } from "../sizes"
 import { componentAt, Layout } from "./rows"
 import { packedRow, Store } from "./store"

@@ -1,3 +1,6 @@
+// Packs, unpacks, hashes and compares single rows in the kernel, as ../../parts/row-layout.ts packs them in TypeScript.
+// An unpacked row has four bytes for each component, so a component is identified by its byte offset: its slot times 4.
+
 /** Where a packed row has the number of a component's value. ../components.ts writes these records. */
 @unmanaged
 export class Component {

@@ -1,3 +1,6 @@
+// Finds the packed row and the parent link of a state from its number. Both are kept in lists of 64 KB pages, so that
+// the store can grow without moving anything.
+
 import { linksPerPage, pageBytes } from "../sizes"
 import { Layout } from "./rows"
 

@@ -1,8 +1,13 @@
-// The hash table of all threads. The lowest bits of a hash choose the page, and bits 22 to 31 a cache line of eight entries in it.
+// The hash table of known states, which all threads share. It uses linear probing within a page. The lowest bits of a
+// hash choose the page, and bits 22 to 31 choose a cache line of eight entries in it.
 //
-// The lower half of an entry is that of the hash. The page implies its lowest bit, so that bit says whether the entry is pending.
-// The upper half is the address of a successor while the entry is pending. Then it is the number of the state plus 1, or with
-// fingerprints the upper half of the hash.
+// An entry has 64 bits, and is 0 while it is empty. Its lower half is the lower half of the hash. The page already
+// implies the lowest bit of that, so this bit says instead whether the entry is pending (see insert.ts). The upper half
+// is one of these:
+// - while the entry is pending, the address of the successor that has claimed it;
+// - afterwards, the number of the state plus 1;
+// - with fingerprints, the upper half of the hash instead of that number.
+
 import { pageBytes } from "../sizes"
 import { areEqual, copyWords, hashRow, Layout, unpack } from "./rows"
 import { packedRow, pageOf, Store, setLink } from "./store"

@@ -1,3 +1,6 @@
+// The records through which TypeScript passes buffers and transitions to the kernel. An `@unmanaged` class is a plain
+// struct at an address. TypeScript writes its fields by position, so a change of their order must be made there too.
+
 import { Group } from "./canon"
 import { Memo } from "./lookup"
 import { Layout } from "./rows"

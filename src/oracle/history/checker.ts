@@ -2,7 +2,15 @@ import type { LeftOut } from "./read/history.ts"
 import type { HistoryEvent, HistoryLine, HistoryOperation } from "./read/line.ts"
 import type { HistoryReport, HistoryViolation } from "./report.ts"
 
-/** Checks one history. It gets each line once, in the order of the file. */
+/**
+ * Checks one history of one system, such as Kafka. It gets each line once, in the order of the file, and then one call
+ * of `end`. It may check as it goes, or only collect until the end.
+ *
+ * Invariants:
+ * - A finding is certain: no correct system could have given that response, whatever the faults were.
+ * - What the checker cannot decide is in `undecided` or `leftOut`, and never in `findings`.
+ * - Work that can take long calls `shouldStop`, and what was found before a stop remains true.
+ */
 export interface HistoryChecker<E extends HistoryEvent> {
   /** Returns whether it wants more lines. */
   add(line: HistoryLine<E>): boolean

@@ -1,3 +1,7 @@
+// The reading loop of the history checker: parses each event, and passes it to the checker of its system. It also
+// records how far it got and why it ended, so that report-on.ts can still give a verdict after a malformed line or a
+// stop.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { HistoryChecker } from "./checker.ts"
 import type { EventReader } from "./read/event-reader.ts"

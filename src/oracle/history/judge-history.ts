@@ -1,3 +1,6 @@
+// The entry point of the history checker. It reads the header of a history, and passes the history to the system that
+// the header names. README.md explains the design and its terms.
+
 import { invariant } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"

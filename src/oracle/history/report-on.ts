@@ -1,3 +1,9 @@
+// Runs a system's checker over a history, and turns its result into the verdict and the report.
+//
+// The verdict also depends on the state of the file. A violation counts even if a later line is malformed, but not if
+// it comes after a line that had to be left out, which might have explained it. If some names look misspelt, the
+// history is checked a second time with them corrected, and the verdict is `undecided` if the two results differ.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { HistoryCheckResult, ImpossibleResponse } from "./checker.ts"
 import { feed, type HistoryReadProgress } from "./feed.ts"

@@ -1,3 +1,6 @@
+// Selects the operations that the page of `quorate judge` draws as bars, one for each request and its response. It
+// reads the history again instead of keeping it, because a history can have millions of lines.
+
 import { QuorateError } from "../../support/errors.ts"
 import type { HistorySystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"

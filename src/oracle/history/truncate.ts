@@ -1,3 +1,5 @@
+// Shortens the texts of a violation, so that a report stays readable even if a response has a million records.
+
 import { formatCount } from "../../support/text.ts"
 import type { HistoryViolation, ToldOperation } from "./report.ts"
 

@@ -1,3 +1,10 @@
+// Follows a model along a history (trace validation), by keeping the set of states that the model can be in.
+//
+// Hidden steps make that set large, because any of them may have happened before any line. So the follower tracks the
+// complete set only while it is small. Otherwise it tries each line `quick`ly, with a few likely states, and keeps the
+// lines since the last complete set. If the quick attempt fails, it replays those lines `thorough`ly from that set. So
+// "explained" has a real run behind it, and "impossible" means that every run was ruled out.
+
 import type { Model, Step } from "../../../engine/model.ts"
 import { initialState } from "../../../engine/walk.ts"
 import { checkOptionNames } from "../../../support/known-options.ts"

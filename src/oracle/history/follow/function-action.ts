@@ -1,3 +1,6 @@
+// A shorter way to write the actions of the models in this folder. An ordinary action has a guard and an effect on a
+// draft. Here, finding out whether a step is possible already computes the next state, so one function does both.
+
 import { original } from "../../../engine/draft/index.ts"
 import { type Action, type ActionKind, action, type Visible } from "../../../engine/model.ts"
 

@@ -1,3 +1,6 @@
+// A structural hash of immutable states, with which possible-states.ts finds duplicates. States with equal hashes are
+// still compared in full, so a collision costs only time.
+
 import { isPlainRecord } from "../../../engine/intern.ts"
 
 /** A number for plain data that never changes. Equal values have the same, and others hardly ever. */

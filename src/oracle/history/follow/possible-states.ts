@@ -1,3 +1,7 @@
+// One step of the follower: from the states that are possible before a line of a history, it finds those that are
+// possible after it. From each state it tries the steps that match the line, and also each hidden step, whose result is
+// then treated in the same way. Equal states are merged.
+
 import { sameData } from "../../../engine/data.ts"
 import type { Action, EnabledStep, Model, Step } from "../../../engine/model.ts"
 import { isEnabled, listSteps, take } from "../../../engine/walk.ts"

@@ -1,3 +1,7 @@
+// A recursive-descent parser for EDN, the data notation of Clojure in which Jepsen saves its histories: `{:type :ok, :f
+// :read, :value 3}` becomes `{ type: "ok", f: "read", value: 3 }`. The file is read in pieces, so a text that ends
+// inside a form is no error: the parser returns nothing, and the caller tries again with more text.
+
 import { checkSize, type EventSize, HistorySyntaxError } from "../read/limits.ts"
 import type { HistorySyntax } from "../read/syntax.ts"
 

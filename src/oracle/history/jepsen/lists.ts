@@ -1,9 +1,12 @@
+// Translates Jepsen's list-append workload to Kafka events: `[:append k v]` becomes a produce, and `[:r k [v …]]` a
+// fetch.
+
 import { isOnRegister, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
 import { type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"
 
 /**
- * `jepsen.tests.cycle.append`. A list is read from its start, so the place of a value is as good as an offset. One transaction
- * with several parts keeps all lists from being checked, since the others read what it appends.
+ * The workload `jepsen.tests.cycle.append`. A list is read from its start, so the position of a value serves as its
+ * offset. If any transaction has several parts, no list is checked, because other reads would show what it appended.
  */
 export function newListWorkload(operations: Iterable<NumberedJepsenOperation>): JepsenWorkload {
   const isJudged = !hasTransactions(operations)

@@ -1,3 +1,7 @@
+// Translates a Jepsen history of queues or lists to a Kafka history in our format. This file pairs invocations with
+// completions and counts what it cannot translate; queue.ts and lists.ts translate the operations. One operation can
+// become several events, so each event remembers its position in the original file for the report.
+
 import { formatCount } from "../../../support/text.ts"
 import { cacheIterable } from "../read/cache-iterable.ts"
 import { badHistory, type History, type LeftOut, type NumberedEvent } from "../read/history.ts"

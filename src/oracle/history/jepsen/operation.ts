@@ -1,3 +1,6 @@
+// The shape of an operation in a Jepsen history, and the tests that tell Jepsen's events from ours, and clients from
+// the nemesis (Jepsen's fault injector).
+
 import * as z from "zod"
 import { formatPath } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"

@@ -1,3 +1,8 @@
+// Translates the operations of Jepsen's Kafka workload to our events. Jepsen records a whole transaction as one
+// operation, such as `[[:send 1 "a"] [:poll]]`. That becomes a begin, a produce, a poll and a commit. All their
+// requests stand at the invocation and all responses at the completion, because nothing more is known about their
+// times.
+
 import { isMap } from "../../../support/text.ts"
 import { type JepsenOperation, type MicroOperation, microOperationsOf } from "./operation.ts"
 import { type ImportedEventFields, type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"

@@ -1,3 +1,6 @@
+// Translates Jepsen's `read`, `write` and `cas` operations to our register events. register-shape.ts has found out
+// before how the values are wrapped.
+
 import { formatCount, formatData, isMap, truncateLine } from "../../../support/text.ts"
 import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
 import { isOfClient, type JepsenOperation, parseOperation } from "./operation.ts"

@@ -1,3 +1,6 @@
+// A Jepsen history does not say which workload wrote it. This file guesses from the first operations whether it is
+// about registers, and whether each value is wrapped with a key and a version.
+
 import { type JepsenOperation, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
 
 /** What stands before each value in a history of registers. */

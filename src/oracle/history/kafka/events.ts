@@ -1,3 +1,6 @@
+// The schemas of the events in a Kafka history: for each operation, the fields of its request and of its response. The
+// reader validates each line with them, and the published JSON Schema is generated from them.
+
 import * as z from "zod"
 import { common, count, label, longId, type OperationSchemas, value } from "../read/event-fields.ts"
 import type { EventSchemas } from "../read/event-reader.ts"

@@ -1,3 +1,6 @@
+// Connects the lines of a Kafka history with the reference model in model/, for `follow`. A line maps to the steps that
+// can have produced it. The hidden steps are the commit of a batch to a log, and the deletion of the topic.
+
 import type { Step } from "../../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
 import type { HistoryLine } from "../read/line.ts"

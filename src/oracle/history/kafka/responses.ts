@@ -1,3 +1,6 @@
+// Decides from a response whether a write happened. A failure alone does not tell: after a timeout, for example, the
+// record may be in the log. Both the checker and the reference model use this.
+
 import type { HistoryLine } from "../read/line.ts"
 import { classifyError } from "./errors/meaning.ts"
 import type { KafkaEvent } from "./events.ts"

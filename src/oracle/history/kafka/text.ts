@@ -1,3 +1,6 @@
+// Describes a Kafka request and its response in words, for reports and timelines: "sends a to orders-0 with acks=all",
+// and "offset 0".
+
 import { formatCount, formatList } from "../../../support/text.ts"
 import type { HistoryLine, HistoryOperation } from "../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "./events.ts"

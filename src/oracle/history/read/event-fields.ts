@@ -1,3 +1,5 @@
+// The schemas of the fields that the events of all systems share. Each system builds its own events from them.
+
 import * as z from "zod"
 
 /** A name or a number, which are the same here: process 1 is process "1". */

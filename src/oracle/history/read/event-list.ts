@@ -1,3 +1,5 @@
+// Reads a history that is one JSON or EDN list, `[event, event, …]`, one event at a time.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { NumberedEvent } from "./history.ts"
 import { HistorySyntaxError } from "./limits.ts"

@@ -1,3 +1,10 @@
+// Turns the raw events of a history into typed lines for a checker. It validates each event against the schema of its
+// operation, and links each response to its request.
+//
+// People write their own recorders, so it is tolerant. An operation that it does not know is counted and left out, and
+// a response without a request is read as a whole operation on one line. It rejects the history if an event cannot be
+// understood, or if an operation's name is nearly one of the first release, which suggests a typo.
+
 import * as z from "zod"
 import { findNearest, formatSuggestion } from "../../../support/nearest.ts"
 import { common, label, type OperationSchemas } from "./event-fields.ts"
@@ -102,7 +109,7 @@ export function newEventReader<E extends HistoryEvent>(
     return event === undefined ? [] : [line]
   }
 
-  /** A response that does not fit says as little as none. */
+  /** Reads a response. One that does not fit its schema, but is tolerated, counts as `info`: the outcome is unknown. */
   function readResponseTo(
     request: HistoryLine<E>,
     data: Data,

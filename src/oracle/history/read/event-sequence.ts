@@ -1,3 +1,6 @@
+// Reads a history whose events follow each other without an enclosing list, and need not keep to one line each, as in
+// Jepsen's EDN files. It counts the lines, so that messages can point into the file.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { NumberedEvent } from "./history.ts"
 import { HistorySyntaxError } from "./limits.ts"

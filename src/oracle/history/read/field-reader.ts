@@ -1,3 +1,7 @@
+// Validates one event, and keeps old histories readable. Operations and fields that the format gained after its first
+// release are called "added". An older recorder may have used such a name for something else, so an added name that
+// does not fit its schema is left out and reported. Any other mismatch rejects the history.
+
 import type * as z from "zod"
 import { parseFields } from "./fields.ts"
 import { badHistory, type History } from "./history.ts"

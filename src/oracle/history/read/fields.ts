@@ -1,3 +1,6 @@
+// Validates the fields of an event with a Zod schema, after lenient.ts has corrected common differences between
+// recorders.
+
 import * as z from "zod"
 import { isMap } from "../../../support/text.ts"
 import { createCoercion } from "./lenient.ts"

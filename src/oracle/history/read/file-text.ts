@@ -1,3 +1,7 @@
+// The middle layer of reading a history file: unpacks the bytes of file-bytes.ts if they are gzip, decodes them, drops
+// a byte order mark, and turns all line ends into LF. It works piece by piece, so the file is never in memory as a
+// whole.
+
 import { isAscii } from "node:buffer"
 import { TextDecoder } from "node:util"
 import { detectEncoding } from "../../../support/encoding.ts"

@@ -1,3 +1,6 @@
+// Opens a history file, and detects its layout from the start of its text: JSON or EDN, one list or a sequence of
+// events, and our format or Jepsen's. Later events are parsed only when the returned `History` is read.
+
 import { QuorateError } from "../../../support/errors.ts"
 import { checkOptionNames } from "../../../support/known-options.ts"
 import { edn, isEdn } from "../jepsen/edn.ts"

@@ -1,3 +1,7 @@
+// Parses the JSON of one event. `JSON.parse` does the work, and this file adds three things: it finds where a value
+// ends in a longer text, it enforces the size limits first, and it keeps 64-bit numbers such as zxids exact by quoting
+// them.
+
 import { checkSize, HistorySyntaxError, limits } from "./limits.ts"
 import type { HistorySyntax } from "./syntax.ts"
 

@@ -1,3 +1,7 @@
+// Corrects an event before its schema validates it: `{ offset: "7", key: null }` is read as `{ offset: 7 }`. The
+// corrections are derived once from the schema's JSON Schema, so a text becomes a number only where the schema wants a
+// number, and `null` is dropped only where it is no valid value.
+
 import type * as z from "zod"
 import { itemAt, type SchemaShape, shapeOf } from "../../../support/shape.ts"
 import { isMap } from "../../../support/text.ts"

@@ -1,3 +1,5 @@
+// What ends the reading of a history early: a syntax error, a request to stop, or an event that is too large.
+
 import { formatNumber } from "../../../support/text.ts"
 
 /** Says why a text cannot be read. The caller adds the file and the line to the message. */

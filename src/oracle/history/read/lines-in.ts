@@ -1,3 +1,5 @@
+// Reads a history outside the main pass: either all its lines, or only the few operations that explain a violation.
+
 import type { OperationLines } from "../checker.ts"
 import { type EventSchemas, newEventReader } from "./event-reader.ts"
 import type { History } from "./history.ts"

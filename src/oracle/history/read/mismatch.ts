@@ -1,3 +1,6 @@
+// Builds the error message for an event that does not fit its schema. A list may have a million wrong items, so the
+// message is computed from an excerpt with a few items of each list, and its indexes are then mapped back.
+
 import type * as z from "zod"
 import { type DataPath, formatPath } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"

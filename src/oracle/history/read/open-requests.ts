@@ -1,3 +1,6 @@
+// Pairs the responses of a history with their requests. A response belongs to the newest open request of the same
+// process that has the same `f` and `op`, as far as the response gives them.
+
 import type { HistoryEvent, HistoryLine } from "./line.ts"
 
 /** A request that waits for its response. */

@@ -1,3 +1,6 @@
+// A history is read several times, but a pipe can be read only once. So its bytes are kept: the first 16 MB in memory,
+// and the rest in a temporary file.
+
 import { appendFileSync, closeSync, mkdtempSync, openSync, readSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"

@@ -1,3 +1,6 @@
+// Lets a parser read a text that arrives in pieces, although an event may span two of them. The parser gets a window,
+// consumes the complete events in it, and leaves the rest for the next window.
+
 import { limits, tooLong } from "./limits.ts"
 
 /** A part of a text. Its reader sets `used` to the number of characters that it is done with. */

@@ -1,3 +1,6 @@
+// Detects misspelt names in a history, such as `ofset` for `offset`. Unknown fields are normally ignored, so a typo
+// could silently change the verdict. If one is found, report-on.ts checks the history again with `fixesTypos`.
+
 import { cached } from "../../../support/collections.ts"
 import { normaliseName } from "../../../support/nearest.ts"
 import { editDistance } from "../../../support/similar-names.ts"

@@ -1,3 +1,6 @@
+// The data that the register checker works on. Reads, writes and compare-and-sets are all accesses, which differ only
+// in having a value that they must find (`from`), a value that they leave (`to`), or both. Times are line numbers.
+
 /** An operation on a register, reduced to what the search needs. */
 export interface RegisterAccess {
   /** The lines of the request and of its response. Without a response that says what happened, it is open for ever. */

@@ -1,3 +1,6 @@
+// The linearizability checker for registers. Each key is independent, so it collects the accesses by key, and asks
+// decide.ts for an order of each. It reports the earliest impossible response of all keys.
+
 import type { Draft } from "immer"
 import { formatCount } from "../../../support/text.ts"
 import type { CheckerContext, HistoryChecker, HistoryCheckResult } from "../checker.ts"

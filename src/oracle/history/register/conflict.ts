@@ -1,3 +1,7 @@
+// Finds a small set of responses that no order explains. A stuck search could prove that only by trying every order of
+// the whole past. So this file keeps a few responses near the point where it is stuck, relaxes everything else
+// (relax.ts), and searches that short history. If even that has no order, the real history has none.
+
 import { dropChunks } from "../../../support/drop-chunks.ts"
 import { listCertain, type RegisterAccess, type RegisterHistory } from "./access.ts"
 import { relaxHistory } from "./relax.ts"
@@ -35,15 +39,13 @@ export function findConflict(
   const { options } = progress
   if (options.shouldStop()) return undefined
   const stuck = lineOf(progress)
-  const onResponse = listCertain(history).filter(({ answer }) => answer <= stuck)
+  const answered = listCertain(history).filter(({ answer }) => answer <= stuck)
   const choices = linesToTry(progress)
-  for (let count = 1; count < Math.min(stepLimit / 16, 4 * onResponse.length); count *= 4)
+  for (let count = 1; count < Math.min(stepLimit / 16, 4 * answered.length); count *= 4)
     for (const lines of choices) {
       if (options.shouldStop()) return undefined
       const kept =
-        lines.length === 0
-          ? onResponse.slice(-count)
-          : selectResponsesAround(new Set([...lines, stuck]), count, onResponse)
+        lines.length === 0 ? answered.slice(-count) : selectResponsesAround(new Set([...lines, stuck]), count, answered)
       if (isImpossible(relaxHistory(kept, history), options, stepLimit)) return kept
     }
   return undefined
@@ -62,15 +64,15 @@ function linesToTry({ prepared, furthest, options }: LinearizationProgress): rea
 function selectResponsesAround(
   lines: ReadonlySet<number>,
   count: number,
-  onResponse: readonly RegisterAccess[],
+  answered: readonly RegisterAccess[],
 ): readonly RegisterAccess[] {
-  const isNear = new Uint8Array(onResponse.length)
-  for (const [at, { answer }] of onResponse.entries())
+  const isNear = new Uint8Array(answered.length)
+  for (const [at, { answer }] of answered.entries())
     if (lines.has(answer)) isNear.fill(1, Math.max(at - count, 0), at + count)
-  return onResponse.filter((_, at) => isNear[at] === 1)
+  return answered.filter((_, at) => isNear[at] === 1)
 }
 
-/** The fewest of these responses that still have no order. The last one stays; halves, quarters and so on of the others go. */
+/** Drops responses from a conflict, in ever smaller chunks, as long as the rest has no order. The last one stays. */
 export function shrinkConflict(
   conflict: readonly RegisterAccess[],
   history: RegisterHistory,

@@ -1,3 +1,6 @@
+// Decides whether the history of one register is linearizable. It alternates between the search for an order
+// (search/search.ts) and the search for a small proof that none exists (conflict.ts), with growing limits.
+
 import type { RegisterAccess, RegisterHistory } from "./access.ts"
 import { findConflict, type LinearizationProgress } from "./conflict.ts"
 import { type PreparedHistory, prepareHistory, type WritePool } from "./search/prepare.ts"

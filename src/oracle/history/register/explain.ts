@@ -1,3 +1,6 @@
+// Builds the report for a history of a register that is not linearizable: the few operations that contradict each
+// other, and the values that an impossible read could have returned instead.
+
 import { reportOperation } from "../judged-system.ts"
 import type { HistoryViolation, ToldOperation } from "../report.ts"
 import { listCertain, type RegisterAccess, type RegisterHistory, truncateAt } from "./access.ts"

@@ -1,3 +1,6 @@
+// Finds the line to report for a register history that has no order: the first one at which the history so far is
+// impossible.
+
 import { type RegisterHistory, truncateAt } from "./access.ts"
 import { findConflict, lineOf } from "./conflict.ts"
 import { decide, type LinearizabilityVerdict } from "./decide.ts"

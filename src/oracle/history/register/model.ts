@@ -1,3 +1,6 @@
+// The reference model of a register: each write takes effect in one hidden step, and a read may return any value that
+// the register had while the read was open. It is simple and slow, and tests compare the fast checker with it.
+
 import { type Action, type ActionKind, action, type Model, type Visible } from "../../../engine/index.ts"
 
 /** A write that may still take effect, or whose client waits for the response. */

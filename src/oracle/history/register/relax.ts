@@ -1,3 +1,6 @@
+// Builds the short histories in which conflict.ts looks for a contradiction. Every change here must only allow more
+// orders, or a correct history could be reported as a violation. A gap is a stretch between two kept accesses.
+
 import type { RegisterAccess, RegisterHistory } from "./access.ts"
 
 /**

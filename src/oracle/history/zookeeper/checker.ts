@@ -1,3 +1,6 @@
+// The fast checker of ZooKeeper histories. It turns the lines into steps (steps/build.ts), asks proof/decide.ts for an
+// order of all steps or a proof that there is none, and leaves the explanation to proof/explain.ts.
+
 import type { CheckerContext, HistoryChecker, HistoryCheckResult } from "../checker.ts"
 import { iterateUntilStopped, unlessStopped } from "../read/limits.ts"
 import type { HistoryLine } from "../read/line.ts"

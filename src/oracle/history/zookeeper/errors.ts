@@ -1,3 +1,6 @@
+// Classifies the error in a ZooKeeper response. Some errors say something about the tree, such as NoNode. Others mean
+// only that nothing changed, or that the outcome is unknown. Each client library spells them in its own way.
+
 import type { TreeError } from "./model/operations.ts"
 
 /**

@@ -1,3 +1,7 @@
+// Normalises the zxids and session ids of a ZooKeeper history. They have 64 bits, and recorders write them as numbers,
+// as decimal text, or as hexadecimal text with or without `0x`. "100000002" could be either, so the whole history
+// decides.
+
 import type { RecordedStat, ZooKeeperEvent } from "./events.ts"
 
 type Given = string | number | undefined

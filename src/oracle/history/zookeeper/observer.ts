@@ -1,3 +1,6 @@
+// Connects the lines of a ZooKeeper history with the reference model in model/, for `follow`. A response can often be
+// explained in several ways, such as by different moments for a read, and each way is a step of its own.
+
 import type { Care, Observer, ShownStep } from "../follow/index.ts"
 import type { HistoryLine } from "../read/line.ts"
 import type { ZooKeeperEvent } from "./events.ts"

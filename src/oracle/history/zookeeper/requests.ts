@@ -1,3 +1,5 @@
+// Converts a request, as the history records it, to the operation that both the checker and the reference model use.
+
 import type { ZooKeeperEvent } from "./events.ts"
 import type { VisibleTreeOperation, VisibleTreeWrite } from "./model/operations.ts"
 

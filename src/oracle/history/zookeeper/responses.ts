@@ -1,3 +1,6 @@
+// Converts responses and watch notifications, as the history records them, to the form that both the checker and the
+// reference model use. A field that was not recorded stays absent, and so constrains nothing.
+
 import { classifyError, type ZooKeeperErrorClass } from "./errors.ts"
 import type { ZooKeeperEvent } from "./events.ts"
 import type { ZooKeeperIdReader } from "./ids.ts"

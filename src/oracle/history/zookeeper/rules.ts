@@ -3,7 +3,10 @@ import { listStats, type ZooKeeperIdReader } from "./ids.ts"
 import type { VisibleZooKeeperRules } from "./model/state.ts"
 import { epochOf } from "./model/sync.ts"
 
-/** The rules for one history: its settings, and what its responses show. */
+/**
+ * The rules for one history: its settings, completed by what its responses show. If the zxids have several epochs, a
+ * deposed leader may have announced an expiry that never happened, so by default such an announcement is not trusted.
+ */
 export function inferRules(
   { sync, expiry }: VisibleZooKeeperRules,
   events: readonly ZooKeeperEvent[],

@@ -1,3 +1,5 @@
+// Describes ZooKeeper requests, responses and nodes in words, for reports and timelines.
+
 import type { HistoryLine, HistoryOperation } from "../read/line.ts"
 import type { ZooKeeperEvent } from "./events.ts"
 

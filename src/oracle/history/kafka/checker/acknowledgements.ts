@@ -1,3 +1,7 @@
+// Handles a produce response that guarantees durability. With acks=all, the batch must stay at the returned offset, so
+// it is entered into the log that the checker reconstructs. That is a violation if the batch already has another
+// offset, if another record is there, or if the offset is not above all that were known when the batch was sent.
+
 import type { OperationLines } from "../../checker.ts"
 import { type DurableOffset, lengthOf, type ObservedBatch, type ObservedRecord } from "./facts.ts"
 import {

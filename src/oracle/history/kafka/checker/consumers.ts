@@ -1,3 +1,11 @@
+// Tracks each consumer during the Kafka checker's pass: which partitions it holds, and where its next poll must
+// continue.
+//
+// A position is known only after a poll or a seek, and is forgotten when a rebalance or a lost response may have moved
+// it. A poll that goes back from a known position is a violation at once. Where a consumer began (`starts`) and where
+// it finally got nothing more (`stops`) can be judged only against the whole log, so these are collected for
+// rules/polls.ts and rules/members.ts.
+
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"
@@ -10,7 +18,10 @@ import { recordRead } from "./reads.ts"
 interface AssignmentEvent {
   readonly group: string | undefined
   readonly by: OperationLines
-  /** The line at which some member first heard of this generation, or of a later one. Its coordinator has all earlier commits. */
+  /**
+   * The line at which some member first heard of this generation, or of a later one. The coordinator that formed it has
+   * all commits that were acknowledged before.
+   */
   readonly formedAt: number
   /** The position of a consumer that had the partition already. */
   readonly kept: number | undefined
@@ -24,8 +35,11 @@ interface HeldPartition {
   readonly group?: string | undefined
 }
 
+/** A final poll that returned no records. */
 interface Idle extends ObservedRead {
-  /** The poll succeeded, and its recorder goes on until nothing more comes. */
+  /**
+   * Whether the poll succeeded, and its recorder polls until nothing more comes. Only then was the consumer at its end.
+   */
   readonly isSure: boolean
 }
 
@@ -53,7 +67,7 @@ export interface ConsumerStart extends ObservedRead {
   isJudged?: true
 }
 
-/** One of the last polls, with what its consumer held when it was sent. */
+/** A poll that is marked `final`, with the positions that its consumer had when it was sent. */
 export interface LastPoll {
   readonly by: OperationLines
   readonly positions: readonly (readonly [partition: string, next: number | undefined])[]

@@ -1,3 +1,9 @@
+// The facts that the Kafka checker collects from a history: the batches that were sent, the records that were seen at
+// offsets, the reads, and the transactions. The trackers in this folder write them, and rules/ checks them.
+//
+// A fact keeps the line numbers of the operation that showed it, usually as `by`, so that a violation can quote its
+// evidence. A record "stays" if Kafka must keep it at its offset: it was read, or acknowledged with acks=all.
+
 import type { OperationLines } from "../../checker.ts"
 import type { KafkaEvent } from "../events.ts"
 
@@ -15,7 +21,7 @@ export interface ObservedBatch {
   /** The highest offset that was known to stay when it was sent. */
   readonly after: DurableOffset | undefined
   readonly transaction: ObservedTransaction | undefined
-  /** The request whose answer says most. */
+  /** The lines of the request and response that say most about the batch, such as its acknowledgement. */
   place: OperationLines
   /** How many requests have sent it, and how many of them were certainly refused. */
   requests: number
@@ -23,15 +29,15 @@ export interface ObservedBatch {
   /** Whether its client may have sent it again by itself, without idempotence. Then a response tells only of the last attempt. */
   readonly mayRepeat: boolean
   /**
-   * Set where a record that was read may be this one, or another with the same value. `surplus` stands for one of them that was
-   * acknowledged and not read, since there are more acknowledgements than records.
+   * Set if several requests sent the same value, so that a record that was read cannot be traced to one of them. If
+   * more of them were acknowledged than read, the excess ones are `surplus`: they must be somewhere else in the log.
    */
   likeness: "alike" | "surplus" | undefined
   /** Whether it was acknowledged at all. */
   isWritten: boolean
   /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */
   durability: "given" | "if committed" | undefined
-  /** The offset that a response gave it, if that leaves open whether it stays. */
+  /** The offset from a response that did not put the batch into the log, such as one with acks=1. */
   claimed: number | undefined
   /** By index, the entry of each record whose offset is known. */
   readonly entries: (ObservedRecord | undefined)[]
@@ -62,7 +68,7 @@ export interface ObservedRecord extends DurableOffset {
   /** The first read that showed it, and the first with read_committed. */
   read: OperationLines | undefined
   committedRead: OperationLines | undefined
-  /** Its leader epoch, and the read that reproduced it. */
+  /** Its leader epoch, and the read that showed it. */
   epoch: { readonly epoch: number; readonly by: OperationLines } | undefined
 }
 
@@ -95,7 +101,7 @@ export interface ObservedFinalRead extends ObservedRead {
   readonly end: number
 }
 
-/** The records of a partition that stay. It is left as it is once somebody asks to delete the topic. */
+/** The durable records of a partition, by offset. It no longer changes after a request to delete the topic. */
 export interface ObservedLog {
   readonly entries: Map<number, ObservedRecord>
   /** Each time that the log was seen to grow. */

@@ -1,3 +1,6 @@
+// Records the offset commits and offset fetches of each consumer group during the Kafka checker's pass, for
+// rules/offsets.ts and rules/members.ts. It checks one property itself: a generation assigns a partition to one member.
+
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"

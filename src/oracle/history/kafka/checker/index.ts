@@ -1,3 +1,7 @@
+// The fast checker of Kafka histories. This file routes each line to the tracker for its subject: producers, reads,
+// transactions, consumers or groups. The trackers build the facts of facts.ts, and report contradictions that are
+// visible at once. After the last line, rules/index.ts runs the checks that need the whole history.
+
 import type { CheckerContext, HistoryChecker, OperationLines } from "../../checker.ts"
 import { ReadingStoppedError, unlessStopped } from "../../read/limits.ts"
 import type { HistoryLine } from "../../read/line.ts"

@@ -1,3 +1,7 @@
+// The state that the Kafka checker keeps for each partition, and the helpers that change it. At its centre is a
+// reconstruction of the log: the records that responses have shown to be durable, by offset. A response that shows
+// another value at one of these offsets is a violation.
+
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
@@ -34,7 +38,7 @@ export interface PartitionHistory {
   }[]
   /** Records that were read and are in no log: they need not stay, or contradict it. */
   readonly strays: Map<string, ObservedRecord>
-  /** The first response that is impossible if each offset has a record. */
+  /** The first evidence of an offset without a record. It becomes a violation only if the log turns out to be dense. */
   gap: KafkaViolation | undefined
   /** How many reads with records do not name their isolation level. */
   withoutIsolation: number
@@ -125,7 +129,7 @@ export const durabilityProperty = ({
 }: ObservedRecord): "acknowledged-records-survive" | "consumers-read-what-stays" =>
   batch?.durability === undefined ? "consumers-read-what-stays" : "acknowledged-records-survive"
 
-/** Another record is shown at the offset of an entry. */
+/** The violation for a response that shows another record at the offset of an entry. */
 export const newOverwriteViolation = (
   { name }: PartitionHistory,
   entry: ObservedRecord,
@@ -140,7 +144,10 @@ export const newOverwriteViolation = (
   allowed,
 })
 
-/** No log is longer than the number of records that were sent, also if its end may be lost. */
+/**
+ * Notes a gap if a response implies a log with more records than were sent. That is impossible in a dense log, even for
+ * records that are not durable yet.
+ */
 export function checkLength(
   { settings }: KafkaCheckerState,
   partition: PartitionHistory,

@@ -1,3 +1,7 @@
+// Tracks produce requests and their responses during the Kafka checker's pass. Each request becomes an `ObservedBatch`,
+// except that an idempotent producer's retry, which has the same id, epoch, sequence and values, joins the batch that
+// it repeats. A response then marks the batch as refused, written or durable.
+
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"
 import { type KafkaEvent, valuesOf } from "../events.ts"

@@ -1,3 +1,7 @@
+// Enters the records of fetch and poll responses into the log that the Kafka checker reconstructs. A record that
+// contradicts that log is a violation at once. Offsets that a reader passed over are only noted as skips, because a
+// later line may show whether a record was there.
+
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"

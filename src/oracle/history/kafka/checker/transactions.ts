@@ -1,3 +1,7 @@
+// Tracks transactions during the Kafka checker's pass: which transaction a request belongs to, how it ended, and
+// whether a newer instance of its producer had been initialised before its commit. rules/isolation.ts checks these
+// facts.
+
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { HistoryLine } from "../../read/line.ts"

@@ -1,3 +1,7 @@
+// Collects the violations that the Kafka checker finds, keeps the earliest of each kind, and turns them into the
+// findings of a report. A violation holds only line numbers, so the operations are read from the history again to
+// explain it.
+
 import type { CheckerContext, ImpossibleResponse, OperationLines } from "../../checker.ts"
 import { reportOperation } from "../../judged-system.ts"
 import { unlessStopped } from "../../read/limits.ts"

@@ -1,3 +1,6 @@
+// Classifies the error text in a Kafka history by what it says about the request. Each client library spells errors in
+// its own way, so the text is reduced to a code or to lower-case words, and matched against the table in phrases.ts.
+
 import { type KafkaErrorClass, spellings } from "./phrases.ts"
 
 const patterns = spellings.map((one) => ({ ...one, pattern: new RegExp(`\\b(?:${one.phrases.join("|")})\\b`) }))

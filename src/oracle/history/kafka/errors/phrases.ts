@@ -1,3 +1,6 @@
+// The table by which meaning.ts classifies errors. Each phrase is a regular expression over the lower-case words of an
+// error text. A wrong entry under `refused` could cause a false violation, so a doubtful error belongs under `open`.
+
 /** What an error says of the request that caused it. */
 export type KafkaErrorClass =
   /** Nothing: the request may have taken effect. */

@@ -1,3 +1,7 @@
+// The producer's steps in the reference model of a partition (partition.ts): a request is sent, and is acknowledged or
+// rejected. Each function returns the next state, or undefined if a correct cluster cannot give that response. The
+// write itself is a hidden step, in writing.ts.
+
 import { sameData, toCanonicalJson } from "../../../../engine/data.ts"
 import {
   type AcceptedProduce,

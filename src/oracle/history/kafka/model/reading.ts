@@ -1,3 +1,6 @@
+// The consumer's steps in the reference model of a partition (partition.ts). A fetch response must agree with a log,
+// and adds what it shows to that log's entries. Each step returns the next state, or undefined if it is impossible.
+
 import type { ShownRecord } from "../events.ts"
 import {
   type NextVisiblePartition,

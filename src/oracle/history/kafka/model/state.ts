@@ -1,3 +1,6 @@
+// The state of the reference model of a partition (partition.ts). It has only what clients can know, so there are no
+// brokers or replicas: a record is either committed in a log, or not written yet.
+
 /** What the clients must expect of a cluster. Each field is the setting of the same name. */
 export interface VisiblePartitionRules {
   readonly uncleanElection: boolean

@@ -1,3 +1,6 @@
+// The steps of the reference model (partition.ts) for topic deletion and metadata. Each returns the next state, or
+// undefined if it is impossible.
+
 import { endHistory } from "./reading.ts"
 import type { NextVisiblePartition, VisiblePartition, VisiblePartitionRules } from "./state.ts"
 

@@ -1,3 +1,6 @@
+// The hidden step of the reference model (partition.ts) in which a batch is committed to a log. No line of a history
+// shows this moment, so the observer tries the step whenever a response needs a longer log.
+
 import {
   type NextVisiblePartition,
   respondingLog,

@@ -1,3 +1,7 @@
+// Lists the writes that the linearizability search should try next, when it stands at a response that is not explained
+// yet. Most of its speed comes from what is omitted here: writes whose value nobody needs, and all but one of several
+// equal writes.
+
 import type { RegisterAccess } from "../access.ts"
 import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
 import type { LinearizationState } from "./state.ts"

@@ -1,3 +1,6 @@
+// Prepares a register's history for the linearizability search. Answered accesses become a list of moments, one for
+// each request and each response. Writes without a response stay open for ever, so they go into pools instead.
+
 import { listCertain, never, type RegisterAccess, type RegisterHistory } from "../access.ts"
 
 /** A request or a response. */

@@ -1,3 +1,11 @@
+// The search for a linearization of one register: an order of its accesses in which each takes effect between its
+// request and its response, and finds the value that the one before it left.
+//
+// The search moves through the history, and branches only at a response whose access has not taken effect yet
+// (state.ts). It then tries the writes that could come first (moves.ts). It prefers the states that have come furthest,
+// and skips a state if a visited one has at least the same possibilities. Once it has forgotten states to save memory,
+// it can still find an order, but can no longer prove that there is none.
+
 import type { RegisterAccess } from "../access.ts"
 import { isHopeless, listOpenMoves, listPoolMoves } from "./moves.ts"
 import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"

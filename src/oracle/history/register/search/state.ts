@@ -1,3 +1,7 @@
+// The states of the linearizability search, and the moves between them. Suppose that writes of 1 and 2 are both open
+// when a read returns 2. Only at that response does the search apply the write of 2. The write of 1 is then no longer
+// due, because it may have come just before, but it stays usable for a later read of 1.
+
 import type { RegisterAccess } from "../access.ts"
 import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
 import { addUse, type UsedWrites } from "./used.ts"

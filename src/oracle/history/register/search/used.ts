@@ -1,3 +1,6 @@
+// Counts the unanswered writes that an order has used. Each can take effect only once, and only after it was sent.
+// Equal ones form a pool, so an order needs only the number that it has taken from each pool.
+
 import type { WritePool } from "./prepare.ts"
 
 /** The unanswered writes in an order, newest first. Orders share their common start. */

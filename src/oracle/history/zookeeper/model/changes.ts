@@ -1,3 +1,7 @@
+// Applies a successful write in the reference model of ZooKeeper (model.ts). trial.ts computes what the write needs and
+// what it makes. This file checks those needs against the newest versions of the nodes, adds the new versions, and
+// places the change in the partial order: after every change and every read that it must follow.
+
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { meets, mergePreconditions, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
@@ -40,8 +44,8 @@ export interface AppliedTreeChange {
 }
 
 /**
- * A write takes effect, after all changes so far of the nodes that it needs. `answer` is what is known of its result. Undefined
- * if that cannot be.
+ * A write takes effect, after all earlier changes of the nodes that it needs. `response` is what is known of its
+ * result. Returns undefined if that is impossible.
  */
 export function applyWrite(
   state: VisibleZooKeeper,
@@ -86,7 +90,9 @@ function withVersion(node: VisibleNode, version: NodeVersion, { facts }: NodePre
   return { ...node, versions: [...versions, version], found: isCreateOrDelete(version.events) ? start : node.found }
 }
 
-/** The same for data that was set before its node was deleted by another change, though nobody has seen it until now. */
+/**
+ * Applies a `set` in the past, just before another change deleted its node. No response had shown the `set` until now.
+ */
 export function applyWriteBefore(
   state: VisibleZooKeeper,
   request: VisibleRequest,

@@ -1,3 +1,6 @@
+// Partial knowledge about a node. A history rarely shows every field, so comparing what is known with what a response
+// needs has three results. After `maybe`, the caller assumes that the response is right, and learns the missing fields.
+
 import { sameData } from "../../../../engine/data.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import type { ObservedNodeFields } from "./operations.ts"

@@ -1,3 +1,10 @@
+// Chooses the hidden steps that the reference model of ZooKeeper tries before a line: an unanswered write takes effect,
+// a sequential node gets its name, or a session ends.
+//
+// Trying all of them before each line would multiply the possible states. So a step is listed only if the line can
+// depend on it, and any other is postponed. For a read of /a, these are the open writes that can produce what it shows,
+// and the writes that those depend on. Listing too many costs time, but listing too few rejects a correct history.
+
 import type { Step } from "../../../../engine/index.ts"
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
@@ -73,14 +80,14 @@ function listAllHidden(
 const namesFor = (state: VisibleZooKeeper, paths: readonly ZnodePath[]): readonly Step[] =>
   paths.flatMap((to) => findUnnamed(state, to).map((from) => ({ action: "GetsName", choice: { from, to } })))
 
-/** The same for the news that a session has expired: a write may have needed one of its nodes. */
+/** The hidden steps before a client learns that its session has expired. A write may have needed one of its nodes. */
 export function listHiddenBeforeExpiry(state: VisibleZooKeeper, client: string): readonly Step[] {
   const session = sessionOf(client, clientOf(state, client))
   const owns = state.nodes.items.some((node) => newestOf(node).facts.session === session)
   return owns ? listHiddenBefore(state, start, [], undefined, openWrites(state)) : []
 }
 
-/** The same for the event of a watch. */
+/** The hidden steps that can have caused a watch notification. */
 export function listHiddenBeforeNotification(
   state: VisibleZooKeeper,
   { type, path }: RecordedNotification,

@@ -1,3 +1,10 @@
+// The reference model of ZooKeeper as its clients see it. It defines which histories are correct, and tests compare the
+// fast checker (../checker.ts) with it.
+//
+// A state is not one tree. It has every version that each node has had (state.ts), and a partial order of the changes
+// (order.ts), because a read from a lagging server may show the past. Each line adds constraints to that order, and a
+// step is impossible if they contradict each other.
+
 import type { Components, Model } from "../../../../engine/index.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { functionAction } from "../../follow/function-action.ts"

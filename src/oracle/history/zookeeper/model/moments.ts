@@ -1,3 +1,7 @@
+// Finds the moments in the past at which a read can have happened, in the reference model of ZooKeeper. If /a had the
+// values 1, 2 and 1, a read of 1 happened either before the second change or after the third. Each choice is a moment,
+// and `withMoment` adds its consequences to the partial order of changes.
+
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { meets, mergePreconditions, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"

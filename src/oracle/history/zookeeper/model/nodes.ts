@@ -1,3 +1,5 @@
+// An immutable map from paths to nodes, for the state of the reference model. It is sorted, so children are adjacent.
+
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import type { VisibleNode } from "./state.ts"
 

@@ -1,3 +1,6 @@
+// Handles a watch notification in the reference model of ZooKeeper. The client must have a matching watch, and some
+// change since the watch was set must cause this type of event. Each such change gives one possible next state.
+
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import { type ChangeOrder, join, placeAfter, withHappened, withLater, withZxid } from "./order.ts"
 import { clientOf, type VisibleClient, type VisibleWatch, type VisibleZooKeeper, withClient } from "./state.ts"

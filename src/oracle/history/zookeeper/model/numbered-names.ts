@@ -1,3 +1,7 @@
+// Sequential nodes in the reference model of ZooKeeper. The server appends a ten-digit number to their path, so a
+// create that takes effect without a response makes a node whose name is unknown. It has a placeholder until a line
+// shows it.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { nodeIn, pathsFrom, withNodes, withoutNode } from "./nodes.ts"

@@ -1,3 +1,5 @@
+// ZooKeeper's requests and responses in the form that both the reference model and the fast checker use.
+
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 
 /** An operation that can change the tree. A field that is absent was not recorded, and version -1 matches any version. */

@@ -1,3 +1,10 @@
+// The partial order of changes in the reference model of ZooKeeper.
+//
+// Most of the order follows from time: a change that was acknowledged before another was requested comes first, and so
+// does one with a lower zxid. So each change has two bounds on a `HistoryClock`. It came after everything that had
+// happened by `clock`, and it had itself happened by `by`. Only an order between concurrent changes needs an explicit
+// edge, in `also`. The functions that add a constraint return undefined if it contradicts the others.
+
 /** The number of a change, which is that of its request. 0 stands for everything before the history. */
 export type ChangeId = number
 

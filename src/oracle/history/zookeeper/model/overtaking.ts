@@ -1,3 +1,6 @@
+// Pipelined requests in the reference model of ZooKeeper. A request is overtaken if the history records the response to
+// a later request of its session first. It must then be checked against what its client had seen before that response.
+
 import { join, type OrderPosition, placeAfter } from "./order.ts"
 import { clientOf, type VisibleRequest, type VisibleZooKeeper } from "./state.ts"
 

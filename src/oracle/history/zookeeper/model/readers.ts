@@ -1,3 +1,8 @@
+// Records in the reference model of ZooKeeper who has read a node, because the next change of that node must come after
+// the read. This matters only for a write that was already sent, since a later write follows the read anyway. So
+// readers are noted while a write may be in flight, and forgotten afterwards. Otherwise many possible states would
+// differ in nothing else.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { isAboutData, type NodePrecondition } from "./facts.ts"
@@ -15,13 +20,7 @@ import {
   withClient,
 } from "./state.ts"
 
-/**
- * Who has seen a node matters for writes that were sent before. A later write comes after all that its client can know of. So
- * readers are noted while a write may be under way, and forgotten after it. Otherwise many possible states would differ in
- * nothing else.
- */
-
-/** Notes that whatever ended a version of a node comes after somebody who has seen it. */
+/** Notes that the change which ends a version of a node comes after a read of that version. */
 export function withReader(
   order: ChangeOrder,
   node: VisibleNode,

@@ -1,3 +1,7 @@
+// What every response implies in the reference model of ZooKeeper, whatever its operation: the changes that it shows
+// have happened, the client never sees an older state again, and changes that its watches have not announced come
+// later.
+
 import { type ChangeId, clockBefore, join, latest, type OrderPosition, withHappened, withLater } from "./order.ts"
 import { clientOf, type VisibleZooKeeper, withClient } from "./state.ts"
 import { findTriggers, isUncertain } from "./watches.ts"

@@ -1,3 +1,5 @@
+// Sending a request in the reference model of ZooKeeper. It only becomes open, and remembers when it was sent.
+
 import type { VisibleTreeOperation, VisibleTreeResponse } from "./operations.ts"
 import { clientOf, sessionOf, type VisibleRequest, type VisibleZooKeeper, withClient } from "./state.ts"
 

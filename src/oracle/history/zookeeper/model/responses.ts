@@ -1,3 +1,10 @@
+// Handles a response in the reference model of ZooKeeper, and yields each state that can explain it. None means that
+// the response is impossible.
+//
+// A successful write either takes effect now, or has done so in a hidden step whose results must match. A read, a sync
+// or a rejected write changes nothing. It needs a moment at which the tree was as it shows, and which is not before
+// what its client has already seen (moments.ts).
+
 import { sameData } from "../../../../engine/data.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type AppliedTreeChange, applyWrite, applyWriteBefore, findLaterDeletions } from "./changes.ts"

@@ -1,3 +1,7 @@
+// Sessions and connections in the reference model of ZooKeeper. The end of a session is a change like a write, which
+// deletes its ephemeral nodes, and it can happen before the client learns of it. That change has no request of its own,
+// so its id is that of an earlier request of the session plus 0.5.
+
 import { applyWrite } from "./changes.ts"
 import { isSameSession, type SessionName } from "./operations.ts"
 import { start, withHappened, withLater } from "./order.ts"

@@ -1,7 +1,5 @@
-/**
- * Changes that return the same object where nothing is different. Possible states then share their parts, and are compared
- * faster.
- */
+// Immutable updates that return the same object if nothing changes. The possible states of the reference model then
+// share their parts, and are compared faster.
 
 /** An object with some fields replaced. */
 export function withFields<T extends object>(one: T, changed: Partial<T>): T {

@@ -1,3 +1,7 @@
+// The state of the reference model of ZooKeeper (model.ts): what the clients together know after some lines of a
+// history. It keeps all versions of each node, because a lagging server may still show an old one. A "place" is a
+// position in the partial order of changes (order.ts).
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"

@@ -1,3 +1,6 @@
+// The follower asks for the states after a line one by one, and often needs only the first. This file computes them
+// lazily, and keeps those of the last line, so that asking for the next one does not start again.
+
 import type { VisibleZooKeeper } from "./state.ts"
 
 /** The states to which a line can lead, the likeliest first. They are found one by one, as far as they are needed. */

@@ -1,3 +1,8 @@
+// ZooKeeper's rules for create, set, delete and check, in the reference model. A trial runs the writes of one request
+// without changing the state. It collects what they need of the tree (`preconditions`), and what they would make of it
+// (`makes`). For example, creating /a/b needs /a to exist and not be ephemeral, and /a/b not to exist. changes.ts then
+// checks the preconditions and applies the result.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { meets, type NodeFacts, type NodePrecondition } from "./facts.ts"

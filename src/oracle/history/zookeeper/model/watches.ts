@@ -1,3 +1,6 @@
+// Watches in the reference model of ZooKeeper: how a read sets one, and which changes fire it. After a reconnect, a
+// client sets its watches again on the new server, which can miss changes. Such a watch is called loose.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import type { VisibleTreeRead } from "./operations.ts"
@@ -35,7 +38,7 @@ export function findTriggers(state: VisibleZooKeeper, watch: VisibleWatch): read
 }
 
 /**
- * The event that a watch sends when something happens to its node, if it sends one. A server that a client turns to only
+ * The event that a watch sends when something happens to its node, if any. After a reconnect, the new server only
  * compares zxids, so a node that was deleted and created again counts as changed.
  */
 export function eventFor(
@@ -54,8 +57,8 @@ export const isWatching = ({ kind, path }: VisibleWatch, changed: string, events
     : isCreateOrDelete(events) && (path === changed || path === parentOf(changed))
 
 /**
- * Whether a watch may be gone without an event. A server that a client turns to knows nothing of a node that was created and
- * deleted in the meantime.
+ * Whether a watch may miss a change without sending an event. After a reconnect, the new server knows nothing of a node
+ * that was created and deleted in the meantime.
  */
 export const isUncertain = ({ isLoose, exists, isDoubtful }: VisibleWatch): boolean =>
   (isLoose && !exists) || isDoubtful === true

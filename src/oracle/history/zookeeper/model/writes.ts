@@ -1,3 +1,6 @@
+// What the outcome of a write implies in the reference model of ZooKeeper. A success has one effect. An error can have
+// several causes: a `multi` may have failed at any of its writes, and NotEmpty may be due to any child.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodePrecondition } from "./facts.ts"
 import { parseSequenceNumber } from "./numbered-names.ts"

@@ -1,3 +1,7 @@
+// Finds the responses that a report lists as expected, in place of an impossible one. It orders all earlier steps, and
+// reads the response off the resulting tree. A read may come from a lagging server, so it also undoes the last changes
+// one by one, as far as the client can still have missed them. Only one order is tried, so the list may be incomplete.
+
 import type { TreeError } from "../model/operations.ts"
 import { isRefused } from "../search/refusing.ts"
 import { type OrderingLimits, type OrderingProblem, search } from "../search/search.ts"
@@ -9,7 +13,9 @@ import { sliceUpTo } from "./excerpt.ts"
 /** How many earlier states of the tree are asked what a read would have shown. */
 const statesMax = 64
 
-/** Finding right responses takes a second search through all lines before, so a late response gets none. */
+/**
+ * Beyond this line no expected responses are listed, because finding them takes a second search of all earlier lines.
+ */
 const linesMax = 10_000
 
 /** Some responses that a step could have had: those of the last states in one order of all steps before it. */
@@ -21,7 +27,8 @@ export function findAllowedResponses(
   const { f, path } = step.source?.request.event ?? {}
   if (step.kind === "event" || path === undefined || f === "sync" || step.line > linesMax) return []
   const { client, session, line, awaits } = step
-  // It stands for the response, so that no change comes before it which a watch would have had to announce.
+  // An empty step takes the place of the impossible response. It keeps the rule that a client sees no change before its
+  // watch has announced it, so the order cannot include such a change.
   const last: OrderingStep = { ...blankStep, client, session, sent: line, line, after: line, awaits }
   const before = sliceUpTo(problem, line - 1)
   const found = search({ ...before, steps: [...before.steps.filter(({ sent }) => sent !== step.sent), last] }, effort)

@@ -1,3 +1,10 @@
+// Decides a ZooKeeper history: finds an order of all its steps, or proves that there is none.
+//
+// The search (../search/search.ts) finds an order quickly if one exists, but to rule out all orders of a long history
+// takes too long. So whenever it is stuck, this file cuts out the lines around that point (excerpt.ts), perhaps for a
+// few nodes only (focus.ts), and searches that excerpt completely. An excerpt allows at least as much as the history,
+// so an impossible excerpt is a proof. If there is none, the main search continues with higher limits.
+
 import {
   type OrderingLimits,
   type OrderingOutcome,
@@ -28,7 +35,7 @@ const rounds: readonly Omit<OrderingLimits, "shouldStop" | "stepLimit">[] = [
   { reach: Number.POSITIVE_INFINITY, breadth: 1_024, depth: 128 },
 ]
 
-/** A search that is stuck goes on with the next of these, unless the steps around it are impossible. */
+/** A stuck search continues with the next of these limits, unless an excerpt around it has proved to be impossible. */
 const stepLimits = [1_000, 4_000, 16_000, 128_000, 1_000_000] as const
 
 /** How many lines around a place are taken with all their steps. */
@@ -89,9 +96,9 @@ function findImpossiblePart(
 }
 
 /** An impossible part without the lines after its first impossible response. All lines before `explained` are possible. */
-function trimProof(excerpt: OrderingProblem, explainViolation: number, effort: OrderingLimits): ImpossibilityProof {
+function trimProof(excerpt: OrderingProblem, explained: number, effort: OrderingLimits): ImpossibilityProof {
   const lines = excerpt.steps
-    .flatMap((step) => (isHidden(step) || step.line < explainViolation ? [] : step.line))
+    .flatMap((step) => (isHidden(step) || step.line < explained ? [] : step.line))
     .sort((a, b) => a - b)
   const isEnough = (index: number) =>
     !effort.shouldStop() && isImpossible(sliceUpTo(excerpt, lines[index] as number), effort)
@@ -111,14 +118,13 @@ export function findFirstIndex(last: number, holds: (index: number) => boolean):
   return low
 }
 
-/** An earlier response may be impossible for a reason that the excerpt does not have. The last thousands of lines tell. */
-function findFirstViolation(
-  problem: OrderingProblem,
-  proof: ImpossibilityProof,
-  explainViolation: number,
-): OrderingVerdict {
-  if (proof.line <= explainViolation) return { kind: "violated", proof }
-  const cut = explainViolation - 16 * near
+/**
+ * Looks for an earlier impossible response than that of a proof, because the excerpt may have left out its cause. The
+ * search had explained all lines before `explained`, so only the last few thousand lines are decided again.
+ */
+function findFirstViolation(problem: OrderingProblem, proof: ImpossibilityProof, explained: number): OrderingVerdict {
+  if (proof.line <= explained) return { kind: "violated", proof }
+  const cut = explained - 16 * near
   const earlier = decide(
     sliceUpTo(cut > 0 ? sliceFrom(problem, cut) : problem, proof.line - 1),
     proof.effort.shouldStop,

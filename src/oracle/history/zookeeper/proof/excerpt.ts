@@ -1,3 +1,9 @@
+// Cuts the start or the end off a ZooKeeper history, so that the rest is small enough to search completely.
+//
+// An excerpt must allow everything that the whole history allows, or it would prove a false violation. So whatever
+// crosses the cut becomes uncertain: a write that is open there may or may not take effect, an older ephemeral node may
+// vanish, and a read that may show the tree from before the cut is dropped.
+
 import type { OrderingProblem } from "../search/search.ts"
 import {
   isEphemeralRemoval,

@@ -1,3 +1,6 @@
+// Builds the report for an impossible ZooKeeper response. It shrinks the proof to a few operations (shrink.ts), names
+// the property that they violate (properties.ts), and lists what the response could have been (allowed-responses.ts).
+
 import { reportOperation } from "../../judged-system.ts"
 import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { OrderingProblem } from "../search/search.ts"

@@ -1,3 +1,7 @@
+// Reduces a ZooKeeper history to what it says about a few nodes, so that decide.ts can search it completely. A stale
+// read of /a, for example, is impossible whatever happened to /b. `listFocuses` guesses the nodes from the steps at
+// which the search was stuck, and `focusOnPaths` removes the rest.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
 import type { OrderingProblem, SuspectStep } from "../search/search.ts"

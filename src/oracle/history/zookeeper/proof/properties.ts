@@ -1,3 +1,7 @@
+// Names the guarantee that an impossible ZooKeeper history violates. The search knows only that no order exists. So
+// each property here has a function that removes its constraints from the steps, and the first property whose removal
+// makes an order possible is reported.
+
 import type { HistoryViolation } from "../../report.ts"
 import type { NodeFacts } from "../model/facts.ts"
 import { type OrderingLimits, type OrderingProblem, search } from "../search/search.ts"

@@ -1,3 +1,6 @@
+// Shrinks an impossible excerpt of a ZooKeeper history to the few operations that a report shows. It first moves the
+// start as late as possible, and then removes responses in chunks, as long as no order exists.
+
 import { dropChunks } from "../../../../support/drop-chunks.ts"
 import type { OrderingProblem } from "../search/search.ts"
 import { pathsOf } from "../steps/preconditions.ts"

@@ -1,3 +1,10 @@
+// Chooses which steps the ZooKeeper search tries at the next position of the order, and in which sequence.
+//
+// The candidates are the next step of each client, and the hidden steps: unanswered writes and ends of sessions. A step
+// must wait for all that were answered before its `after` line, and for those with lower zxids. The step with the
+// lowest zxid or the earliest response is tried first, then those that touch the same nodes as the earliest, then the
+// rest.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { never, type OrderingStep } from "../steps/step.ts"
 import type { UndoableList } from "./chain.ts"

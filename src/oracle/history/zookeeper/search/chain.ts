@@ -1,3 +1,6 @@
+// A doubly linked list for the steps that the ZooKeeper search has yet to place. Removing an item goes through the undo
+// trail (trail.ts), so backtracking puts it back.
+
 import type { UndoTrail } from "./trail.ts"
 
 /** A list from which any item can be taken at once, and put back by a trail. */

@@ -1,3 +1,7 @@
+// Prunes the ZooKeeper search. If /a has just reached version 5, a pending read needs version 4, and no remaining write
+// can delete and create /a again, then this order is already wrong. The answer must be cautious: a step is reported
+// only if it certainly cannot be placed any more.
+
 import type { NodePrecondition } from "../model/facts.ts"
 import { type ChildListing, lists } from "../steps/step.ts"
 import type { UndoableList } from "./chain.ts"

@@ -1,3 +1,6 @@
+// If the create of a sequential node had no response, the ZooKeeper search must guess the number in its name. This file
+// lists the names worth trying: those that the history mentions, from the parent's next free number on.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { firstNotBelow } from "../model/nodes.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"

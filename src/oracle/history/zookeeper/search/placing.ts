@@ -1,3 +1,7 @@
+// One move of the ZooKeeper search: puts a step at the next position of the order. A read must match the tree, and a
+// write must succeed on it with a higher zxid. The move then fires and sets watches, discards the unanswered writes
+// that its session has now passed, and asks the lookahead whether the remaining steps are still possible.
+
 import type { VisibleTreeWrite } from "../model/operations.ts"
 import type { WatchEventType } from "../model/watches.ts"
 import { isHidden, type OrderingStep } from "../steps/step.ts"

@@ -1,3 +1,7 @@
+// Indexes the steps of a ZooKeeper history for the search: by response line, by client, by session and by node. Each
+// index is a linked list of the steps that have no place yet. Placing a step removes it from all its lists, and
+// backtracking puts it back, so the head of a list is always the next step of its kind.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { iterateUntilStopped } from "../../read/limits.ts"
 import type { NodePrecondition } from "../model/facts.ts"

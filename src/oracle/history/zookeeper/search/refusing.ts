@@ -1,3 +1,6 @@
+// Checks a write that ZooKeeper rejected, for the search: the tree at this position must give that error. For a
+// `multi`, the history does not say which of its writes failed, so the search tries each.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { TreeError } from "../model/operations.ts"
 import { errorPrecondition, writePrecondition } from "../steps/preconditions.ts"

@@ -1,3 +1,11 @@
+// Looks for one order of all steps of a ZooKeeper history in which every response is right, by backtracking.
+//
+// There is one mutable tree (tree.ts). At each position the search takes a candidate step (candidates.ts), and applies
+// it (placing.ts). Every change goes through an undo trail (trail.ts), so going back is cheap. The trail also keeps a
+// fingerprint of the state, by which the search recognises dead ends.
+//
+// The result is `impossible` only if no limit has hidden a candidate. Otherwise a search without success is `stuck`.
+
 import type { OrderingStep } from "../steps/step.ts"
 import { type CandidateLimits, newCandidates } from "./candidates.ts"
 import { newNameFinder } from "./names.ts"

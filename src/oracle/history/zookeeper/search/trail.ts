@@ -1,3 +1,7 @@
+// The undo log of the ZooKeeper search. The search changes its objects in place, but only through `set`, so `backTo`
+// can restore any earlier state. The fingerprint is the XOR of a hash for each feature of the state, such as a node's
+// contents or a placed step, so it does not depend on the order in which the state was reached.
+
 /** The features of a fingerprint that are not nodes. They are negative, because a node uses its id. */
 export const fingerprintKeys = { watch: -1, task: -2, zxid: -3 } as const
 

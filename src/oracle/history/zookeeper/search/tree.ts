@@ -1,3 +1,7 @@
+// The tree of nodes at the current position of the ZooKeeper search. A history may begin with an unknown tree, and need
+// not record every field, so a field can be unknown. The first response that shows it decides it (`requires`), and
+// later ones must agree. All changes go through the undo trail.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"

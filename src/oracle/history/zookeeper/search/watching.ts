@@ -1,3 +1,7 @@
+// Checks watches during the ZooKeeper search. A placed read arms its watch, and a placed change fires it. The change
+// then must match the notification that the client recorded, and must not come before a response that the client
+// received ahead of that notification, because ZooKeeper notifies a client before it shows the change.
+
 import { eventFor, type WatchEventType } from "../model/watches.ts"
 import type { OrderingWatch } from "../steps/step.ts"
 import type { OrderingPlan, OrderingTask } from "./plan.ts"

@@ -1,3 +1,6 @@
+// ZooKeeper's rules for create, set, delete and check, applied to the mutable tree of the search. A function returns
+// false if the write cannot succeed there, and the caller then undoes what it has changed.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"
 import type { WatchEventType } from "../model/watches.ts"

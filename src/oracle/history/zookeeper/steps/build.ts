@@ -1,3 +1,9 @@
+// The first stage of the ZooKeeper checker: turns the lines of a history into the steps that the search must order.
+//
+// An answered operation becomes one step, with what its response requires of the tree. A write without a response
+// becomes a hidden step, which the search may place or omit, and a read without one is dropped. Sessions, reconnects
+// and watches follow from each client's own lines, so they are resolved here, and the search need not guess them.
+
 import type { HistoryLine } from "../../read/line.ts"
 import type { ZooKeeperEvent } from "../events.ts"
 import type { ZooKeeperIdReader } from "../ids.ts"

@@ -1,3 +1,6 @@
+// Pairs the watch notifications of one client with the reads that set the watches, for build.ts. It also sets the line
+// (`until`) up to which each watch guarantees that the client sees no change without a notification.
+
 import { isUsedUp, type RecordedNotification } from "../model/notices.ts"
 import type { VisibleTreeRead } from "../model/operations.ts"
 import { kindOf } from "../model/watches.ts"

@@ -1,3 +1,6 @@
+// Derives what a step of a ZooKeeper history needs of single nodes. A `set` that returned version 4, for example, needs
+// its node to exist with version 3. The search uses this to place a step, and to see early that one no longer fits.
+
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodePrecondition } from "../model/facts.ts"
 import type { TreeError, VisibleTreeWrite } from "../model/operations.ts"

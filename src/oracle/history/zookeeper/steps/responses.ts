@@ -1,3 +1,6 @@
+// Translates a ZooKeeper response to the fields of its step, for build.ts: what a read has shown, the error of a
+// rejected write, or the zxid and results of a successful one.
+
 import type { NodeFacts } from "../model/facts.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"
 import {

@@ -1,3 +1,6 @@
+// The steps that the ZooKeeper checker puts in order. build.ts makes them from the lines of a history, ../search orders
+// them, and ../proof weakens or drops some to find a small contradiction.
+
 import type { HistoryOperation } from "../../read/line.ts"
 import type { ZooKeeperEvent } from "../events.ts"
 import type { NodePrecondition } from "../model/facts.ts"

@@ -1,3 +1,6 @@
+// Two rules that add records to the reconstructed log after the last line, and report those that do not fit: the unread
+// records of a batch that was read in part, and records whose acknowledgement depended on their transaction's commit.
+
 import type { ObservedBatch, ObservedLog, ObservedRecord } from "../facts.ts"
 import { isCommitted } from "../facts.ts"
 import { getOrAddEntry, type KafkaCheckerState, newOverwriteViolation, type PartitionHistory } from "../partition.ts"

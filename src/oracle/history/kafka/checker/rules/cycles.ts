@@ -1,3 +1,7 @@
+// Finds impossible dependencies between transactions that read with read_committed. If T1 reads a record of T2, and T2
+// one of T1, each must have committed before the other. Jepsen calls this anomaly G1c. The check is a depth-first
+// search over "has read a record of", which also finds the earliest line at which each transaction can have committed.
+
 import type { OperationLines } from "../../../checker.ts"
 import { endOf, type ObservedBatch, type ObservedTransaction } from "../facts.ts"
 import type { KafkaViolations } from "../violations.ts"

@@ -1,3 +1,7 @@
+// The durability check for a partition whose topic may have been deleted and created again. With n deletions there can
+// be n + 1 logs, so an offset can show at most that many different records. A record that the final read lacks must
+// have been in one of the older logs.
+
 import { groupBy } from "../../../../../support/collections.ts"
 import { endOf, type ObservedBatch, type ObservedRecord } from "../facts.ts"
 import { durabilityProperty, newEntry, type PartitionHistory } from "../partition.ts"

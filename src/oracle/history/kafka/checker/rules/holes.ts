@@ -1,3 +1,7 @@
+// Rules about holes, which are offsets whose records no response has shown. If a read shows offsets 0 and 3 of a log,
+// offsets 1 and 2 are a hole. The rules match holes with records that were sent but have no known offset, in both
+// directions: in a dense log each hole needs such a record, and each acknowledged record needs a hole.
+
 import { endOf, isCommitted, isPinned, isRefused, lengthOf, type ObservedBatch } from "../facts.ts"
 import { newSentAfter } from "./order.ts"
 import { findFirstIndex, type SortedLog } from "./sorted.ts"
@@ -18,6 +22,7 @@ function findHoles({ all }: SortedLog, end: number): Hole[] {
   return end > from ? [...holes, { from, to: end }] : holes
 }
 
+/** The lowest offset that a batch can have: the one after all that were durable when it was sent. */
 const floorOf = ({ after }: ObservedBatch): number => (after?.offset ?? -1) + 1
 
 /**

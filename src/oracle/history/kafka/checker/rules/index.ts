@@ -1,3 +1,7 @@
+// The second half of the Kafka checker: runs the rules on the facts of the whole history. Their order matters, because
+// the early rules add facts that the later ones use, such as the batch of a record or the outcome of a transaction.
+// Rules about lost records are skipped if records may vanish legitimately (`mayVanish`), as with compaction.
+
 import { groupBy } from "../../../../../support/collections.ts"
 import type { PartitionHistory } from "../partition.ts"
 import { placeCommitted, placeNeighbours } from "./batches.ts"

@@ -1,3 +1,6 @@
+// The rules about transactions: a read_committed consumer sees no record of an aborted or open transaction, and a
+// fenced producer cannot commit.
+
 import { endOf, isAborted, isCommitted, type ObservedRecord, type ObservedTransaction } from "../facts.ts"
 import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"
 import type { KafkaViolations } from "../violations.ts"

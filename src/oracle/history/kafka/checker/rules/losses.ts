@@ -1,3 +1,7 @@
+// The rules that find lost records. A durable record is lost if a reader passed over its offset, or if the final reads
+// end before it. The property that is reported depends on why the record had to be there, and on whether a poll missed
+// it.
+
 import type { OperationLines } from "../../../checker.ts"
 import type { JepsenAnomaly } from "../../properties.ts"
 import { endOf, type ObservedFinalRead, type ObservedRecord, type SkippedRange } from "../facts.ts"

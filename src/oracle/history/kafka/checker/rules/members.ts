@@ -1,3 +1,8 @@
+// The rules about where a consumer begins and ends in a partition. After a rebalance, a member must continue from its
+// group's committed offset, so that it neither skips nor repeats records. After all faults, a consumer whose last poll
+// is empty must have reached the end of the log. Commits can be in flight or unanswered, so any offset that the
+// coordinator may have had is accepted.
+
 import type { ConsumerStart, ConsumerStop } from "../consumers.ts"
 import { endOf, isCommitted } from "../facts.ts"
 import type { ObservedCommit, ObservedGroupOffsets } from "../groups.ts"
@@ -69,7 +74,10 @@ export function checkMemberStarts(
   }
 }
 
-/** Each group gets to the end of a log by itself, and so does each consumer without a group. Another reader does not help it. */
+/**
+ * Checks that a consumer whose final poll was empty had no record left to read. Each group must reach the end on its
+ * own, and so must each consumer without a group: it does not help that another reader got the record.
+ */
 export function checkStop(
   { cluster: { settings, notes }, consumers }: KafkaObservations,
   log: SortedLog,

@@ -1,3 +1,6 @@
+// The rules about a group's committed offsets: the coordinator returns only offsets that somebody committed, and after
+// all faults it does not return one that a later acknowledged commit has replaced.
+
 import { groupBy } from "../../../../../support/collections.ts"
 import { endOf, isAborted, isCommitted } from "../facts.ts"
 import type { FetchedGroupOffset, ObservedCommit, ObservedGroupOffsets } from "../groups.ts"

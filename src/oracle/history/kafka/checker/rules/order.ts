@@ -1,3 +1,6 @@
+// The rules about the order within a log. A record that was sent after another was acknowledged must have a higher
+// offset, the records of a transaction keep the order in which they were sent, and leader epochs never decrease.
+
 import { newOrderViolation } from "../acknowledgements.ts"
 import { endOf, type ObservedBatch, type ObservedRecord, type ObservedTransaction } from "../facts.ts"
 import { findFirstIndex, type SortedLog } from "./sorted.ts"

@@ -1,3 +1,7 @@
+// Traces each record that was read to the request that sent it. An acknowledgement with acks=all and an offset has
+// already done that for most records. The others (orphans) are matched by value. An orphan without a possible sender is
+// a violation: nobody sent it, its request was refused, or it is a duplicate.
+
 import { groupBy } from "../../../../../support/collections.ts"
 import { endOf, isPinned, isRefused, type ObservedBatch, type ObservedRecord } from "../facts.ts"
 import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"

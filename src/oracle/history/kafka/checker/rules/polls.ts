@@ -1,3 +1,6 @@
+// The rules that find records which consumers never received, although no single poll skipped them: a consumer began
+// after them, or its final poll returned nothing before them.
+
 import type { ConsumerStart, LastPoll } from "../consumers.ts"
 import { endOf, isAborted } from "../facts.ts"
 import type { ObservedGroupOffsets } from "../groups.ts"
@@ -53,7 +56,7 @@ const offsetsIn = (commits: ObservedGroupOffsets["commits"]): readonly number[] 
     .map(({ offset }) => offset)
     .sort((a, b) => a - b)
 
-/** One of the last polls has brought nothing at this position, so some consumer has read all that comes after it. */
+/** Reports a record that nobody has read, although a final poll from an earlier position returned nothing. */
 export function checkUnseen(
   log: SortedLog,
   polls: readonly { readonly poll: LastPoll; readonly from: number }[],

@@ -1,3 +1,6 @@
+// The exactly-once rule for applications that consume, transform and produce in transactions. It applies if the produce
+// requests of a history name the `input` record from which each output was derived.
+
 import { groupBy } from "../../../../../support/collections.ts"
 import { isAborted, isCommitted, isRefused, type ObservedBatch } from "../facts.ts"
 import type { ObservedGroupOffsets } from "../groups.ts"

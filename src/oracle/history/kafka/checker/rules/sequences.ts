@@ -1,3 +1,6 @@
+// The rule about idempotent producers: in the log, the sequence numbers of a producer are consecutive. The history may
+// not show every record, so a jump from 3 to 5 passes if number 4 can be at an offset in between that nobody has read.
+
 import { isIdempotent, isRefused, type ObservedBatch } from "../facts.ts"
 import { type AttributedRecord, isAttributed } from "./order.ts"
 import type { SortedLog } from "./sorted.ts"

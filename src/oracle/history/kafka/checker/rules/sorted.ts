@@ -1,3 +1,5 @@
+// The view of a partition's log that the rules share, with its records sorted by offset, and binary searches over them.
+
 import { isCommitted, type ObservedLog, type ObservedRecord, type RecordedIsolation } from "../facts.ts"
 import type { PartitionHistory } from "../partition.ts"
 import type { KafkaViolations } from "../violations.ts"

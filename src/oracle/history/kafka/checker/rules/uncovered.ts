@@ -1,3 +1,6 @@
+// Runs after the rules, and lists for the report what they could not check: properties that the history's settings turn
+// off, and records or consumers about which the history says too little.
+
 import { formatCount } from "../../../../../support/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import { lengthOf } from "../facts.ts"

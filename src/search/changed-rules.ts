@@ -1,3 +1,7 @@
+// Decides whether a search has tested the rules that the user changed. A pass says little about a rule that always
+// decided as the original would have. So the search counts the runs in which the two differed, and with too few of them
+// it makes more runs or ends as `undecided`. A search with a changed rule is called guided (see corpus.ts).
+
 import type { ChangedRule } from "../formats/spec/chosen.ts"
 import { replacedRules } from "../formats/spec/extension.ts"
 import { formatCount } from "../support/text.ts"

@@ -1,3 +1,6 @@
+// The plan of a search: the scenario and the user's options, resolved once into everything that decides what the search
+// does. Threads and shards with the same plan make the same jobs.
+
 import { checkOptions } from "../engine/check-options.ts"
 import type { Chance, Property, Watch } from "../engine/index.ts"
 import { hashName, mixHash, newChance, newSeededRandom } from "../engine/index.ts"

@@ -1,3 +1,6 @@
+// Builds the report of a search from its tally. The tally has only plain data, so this file builds the clusters again
+// that a counterexample needs, and describes each by the settings in which it differs from the scenario.
+
 import { sameData } from "../engine/data.ts"
 import {
   type Coverage,

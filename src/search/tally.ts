@@ -1,3 +1,5 @@
+// The counts that jobs return and the search adds up. They are plain data, so they can pass between threads and shards.
+
 import type { Model, Property, RunTally } from "../engine/index.ts"
 import { countCheckingRuns } from "../engine/random/count/run-counter.ts"
 import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"

@@ -33,7 +33,9 @@ export function replicatedOffsetsLog(config: GroupsConfig): OffsetsLog {
   const logs = replicaLogs(kafka, metadataInLog)
   return {
     ...createOffsetsLog(logs),
-    // It begins at the start, because a coordinator inherits records, and a deposed one may respond after its successor.
+    // Rebuilds the history of partition holders from the first record of this broker's log. Adding only the new records
+    // would be wrong: a new coordinator inherits records that were never noted, and a deposed coordinator may complete
+    // an operation after its successor has.
     noteCommittedUpTo(draft: Draft<OnReplicas>, broker, end) {
       draft.history.holders = {}
       for (const record of recordsAt(logs, draft, broker).slice(0, end)) noteCommitted(draft, record)

@@ -1,3 +1,7 @@
+// Builds the clusters that a search tries. A scenario describes many, because each list under `vary` offers
+// alternatives, such as 3 or 5 brokers. A `ClusterSpec` names one of them as plain data, so that it can pass between
+// threads, and a builder turns it into a model with its properties. Recently built clusters are cached.
+
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../engine/index.ts"
 import { workFor } from "../../engine/work.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"

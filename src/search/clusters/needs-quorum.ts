@@ -1,5 +1,7 @@
-// A user's property may read the votes of a quorum, which only some clusters of a scenario have. It is checked in those. In a scenario
-// without any such cluster it could read nothing, so there its error ends the check.
+// Lets a user's property read the votes of a quorum, although only some clusters of the scenario have one. In the other
+// clusters, reading them throws an error, which this file catches, so the property is skipped there. If no cluster of
+// the scenario has a quorum, the property could never be checked, so the error is left to end the check.
+
 import type { Model, Property, Where } from "../../engine/index.ts"
 import { applyEachAlternative } from "../../formats/spec/variations.ts"
 import type { SearchPlan } from "../plan.ts"

@@ -1,3 +1,5 @@
+// Chooses the cluster of a job: one alternative from each list under `vary`, and which messages are delivered at once.
+
 import { type Chance, hashName, mixHash } from "../../engine/index.ts"
 import { findByWeight } from "../../engine/random/generate/chance.ts"
 import { tryOverrides, type Variations } from "../../formats/spec/variations.ts"
@@ -38,7 +40,10 @@ export function pickCluster(context: SearchContext, job: Job, timing: "own" | "p
   return scenarioSpec(fixedBugs)
 }
 
-/** Delivers those messages at once that the sweep always does, or that its first search does. A cluster with elections keeps its timing, since the order of the votes matters. */
+/**
+ * Makes some groups of messages arrive at once (`prompt`): those that every search of the sweep delivers at once, or
+ * those of its first search. A cluster with a quorum keeps its timing, because the order of the votes matters.
+ */
 export function withPromptTiming(plan: SearchPlan, spec: ClusterSpec, chance: Chance): ClusterSpec {
   const config = tryOverrides(plan.system, plan.config, listClusterSettings(plan, spec))
   const settings =

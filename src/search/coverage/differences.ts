@@ -1,3 +1,6 @@
+// Finds where a changed rule choice makes a difference in a run. Unlike a replaced function, a choice reports no calls.
+// So each step of the run is also taken in the model with the original rule, and the two results are compared.
+
 import { isObject, sameData } from "../../engine/data.ts"
 import type { Model, Step } from "../../engine/model.ts"
 import { findEnabledStep, initialState, listEnabledSteps, type RunPath, take } from "../../engine/walk.ts"

@@ -1,4 +1,6 @@
-// Describes the input of a replaced rule by facts that a rule is likely to test. It knows no rule: it only reads the names of the fields.
+// Computes the coverage features of a call of a replaced rule. It describes the input by facts that a rule is likely to
+// test, such as "the candidate's epoch is lower than the voter's", and hashes each fact and each pair of facts. It
+// knows no particular rule, and guesses from the names of the fields which numbers can be compared.
 
 import { isObject } from "../../engine/data.ts"
 import { hashName, mixHash } from "../../engine/index.ts"

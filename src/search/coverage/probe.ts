@@ -1,3 +1,7 @@
+// Watches a run of a guided search, and returns its coverage for the corpus. For a replaced rule, it observes each
+// call: the input, whether the result differs from the original's, and whether it would after a small edit of the input
+// (a near miss). For a rule choice, it compares the run with the original model (differences.ts).
+
 import type { Property } from "../../engine/index.ts"
 import type { RunPath } from "../../engine/walk.ts"
 import { observeCalls, type RuleCall } from "../../formats/spec/rule-decisions.ts"

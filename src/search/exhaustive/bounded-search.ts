@@ -1,3 +1,6 @@
+// Runs one small exhaustive search as a part of `check`. Its limit counts work and not time, so that the result is the
+// same on every machine.
+
 import { exhaustive, type Progress, type Violation } from "../../engine/index.ts"
 import { type BuiltCluster, type ClusterSpec, restrictActions, scenarioSpec } from "../clusters/build.ts"
 import { isSafety, type SearchPlan } from "../plan.ts"

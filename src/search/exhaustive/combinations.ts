@@ -1,3 +1,6 @@
+// The order in which the sweep (sweep.ts) combines fault types. A type is given by its rank: [0, 2] is the first type
+// with the third, and [0, 0, 1] is the first type twice with the second.
+
 /** Two or three kinds, by their ranks from 0. In a triple, one kind may stand twice. */
 export type FaultCombination = readonly number[]
 

@@ -1,3 +1,7 @@
+// Plans the sweep, and reports what it has covered. Random runs can miss a bug that needs one exact order of steps, and
+// an exhaustive search with all faults is too large. So the sweep makes many small exhaustive searches, each with only
+// two or three faults or requests. The types with the largest budgets come first.
+
 import { toCanonicalJson } from "../../engine/data.ts"
 import type { SweepSetup } from "../../formats/spec/system.ts"
 import { partAt } from "../../support/validate.ts"

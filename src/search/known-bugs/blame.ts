@@ -1,3 +1,6 @@
+// Decides whether a violation is a known bug of Kafka or ZooKeeper, or a new one. job.ts asks this for every violation,
+// and continues after a known bug with that bug fixed in the model.
+
 import type { SearchFinding } from "../clusters/build.ts"
 import { reproduceIn } from "../clusters/reproduce.ts"
 import type { SearchContext } from "../context.ts"
@@ -5,9 +8,11 @@ import { dropSteps } from "../shrink/steps.ts"
 import { failsWithOriginalRules } from "./control.ts"
 
 /**
- * A violation belongs to a known bug if the fix of that bug removes it. Almost any fix derails a long trace,
- * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects. One that needs
- * both a known bug and a user's rule belongs to that rule, and is returned without further fixes.
+ * A violation belongs to a known bug if its steps no longer violate the property once that bug is fixed. Almost any fix
+ * derails a long trace, so needless steps are dropped first.
+ *
+ * A violation that survives all fixes is new, and is returned in the cluster that has them. One that needs both a known
+ * bug and a user's rule is blamed on that rule, and is returned without further fixes.
  */
 export function blame(
   context: SearchContext,

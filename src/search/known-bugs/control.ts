@@ -1,3 +1,9 @@
+// The control experiment for a violation that was found with a changed rule, and that the fix of a known bug removes.
+//
+// Such a violation may be that known bug, which Kafka has anyway, or new harm that needs both the bug and the user's
+// rule. To tell them apart, this file searches for the same violation under the original rules. If they fail too,
+// blame.ts reports the known bug. Otherwise it reports a new violation.
+
 import { type RunFocus, retrace, type Step, sampleRuns, type Violation } from "../../engine/index.ts"
 import { hasStoredTrace, readStoredTrace } from "../../formats/trace/stored.ts"
 import { type BuiltCluster, type ClusterSpec, countSpentBudgets, type SearchFinding } from "../clusters/build.ts"
@@ -5,8 +11,9 @@ import type { SearchContext } from "../context.ts"
 import { type BoundedSearch, runBoundedSearch } from "../exhaustive/bounded-search.ts"
 
 /**
- * The effort of one control, which has only the few faults of one counterexample. The first round takes about a second. The second is
- * rare, because a control that finds nothing ends the check, and it must not blame a harmless rule.
+ * Limits for the search that checks whether the original rules fail too. It allows only the few faults of one
+ * counterexample, so the first round takes about a second. The second round is larger, because giving up too early
+ * would blame a harmless rule. It is seldom needed, since a search that finds nothing ends the whole check.
  */
 const rounds = [
   { runsFromTrace: 60, freshRuns: 120, evaluationsMax: 10_000, statesMax: 100_000 },
@@ -14,8 +21,9 @@ const rounds = [
 ] as const
 
 /**
- * Whether the original rules violate the same property in the same cluster, with the faults of a finding under changed rules. Only then
- * can a known bug explain that finding. A harmless rule may elect another leader, so the same steps need not work.
+ * Whether the original rules violate the same property in the same cluster, with the same faults. It replays the
+ * finding and the bug's stored trace first. Then it searches with random runs and exhaustively, because a harmless rule
+ * may elect another leader, so that the same steps need not work.
  */
 export function failsWithOriginalRules(
   { build, shouldStop }: SearchContext,

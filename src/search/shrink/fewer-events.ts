@@ -1,3 +1,5 @@
+// A shrinking pass for long counterexamples, which removes events: faults, requests and repairs. shrink.ts runs it.
+
 import { type Chance, type Model, retrace, type Step } from "../../engine/index.ts"
 import { listEvents } from "../../engine/random/generate/retime.ts"
 import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"

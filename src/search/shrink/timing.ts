@@ -1,3 +1,7 @@
+// The shrinking passes that remove message deliveries from a counterexample. With `prompt`, a model delivers a group of
+// messages within the step that sends them, so they need no steps of their own. A model with more such groups is called
+// coarser, and its traces are shorter.
+
 import { type Step, shrinkByDroppingEvents } from "../../engine/index.ts"
 import { followSteps } from "../../engine/walk.ts"
 import { hasOptionalPart } from "../../formats/spec/optional-part.ts"

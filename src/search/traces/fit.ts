@@ -1,3 +1,7 @@
+// Adapts the stored counterexamples of past bugs to the user's scenario, so that a search can replay them and start
+// runs from them. Each trace was found in a cluster of its own. It gets the closest cluster that the scenario allows,
+// with the budgets that the trace needs, but always with the scenario's rules.
+
 import { sameData } from "../../engine/data.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import type { System } from "../../formats/spec/system.ts"

@@ -1,3 +1,6 @@
+// Finds the alternatives under `vary` that make a scenario most like the configuration of a stored trace, for fit.ts.
+// The distance is a weighted count of the settings that differ, and each list is optimised in turn.
+
 import { isObject, sameData } from "../../engine/data.ts"
 import { tryOverrides } from "../../formats/spec/variations.ts"
 import { formatPath } from "../../support/problem.ts"

@@ -1,3 +1,6 @@
+// Replays a stored counterexample in a cluster of the scenario, as a regression test: if the trace of a fixed bug
+// violates its property again, a changed rule may have brought that bug back.
+
 import { propertiesNamed, retrace, type Violation, withParentProperties } from "../../engine/index.ts"
 import { ruleChoicesIn } from "../../formats/spec/choices.ts"
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"

@@ -1,3 +1,6 @@
+// A budget is a counter in the state that limits how often a fault or request happens, such as two crashes in a run.
+// This file removes the actions whose budget is 0 before an engine runs a model, and still lists them in the report.
+
 import { type Action, action, budgetLeft, isOutOfBudget, type Model } from "./model.ts"
 import type { Coverage } from "./report.ts"
 import { initialState } from "./walk.ts"
@@ -23,7 +26,10 @@ function listUnbudgetedActions<S extends object>(model: Model<S>): readonly Acti
   return model.actions.filter((one) => isOutOfBudget(one, initial))
 }
 
-/** Stands for the actions that were left out, and is never possible. It fails where a step has given one of them a budget. */
+/**
+ * An action that is never enabled, and takes the place of those that were left out. Its guard throws if a step has
+ * raised one of their budgets, because the engine would otherwise miss their steps without notice.
+ */
 function newBudgetSentinel<S>(leftOut: readonly Action<S>[]): Action<S> {
   const budgets = [...new Set(leftOut.flatMap(({ spends }) => spends ?? []))]
   return action<S>("(without a budget)", {

@@ -1,3 +1,5 @@
+// Validates a user's model and properties before they run, with messages that say how to fix each mistake.
+
 import { QuorateError } from "../support/errors.ts"
 import { findIntendedName } from "../support/similar-names.ts"
 import { explainNotPlain, explainNotState, isPlainRecord } from "./intern.ts"

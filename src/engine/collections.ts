@@ -1,3 +1,7 @@
+// Sets and bags for the states of a model. A state must be plain JSON, so both are arrays, and they are kept sorted so
+// that the order of insertion does not create different states. In an exhaustive search, such an array may be a view
+// with one component for each item (memo/item-views.ts). The functions here then go through its `ItemStore`.
+
 import { type CanonicalForm, canonicalFormOf, compareRanks, type Rank, rankOf } from "./canonical.ts"
 import { isObject, sameData } from "./data.ts"
 import { draftNodeOf } from "./draft/draft-node.ts"

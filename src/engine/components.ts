@@ -1,3 +1,7 @@
+// Gives a plain state an exact key, so that shrinking can recognise states that it has seen. Each component of the
+// state, such as `brokers.1`, gets the number of its value, and the list of those numbers identifies the state. The
+// searches use the similar rows of memo/catalogue.ts instead, which can also be turned back into states.
+
 import { cached } from "../support/collections.ts"
 import { notARecordError, notDataError, wrongKeysError } from "./check-model.ts"
 import { isPlainRecord, newValueInterner } from "./intern.ts"

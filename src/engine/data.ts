@@ -1,3 +1,5 @@
+// Freezes, compares and prints plain JSON data, of which all states and choices consist.
+
 import { isView } from "./getter-record.ts"
 import { isPlainRecord } from "./intern.ts"
 

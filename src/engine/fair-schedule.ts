@@ -1,3 +1,6 @@
+// The deterministic scheduler that lets a system settle after faults have stopped, so that liveness can be checked. It
+// is generic, because plain states (healing.ts), random walks and the rows of an exhaustive search all use it.
+
 /** A system that the fair schedule runs. `T` is a step. */
 export interface ScheduledSystem<T> {
   /**

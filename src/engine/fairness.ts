@@ -1,3 +1,7 @@
+// Weak and strong fairness, as in TLA+. A run that loops for ever is a counterexample to a liveness property only if it
+// is fair, which means that it does not neglect a step that must happen. The exhaustive search and the check of its
+// counterexamples both decide that with `FairnessDebts`.
+
 import { QuorateError } from "../support/errors.ts"
 import { toCanonicalJson } from "./data.ts"
 import type { EnabledStep } from "./model.ts"

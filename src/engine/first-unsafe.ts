@@ -5,8 +5,9 @@ import { createViolation } from "./violation.ts"
 import { findStep, initialState, take } from "./walk.ts"
 
 /**
- * The first of some possible steps that violates a property about states or steps. A run that does not heal may have done so on
- * the way, and then that is what a reader must learn: two leaders, and not that nobody leads in the end.
+ * Takes the steps from the initial state, and returns the first violation of a safety property. A run that fails to
+ * heal may have violated one on the way, and that is the better report: "two leaders" says more than "no leader in the
+ * end".
  */
 export function findSafetyViolation<S extends object>(
   model: Model<S>,

@@ -1,3 +1,6 @@
+// Builds views: objects that look like a part of a state, but whose fields are getters. The engines give them to a
+// model's code to learn which fields it reads.
+
 export const viewKey = Symbol("view")
 
 /** Whether this shows a part of whichever state is being checked. Its values change, even if it is frozen. */

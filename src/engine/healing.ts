@@ -1,3 +1,6 @@
+// Healing is the last phase of a run: faults and workload stop, and the protocol and the repairs run until nothing
+// changes any more. `afterHealing` properties are checked in the resulting state. This file heals plain states.
+
 import { sameData, toCanonicalJson } from "./data.ts"
 import { runSchedule } from "./fair-schedule.ts"
 import { newLoopFinder } from "./loop-finder.ts"

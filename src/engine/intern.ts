@@ -1,3 +1,6 @@
+// Gives equal values equal numbers, for components.ts. It also has the tests for plain JSON data that the whole engine
+// uses, and the messages for a value that is none, such as a `Map` in a state.
+
 /** Gives each distinct value of plain JSON data a small number, from 1. Equal values get the same number. */
 export interface ValueInterner {
   /** Returns 0 where the value is not plain JSON data. `explainNotPlain` says why. */

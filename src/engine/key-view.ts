@@ -1,3 +1,6 @@
+// Lets the property checker skip an invariant after a step that changed nothing that it reads. The invariant runs on a
+// view that records the top-level keys that it uses, and `readsTheSame` compares those in the next state.
+
 import { type FindInEach, findInEachKey } from "./find-in-each.ts"
 import { newGetterRecord } from "./getter-record.ts"
 import { PassedItems } from "./passed-items.ts"

@@ -1,3 +1,6 @@
+// Checks properties on plain states, and turns an exception in a property into an error that names it. Replays,
+// shrinking and the confirmation of violations use it. The searches have faster checkers in memo/ and incremental/.
+
 import { QuorateError, shouldPropagate } from "../support/errors.ts"
 import { sameData } from "./data.ts"
 import type { HealingMode, HealingResult } from "./healing.ts"
@@ -112,7 +115,7 @@ function newInvariants<S extends object>(): (property: Always<S>, state: S) => W
   }
 }
 
-/** A judge of one property only. */
+/** A checker of one property only. */
 export function newCheckerFor<S extends object>(properties: readonly Property<S>[], name: string): PropertyChecker<S> {
   return newPropertyChecker(properties.filter((property) => property.name === name))
 }

@@ -1,3 +1,5 @@
+// Records which parts of a state a function reads, so that refusal.ts can tell a user why a guard rejected a step.
+
 import { isObject } from "./data.ts"
 
 /** A part of the state that a function read, such as `brokers.2.status`. Its value is undefined where the state lacks it. */

@@ -1,3 +1,6 @@
+// Explains why a step of a trace cannot be replayed, which usually means that the trace was edited or the model has
+// changed. It tells an unknown action, an unknown choice and a false guard apart, and lists what is possible instead.
+
 import { findIntendedName, listNearest } from "../support/similar-names.ts"
 import { toCanonicalJson } from "./data.ts"
 import { isPlainRecord } from "./intern.ts"

@@ -1,3 +1,8 @@
+// Calls a user's guards and effects, and checks what they return. An effect may change its draft or return the next
+// state, but an arrow function also returns values by accident, as in `(draft) => draft.log.pop()`. So a returned
+// object counts as the next state only if it has the state's keys, and one with nearly those keys is reported as a
+// mistake.
+
 import { editDistance } from "../support/similar-names.ts"
 import { isObject, sameData } from "./data.ts"
 import { assignment } from "./draft/assignment.ts"

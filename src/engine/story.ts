@@ -1,3 +1,6 @@
+// The interface by which a model describes its steps in words. The engine does not use it: the code that prints a
+// counterexample does, to show "broker 3 replicates r1" instead of the changed fields.
+
 import type { Step } from "./step.ts"
 import type { Where } from "./where.ts"
 

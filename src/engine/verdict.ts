@@ -1,3 +1,6 @@
+// Derives the verdict of each property, and of the whole check, from what a search has found. Both engines use it.
+// report.ts defines the verdicts.
+
 import { isCounted, isNotice, type Property, type Where } from "./property.ts"
 import type { BoundHit, PropertyReport, PropertyVerdict, Verdict, Violation } from "./report.ts"
 

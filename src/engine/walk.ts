@@ -1,3 +1,7 @@
+// The plain semantics of a model: its initial state, the enabled steps of a state, and the state after a step. These
+// functions run the model's own code without any cached result, and the faster engines must agree with them. An
+// exception in that code becomes a BAD_MODEL error that names the action.
+
 import type { Draft } from "immer"
 import { QuorateError, shouldPropagate } from "../support/errors.ts"
 import { compareRanks, rankOf } from "./canonical.ts"

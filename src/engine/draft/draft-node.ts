@@ -1,3 +1,7 @@
+// The bookkeeping behind a draft. An effect changes a proxy (proxy.ts) as if the state were mutable, and each record or
+// array that it reads gets a node. The first write copies that node's contents, and marks it and its parents as
+// modified. finish.ts then builds the new state, which shares all unmodified parts with the old one.
+
 import { copyIfFollowed } from "../large-records.ts"
 import { assignment } from "./assignment.ts"
 

@@ -1,3 +1,7 @@
+// Turns a draft into the next state after its effect has run. It replaces nested drafts by their values, and freezes
+// all that is new. Unchanged parts are shared with the old state, so the cost depends on the change and not on the
+// state.
+
 import { deepFreeze, isObject } from "../data.ts"
 import { largeRecordMin, noteWrites } from "../large-records.ts"
 import { backingOf, DraftNode, type DraftParts } from "./draft-node.ts"

@@ -1,3 +1,6 @@
+// The proxies that an effect sees as its draft. They read from and write to a `DraftNode`, so the original state never
+// changes. Nested drafts are created only when the effect reads that part.
+
 import { isObject } from "../data.ts"
 import { newArrayMethods } from "./array-methods.ts"
 import { assignment } from "./assignment.ts"

@@ -1,3 +1,6 @@
+// Keeps the list of enabled steps up to date along one run, without running every guard after every step. Each guard
+// with its choice is a numbered reader (readers.ts), and runs again only after something that it read has changed.
+
 import { type Inbox, inboxOf } from "../inbox.ts"
 import type { Action, EnabledStep, Model } from "../model.ts"
 import { isEnabled, listEnabledSteps, staticStepsOf } from "../walk.ts"

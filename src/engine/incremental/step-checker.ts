@@ -1,3 +1,5 @@
+// Checks step properties and goals along one run over plain states, and skips those whose result cannot have changed.
+
 import { newGetterRecord } from "../getter-record.ts"
 import type { EnabledStep, Step } from "../model.ts"
 import type { AlwaysNext, Sometimes } from "../property.ts"

@@ -1,3 +1,7 @@
+// One node of the tree that mirrors the current state of a run (tracked-state.ts). Guards and properties read the state
+// through these nodes, which records who depends on what. After a step, `update` walks down only where the new state
+// differs by identity, and marks the readers of the changed nodes for another run.
+
 import { newGetterRecord } from "../getter-record.ts"
 import { followRecord, largeRecordMin, writtenBetween } from "../large-records.ts"
 import { hashAt, type ValueHash } from "../memo/hash.ts"

@@ -1,3 +1,6 @@
+// The storage of bundled-lookup.ts: a table from a bundle and a value's number to a result. It is read several times
+// for every state of a search, so it consists of flat integer arrays.
+
 import { IntList } from "./int-list.ts"
 import { PairMap } from "./pair-map.ts"
 

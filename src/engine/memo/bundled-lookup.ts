@@ -1,3 +1,10 @@
+// Answers all queries of a memo for one row at once, such as the guards of every action.
+//
+// Each query has a decision tree (decision-tree.ts), but walking hundreds of trees for each row would be slow. If fifty
+// guards all begin by reading `brokers.1`, their root nodes form one bundle. One look-up with that component's value
+// then yields the answers that are settled, and the bundles of the nodes that must read more. Bundles are built on
+// demand from the trees, and are all dropped when a tree is removed.
+
 import { BundleTable, bundleWords } from "./bundle-table.ts"
 import { DecisionTree, missingNode } from "./decision-tree.ts"
 import { doubleCapacity, IntList } from "./int-list.ts"

@@ -1,3 +1,7 @@
+// The dictionary between states and rows. For the state `{ leader: 2, logs: { 1: ["a"] } }`, it may have the components
+// `leader` and `logs.1`, each with the list of the values that it has had so far. A row has one index into each list.
+// Components and values are only ever added, so a row stays valid.
+
 import { invariant } from "../../support/errors.ts"
 import { notARecordError } from "../check-model.ts"
 import { hasFields } from "../collections.ts"

@@ -1,3 +1,6 @@
+// Checks invariants, step properties and goals on rows. Each property is a query of a memo, so its code runs only when
+// the components that it reads have a new combination of values.
+
 import { newGetterRecord } from "../getter-record.ts"
 import { rootKey } from "../initial-states.ts"
 import type { Step } from "../model.ts"

@@ -1,3 +1,6 @@
+// The cache of one function of a row, keyed by what the function read. Suppose that a guard reads slot 4, finds value
+// 0, and returns false. That path answers every row with 0 in slot 4, whatever its other slots are.
+
 import { IntList } from "./int-list.ts"
 import { PairMap } from "./pair-map.ts"
 

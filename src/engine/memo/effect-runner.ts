@@ -1,3 +1,7 @@
+// Runs a model's effect on a row instead of a plain state. The effect gets a draft whose parts are built from the row
+// as it reads them. The result is the list of components that it wrote, with the numbers of their new values, which a
+// memo can apply to any row that agrees in the components that were read.
+
 import type { Draft } from "immer"
 import { notARecordError } from "../check-model.ts"
 import { isObject } from "../data.ts"

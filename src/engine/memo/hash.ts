@@ -1,3 +1,6 @@
+// Hashes the values of components. The hash of a state is the XOR of those of its components, each combined with the
+// name of its place (`hashAt`). The hashes depend only on the data, so threads and shards can compare them.
+
 import { notDataError } from "../check-model.ts"
 import { isPlainRecord } from "../intern.ts"
 

@@ -1,3 +1,6 @@
+// The tree of places into which a state splits. For `{ brokers: { 1: …, 2: … } }`, there may be a place `brokers` with
+// the children `brokers.1` and `brokers.2`. The catalogue builds this tree, and views and drafts follow it.
+
 import { compareRanks, rankOf } from "../canonical.ts"
 import { byItem, itemNamed } from "../splits/items.ts"
 import type { Split } from "../splits/split.ts"

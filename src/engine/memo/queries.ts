@@ -1,3 +1,6 @@
+// The interfaces of a memo. A query is a pure function of a row, and its answer is a number. bundled-lookup.ts
+// implements the look-up, and query-memo.ts connects it with the model's code.
+
 import type { IntList } from "./int-list.ts"
 
 /** Pure functions of a row, such as an action with one of its choices, or a property. A query is known by its index. */

@@ -1,3 +1,10 @@
+// The memo of a model's guards, effects or properties. On a miss it runs the code on a view of the row, records which
+// components it reads, and stores the answer under the values of only those. It also keeps the cached answers right as
+// the catalogue grows, and exchanges them with other threads.
+//
+// All of this is sound only if the code is deterministic and reads nothing but the state. Two different answers for the
+// same reads are reported as a bug of the model.
+
 import { QuorateError } from "../../support/errors.ts"
 import { ArrayCopies } from "./array-copies.ts"
 import { newBundledLookup } from "./bundled-lookup.ts"

@@ -1,3 +1,6 @@
+// The link between a memo and the views that a model's code reads. The memo calls `begin` with a row, the views report
+// each component that the code touches, and the memo then uses that list as the key of the result.
+
 import { keptViewError, ViewLender } from "../view-lender.ts"
 import type { ArrayCopies } from "./array-copies.ts"
 import type { StatePlace } from "./place.ts"

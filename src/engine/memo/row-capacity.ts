@@ -1,3 +1,6 @@
+// A row needs one slot for each component, and the model's code can add components at any time. These helpers keep rows
+// long enough. New slots are 0, which means that the component is absent.
+
 /** Spare room in a row for components that appear while it is in use. */
 const spareSlots = 1_024
 

@@ -1,3 +1,6 @@
+// Assembles the parts of this folder for one model: the catalogue that turns states into rows of numbers, and the memos
+// of its transitions and properties. The exhaustive search and the random walks over rows work on this object.
+
 import { listConstraintTests } from "../constraint.ts"
 import type { Model } from "../model.ts"
 import type { Always, AlwaysNext, NoDeadlock, Property, Sometimes } from "../property.ts"
@@ -24,10 +27,10 @@ export interface RowModel<S extends object> {
   readonly transitions: Transitions<S>
   /** Has an answer for a row that is outside the model's constraint. */
   readonly constraint: QueryMemo | undefined
-  /** Properties of states, in the order of the answers of `stateJudge`. */
+  /** Properties of states, in the order of the answers of `stateChecker`. */
   readonly invariants: readonly Always<S>[]
   readonly stateChecker: QueryMemo
-  /** Properties of steps and goals, in the order of the answers of `stepJudge`. */
+  /** Properties of steps and goals, in the order of the answers of `stepChecker`. */
   readonly stepProperties: readonly (AlwaysNext<S> | Sometimes<S>)[]
   readonly stepChecker: RowStepChecker
   /** Set where deadlocks are checked. */

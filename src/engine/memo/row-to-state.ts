@@ -1,3 +1,5 @@
+// Converts a row of numbers back to plain data, by looking up each component's value and joining the parts.
+
 import { byItem } from "../splits/items.ts"
 import { isArrayShape, type Parts } from "../splits/split.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"

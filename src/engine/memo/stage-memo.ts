@@ -1,3 +1,6 @@
+// The cache for the stages of an effect (../stages.ts), such as single message deliveries. step-runner.ts uses it. Each
+// stage with its choice has a decision tree, from the components that it read to what it returned and wrote.
+
 import { toCanonicalJson } from "../data.ts"
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { DecisionTree } from "./decision-tree.ts"

@@ -1,3 +1,7 @@
+// Finds what a step writes to a row. An ordinary effect simply runs (effect-runner.ts). An effect in stages runs on a
+// scratch copy of the row, where each stage is looked up in a memo of its own. Their reads and writes are then
+// combined, so the caller sees one effect. The comments call that effect "the whole".
+
 import type { EnabledStep } from "../model.ts"
 import { runEffect } from "../return-values.ts"
 import { type EffectStages, programOf, type StagedProgram } from "../stages.ts"

@@ -1,3 +1,9 @@
+// The successor function of the exhaustive search, with its memo. One query runs the guard and the effect of an action
+// together, and its answer stands for a list of transitions. A transition is a step with its writes, such as "slot 3
+// gets value 7", so it applies to every row that has the same values in the components that were read.
+//
+// The hot loops read the results directly, so they are stored in flat lists of integers.
+
 import type { Rank } from "../canonical.ts"
 import type { Action, EnabledStep, Model } from "../model.ts"
 import { isEnabled, listEnabledAmong, staticStepsOf } from "../walk.ts"

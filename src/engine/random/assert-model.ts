@@ -1,3 +1,6 @@
+// The fast-check interface of random runs: `modelRun` is an arbitrary of runs, and `assertModel` checks a model in a
+// test.
+
 import * as fc from "fast-check"
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"

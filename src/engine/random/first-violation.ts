@@ -1,3 +1,6 @@
+// The loop over the numbered runs of `explore`. It makes each run itself, or adds the tally of runs that another thread
+// or shard has made. A tally only names a violation, so that run is made again here to get and shrink its steps.
+
 import type fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
 import type { RunRange, Violation } from "../report.ts"

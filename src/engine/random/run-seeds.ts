@@ -1,3 +1,5 @@
+// Gives each run of a seed its own random numbers, so that any thread or shard can make run n without the earlier ones.
+
 import * as fc from "fast-check"
 import { xorshift128plus, xorshift128plusFromState } from "pure-rand/generator/xorshift128plus"
 

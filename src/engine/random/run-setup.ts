@@ -1,3 +1,6 @@
+// Prepares a model for random runs: resolves the options, and builds the property checker and the caches that all runs
+// and their shrinking share.
+
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"

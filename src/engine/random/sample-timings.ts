@@ -1,3 +1,6 @@
+// Runs a fixed list of faults and requests with random timings of the protocol between them (generate/retime.ts), and
+// checks each run. Shrinking uses it to test whether fewer events still cause a violation.
+
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"

@@ -1,3 +1,6 @@
+// Makes single random runs without fast-check's runner and without shrinking. The search of `check` uses it, because it
+// chooses the strategy, the seed and the start of each run itself.
+
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"

@@ -1,3 +1,6 @@
+// Tests a model's declared symmetry on one state. An image is that state with its members permuted, such as brokers 1
+// and 2 swapped. If the two behave differently, symmetry reduction would hide states, and a pass would be wrong.
+
 import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Canonicaliser } from "../exhaustive/parts/canon.ts"

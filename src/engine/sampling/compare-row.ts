@@ -1,3 +1,6 @@
+// Tests the memos on one state: the enabled steps, the successors and the property results of its row must equal those
+// of plain execution. A difference means that the model's code depends on something besides the values in the state.
+
 import { QuorateError } from "../../support/errors.ts"
 import { isOutside } from "../constraint.ts"
 import { isObject, sameData } from "../data.ts"

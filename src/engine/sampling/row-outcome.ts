@@ -1,3 +1,6 @@
+// Collects all that the memos say about one row, so that it can be compared with plain execution (compare-row.ts) or
+// with a symmetric row (compare-image.ts).
+
 import { listTransitions, rowAfter } from "../exhaustive/parts/path.ts"
 import { listMembers } from "../leads-to-members.ts"
 import { afterAt, beforeAt, newRowStateChecker, newRowStepChecker, stepAt } from "../memo/checkers.ts"

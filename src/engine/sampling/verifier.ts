@@ -5,7 +5,10 @@ import { newImageComparer } from "./compare-image.ts"
 import { compareRow } from "./compare-row.ts"
 import { newOutcomeFinder } from "./row-outcome.ts"
 
-/** For model authors. It is slow, but finds all code that depends on a variable outside the state. */
+/**
+ * Implements the option `verify`: compares each state that an exhaustive search expands with plain execution, and with
+ * its symmetric images. It is slow, but shows a model's author the code that depends on a variable outside the state.
+ */
 export function newVerifier<S extends object>(
   rowModel: RowModel<S>,
   canon: Canonicaliser | undefined,

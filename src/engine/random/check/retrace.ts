@@ -1,3 +1,6 @@
+// Replays a counterexample leniently in another model. The search uses it to ask whether a violation survives a change,
+// such as the fix of a known bug or a smaller cluster.
+
 import { checkFairRun, checkLeadsToRun } from "../../exhaustive/confirm.ts"
 import { heal, runFairly } from "../../healing.ts"
 import type { EnabledStep, Model, Step } from "../../model.ts"

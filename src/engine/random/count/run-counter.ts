@@ -1,3 +1,7 @@
+// Collects the statistics of random runs for the report: steps, distinct states, actions taken, goals reached, and how
+// many runs really checked each property. Its counts can be exported as a tally and added to another counter, which is
+// how threads and shards are merged.
+
 import { reportActionCoverage } from "../../budgets.ts"
 import type { EnabledStep, Model } from "../../model.ts"
 import { listCountedSituations, type Property } from "../../property.ts"

@@ -1,3 +1,5 @@
+// Splits the runs of a seed into shards, and reads their results back. A tally has the counts of a range of runs.
+
 import { QuorateError } from "../../../support/errors.ts"
 import type { RunRange, RunTally } from "../../report.ts"
 

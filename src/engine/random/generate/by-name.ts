@@ -1,3 +1,6 @@
+// Makes the random decisions about an action depend on its name, and not on its position in the model. So a seed keeps
+// its runs when actions are reordered, or when one is added that is never enabled.
+
 import type { Action, ActionKind } from "../../model.ts"
 import type { RandomSource } from "./picker.ts"
 

@@ -1,3 +1,7 @@
+// Injects message delays into a random run. A hold is a pattern of steps that must wait, such as all fetches of broker
+// 2, while the rest of the protocol continues. events.ts and retime.ts ask before each protocol step whether it is
+// held.
+
 import type { Step } from "../../model.ts"
 import type { NamedAction } from "./by-name.ts"
 import type { Chance } from "./chance.ts"

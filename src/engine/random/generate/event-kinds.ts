@@ -1,3 +1,7 @@
+// Decides which fault types and requests a random run uses. Each run takes only a few kinds, because a bug usually
+// needs the same two or three several times, and a run with all kinds would seldom repeat any. The engine knows no
+// model, so it derives the kinds and their weights from the budgets.
+
 import { type Action, type ActionKind, budgetLeft, hasChoices, type Step } from "../../model.ts"
 import type { ModelWalk } from "../walk/walk.ts"
 import { hashName, type NamedAction, namedActions } from "./by-name.ts"

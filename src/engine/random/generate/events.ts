@@ -1,3 +1,6 @@
+// The strategy `events`, which generates runs that resemble real incidents: a crash, time to recover, a write, and so
+// on. It is a generator of step numbers, and the caller takes each step before it asks for the next.
+
 import type { Step } from "../../model.ts"
 import type { ModelWalk } from "../walk/walk.ts"
 import type { Chance } from "./chance.ts"

@@ -1,3 +1,6 @@
+// The helpers with which the strategies of events, races and chains pick a step in the current state. Actions and steps
+// are numbers here, as the walk gives them.
+
 import { sameData } from "../../data.ts"
 import type { Action, Step } from "../../model.ts"
 import type { HealingCheck } from "../../property-checker.ts"

@@ -1,3 +1,6 @@
+// The random parameters of one run under the strategies `swarm` and `priorities`: which faults and requests are
+// switched on, how fast each action is, and when faults come in a burst.
+
 import type { Action, ActionKind } from "../../model.ts"
 import { drawSalt, type NamedAction, namedActions, numberBelow } from "./by-name.ts"
 import type { RandomSource } from "./picker.ts"

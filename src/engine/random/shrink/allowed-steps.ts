@@ -1,3 +1,6 @@
+// Restricts the steps that a local search (local-search.ts) may take during shrinking. With all enabled steps, it would
+// use up its limit within a few levels.
+
 import { cached } from "../../../support/collections.ts"
 import { toCanonicalJson } from "../../data.ts"
 import type { EnabledStep, Model, Step } from "../../model.ts"

@@ -1,3 +1,6 @@
+// The simplest shrinking passes: remove steps from a counterexample, and keep each result that still violates the
+// property.
+
 import { dropChunks } from "../../../support/drop-chunks.ts"
 import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 

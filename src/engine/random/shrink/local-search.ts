@@ -1,3 +1,6 @@
+// A small breadth-first search on plain states, with which shrinking finds shorter traces that removing steps cannot
+// reach: another order of the same steps, or a short cut between two states of the trace.
+
 import type { EnabledStep } from "../../model.ts"
 import type { AllowedSteps } from "./allowed-steps.ts"
 import type { ShrinkFinding, TraceTester } from "./trace-tester.ts"

@@ -1,3 +1,7 @@
+// Combines the shrinking passes of this folder into two stages. The quick stage is cheap enough for several
+// counterexamples, and the thorough one is for the one that is reported. Limits count states and not time, so a trace
+// always shrinks to the same result.
+
 import type { EnabledStep } from "../../model.ts"
 import type { Violation } from "../../report.ts"
 import { confirmRun } from "../check/confirm-run.ts"

@@ -1,3 +1,6 @@
+// The test that all shrinking passes share: does this list of steps still violate the same property? It also counts the
+// states that the passes generate, and so tells them when to stop.
+
 import { cached } from "../../../support/collections.ts"
 import { exhaustive } from "../../exhaustive/exhaustive.ts"
 import { type HealingResult, heal } from "../../healing.ts"

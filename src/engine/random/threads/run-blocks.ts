@@ -1,3 +1,6 @@
+// The worker's side of random runs on several threads. A worker claims a block of run numbers (run-board.ts), makes
+// those runs, and sends back only their counts. shared-runs.ts is the first thread's side.
+
 import { isOutOfMemory } from "../../../support/errors.ts"
 import type { Model } from "../../model.ts"
 import type { Property } from "../../property.ts"

@@ -1,3 +1,7 @@
+// Decides whether random runs use memoized rows (`RowWalk`) or plain states (`PlainWalk`). Rows are faster if the same
+// values recur, and slower if most are new. That cannot be known in advance, so this file measures how often the
+// model's code runs, and switches between runs. Both walks take the same steps, so only the speed changes.
+
 import { newRowModel } from "../../memo/row-model.ts"
 import type { Model } from "../../model.ts"
 import type { Property } from "../../property.ts"

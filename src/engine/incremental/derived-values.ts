@@ -1,6 +1,6 @@
-// Caches the functions that a model has marked with `derived`, such as "who is the active controller". Such a function
-// reads much of the state, but its result seldom changes. So it is computed again after a step, and the guards that
-// call it run again only if the result differs.
+// Caches the functions that a model has marked with `derived`, such as "which server leads". Such a function reads much
+// of the state, but its result seldom changes. So it is computed again after a step that changed its inputs, and the
+// guards that call it run again only if the result differs.
 
 import { sameData } from "../data.ts"
 import type { ReadTracker } from "./readers.ts"

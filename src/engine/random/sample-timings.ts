@@ -1,5 +1,6 @@
 // Runs a fixed list of faults and requests with random timings of the protocol between them (generate/retime.ts), and
-// checks each run. Shrinking uses it to test whether fewer events still cause a violation.
+// checks each run. Shrinking uses it to test whether fewer events still cause a violation, and `check` to try other
+// timings of a given trace.
 
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import type { Model } from "../model.ts"

@@ -1,3 +1,5 @@
+// Generates the random runs of the strict oracle. A run is a list of calls, each a command with its arguments.
+
 import * as fc from "fast-check"
 import type { CommandCall, CommandGenerator } from "./feature.ts"
 

@@ -1,3 +1,6 @@
+// An exchange is one request of the strict oracle, with the rules that its response must satisfy. Commands yield
+// exchanges, the caller sends them to a server, and `checkResponse` compares what comes back.
+
 import { type ExchangeFields, matches, type ResponsePattern } from "./pattern.ts"
 import type { StrictRule } from "./rule.ts"
 

@@ -1,3 +1,6 @@
+// The structure of a strict oracle: a model has features, a feature has rules and commands, and a command is a
+// generator of requests with their expected responses. ../README.md has an example.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "./exchange.ts"
 import type { StrictRule } from "./rule.ts"

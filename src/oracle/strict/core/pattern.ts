@@ -1,3 +1,6 @@
+// Patterns for the responses that a rule allows. `{ offset: 3 }` requires that value, `{ offset: atLeast(3) }` uses a
+// matcher, and `{ error: "NOT_COORDINATOR" }` requires that error. Fields that a pattern omits may have any value.
+
 import { isDeepStrictEqual } from "node:util"
 
 /** Stands in a pattern for all values that pass a test. */

@@ -1,3 +1,6 @@
+// Runs the commands of the strict oracle without a server, by answering each request with an example of a right
+// response.
+
 import { invariant } from "../../../support/errors.ts"
 import { checkResponse, type ExchangeSteps, type StrictExchange } from "./exchange.ts"
 import { createExample, type ExchangeFields } from "./pattern.ts"

@@ -1,3 +1,5 @@
+// Prints a response, and the responses that were allowed instead, for the report of `quorate test`.
+
 import { fieldsOf, type RuleExpectation, type StrictExchange } from "./exchange.ts"
 import { type ExchangeFields, FieldMatcher } from "./pattern.ts"
 

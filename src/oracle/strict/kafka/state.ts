@@ -1,3 +1,6 @@
+// What the strict oracle expects a Kafka cluster to hold during one run: the logs of the run's topic, its producers and
+// its groups. Commands compute their expectations from it, and update it after each response.
+
 import type { StrictGroups } from "./groups/state.ts"
 import type { StrictRecord } from "./operations/logs.ts"
 import type { StrictProducers } from "./producers/state.ts"

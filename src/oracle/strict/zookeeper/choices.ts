@@ -1,3 +1,6 @@
+// Turns the generated arguments of a command into paths and writes. An argument `place` is an index into the paths that
+// suit the command in the current tree, so a call still makes sense after shrinking has removed earlier ones.
+
 import * as fc from "fast-check"
 import { listChildren, parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree } from "../../../model/zookeeper/state.ts"

@@ -1,3 +1,6 @@
+// Compares the watch events that a session has received with those that it is owed (watches.ts): none is missing, none
+// lacks a cause, they are in the order of the writes, and each came before a response that shows its change.
+
 import type { ExchangeSteps, RuleExpectation } from "../core/exchange.ts"
 import { FieldMatcher } from "../core/pattern.ts"
 import type { StrictRule } from "../core/rule.ts"

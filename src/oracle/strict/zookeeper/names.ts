@@ -1,3 +1,6 @@
+// Checks the paths that creates return. The server chooses the number of a sequential node, so the oracle requires only
+// that it rises, reports another number than ZooKeeper's as a convention, and continues with the server's name.
+
 import { FieldMatcher } from "../core/pattern.ts"
 import type { TreeExpectation } from "./operations.ts"
 import type { AppliedWritePart } from "./plan.ts"

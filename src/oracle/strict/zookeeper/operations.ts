@@ -1,3 +1,6 @@
+// The requests that the ZooKeeper oracle can ask for, and the fields of their responses. The client in
+// src/commands/test/zookeeper turns them into real requests.
+
 import { createAsk, type RuleExpectation } from "../core/exchange.ts"
 
 /** A write, alone or in a multi. Paths are below the root of the run. */

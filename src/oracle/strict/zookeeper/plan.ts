@@ -1,3 +1,6 @@
+// Predicts the result of a write or a multi, by running it on the data tree of Quorate's ZooKeeper model. It changes no
+// state, so commands also use it to choose writes that will succeed.
+
 import type { ZkError, ZkWrite } from "../../../model/zookeeper/data/operations.ts"
 import { prepare } from "../../../model/zookeeper/data/prepare.ts"
 import { applyTxn, parentOf } from "../../../model/zookeeper/data/tree.ts"

@@ -1,3 +1,7 @@
+// Sends reads for the ZooKeeper oracle, and checks their responses. A session's server may lag behind the writes of
+// other sessions. So a read may show any tree since the last that the session has seen, and must be exact only when
+// that is the newest, as after a sync or its own write.
+
 import { listChildren } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree } from "../../../model/zookeeper/state.ts"
 import type { ExchangeSteps } from "../core/exchange.ts"

@@ -1,3 +1,6 @@
+// The expected stat of a node. The server chooses zxids and times, so the oracle's tree has indexes into its log of
+// writes in their place. It learns the real values from responses, and requires later ones to agree.
+
 import { cversion, listChildren } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree, Znode } from "../../../model/zookeeper/state.ts"
 import { atLeast, type FieldMatcher } from "../core/pattern.ts"

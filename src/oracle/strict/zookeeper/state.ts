@@ -1,3 +1,6 @@
+// What the strict oracle expects a ZooKeeper ensemble to hold during one run. It keeps the tree after every write,
+// because a read may show an older one. An index into that log is called a moment.
+
 import type { DataTree } from "../../../model/zookeeper/state.ts"
 import type { StrictRule } from "../core/rule.ts"
 import type { StrictWatchKind } from "./operations.ts"

@@ -1,3 +1,6 @@
+// Tracks the watches of each session in the ZooKeeper oracle. A write fires the matching ones, which queues the events
+// that their sessions are owed. events.ts later compares those with what has arrived.
+
 import type { StrictRule } from "../core/rule.ts"
 import { persistentWatchRules, resumedWatchRules, watchRules } from "./rules/watches.ts"
 import {

@@ -1,3 +1,6 @@
+// Sends a write or a multi for the ZooKeeper oracle. It predicts the result (plan.ts), derives the expected response or
+// error from that, and then adds the new tree to the oracle's log.
+
 import type { ZkError } from "../../../model/zookeeper/data/operations.ts"
 import type { ExchangeSteps } from "../core/exchange.ts"
 import { anyError, atLeast } from "../core/pattern.ts"

@@ -1,3 +1,6 @@
+// Commits and fetches a group's offsets, for the commands of all group features. The oracle remembers each accepted
+// commit, and expects OffsetFetch to return it.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import type { StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"

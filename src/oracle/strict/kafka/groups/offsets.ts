@@ -1,3 +1,5 @@
+// The feature `committed-offsets`: commands that commit, fetch and delete the offsets of groups without members.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, oneOf, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,5 @@
+// The generated arguments that the commands about a partition's log share.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, oneOf, type StrictCommand } from "../../core/feature.ts"

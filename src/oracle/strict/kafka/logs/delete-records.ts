@@ -1,3 +1,5 @@
+// The feature `delete-records`: DeleteRecords must move the log start offset, and keep all later records.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import type { StrictFeature } from "../../core/feature.ts"

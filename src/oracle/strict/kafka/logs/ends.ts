@@ -1,3 +1,6 @@
+// Checks the end of a log with ListOffsets. Other commands also use this to wait: after a write with acks=1 or the end
+// of a transaction, reads may lag, and `settle` asks until the broker shows the expected end.
+
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { atLeast } from "../../core/pattern.ts"
 import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"

@@ -1,3 +1,6 @@
+// The feature `fetch`: its commands read from random offsets, beyond the end, and from missing partitions. reading.ts
+// computes what an ordinary fetch must return.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, oneOf, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,6 @@
+// Commands for a consumer at the end of a log: a waiting fetch must return when a record is written, and an incremental
+// fetch session must deliver new records.
+
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { errors, FieldMatcher } from "../../core/pattern.ts"
 import { convention, defineRules, guarantee } from "../../core/rule.ts"

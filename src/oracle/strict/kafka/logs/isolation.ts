@@ -1,3 +1,6 @@
+// What each isolation level may see of a log with transactions. reading.ts and ends.ts build their expectations from
+// it.
+
 import type { RuleExpectation } from "../../core/exchange.ts"
 import { FieldMatcher } from "../../core/pattern.ts"
 import { defineRules, guarantee, type StrictRule } from "../../core/rule.ts"

@@ -1,3 +1,5 @@
+// The feature `metadata`: all brokers must agree on the partitions and leaders of a topic, and on their API versions.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,5 @@
+// The feature `offsets`: ListOffsets for the earliest and the latest offset, and by timestamp.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import type { StrictFeature } from "../../core/feature.ts"

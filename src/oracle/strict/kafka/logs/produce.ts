@@ -1,3 +1,5 @@
+// The feature `produce`: writes with each acks setting, compression codec and shape of record.
+
 import * as fc from "fast-check"
 import { oneOf, type StrictFeature } from "../../core/feature.ts"
 import { convention, defineRules } from "../../core/rule.ts"

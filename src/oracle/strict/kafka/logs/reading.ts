@@ -1,3 +1,6 @@
+// Sends one fetch, and derives from the oracle's copy of the log what the response must contain: the records with their
+// keys, headers and timestamps, the high watermark, the log start offset and the last stable offset.
+
 import { isDeepStrictEqual } from "node:util"
 import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
 import { atLeast, type ExchangeFields, FieldMatcher } from "../../core/pattern.ts"

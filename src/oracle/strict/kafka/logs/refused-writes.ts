@@ -1,3 +1,6 @@
+// Commands that send writes which Kafka rejects: to a missing partition, to a follower, with a wrong checksum, or with
+// an invalid acks value.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { command } from "../../core/feature.ts"
 import { anyError, errors } from "../../core/pattern.ts"

@@ -1,3 +1,5 @@
+// Commands that put several partitions into one Produce or Fetch request, to find a server that mixes them up.
+
 import { isDeepStrictEqual } from "node:util"
 import * as fc from "fast-check"
 import { command } from "../../core/feature.ts"

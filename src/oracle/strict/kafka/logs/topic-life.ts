@@ -1,3 +1,5 @@
+// Creates and deletes the run's topic, for the start of a run and for all commands that need a new one.
+
 import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
 import { FieldMatcher } from "../../core/pattern.ts"
 import { convention, defineRules, guarantee } from "../../core/rule.ts"

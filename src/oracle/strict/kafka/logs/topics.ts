@@ -1,3 +1,5 @@
+// The feature `topics`: a topic is deleted, created again or given more partitions, and no old record may come back.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,5 @@
+// Sends an ordinary produce request, checks its offset, and appends the records to the oracle's copy of the log.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { atLeast } from "../../core/pattern.ts"
 import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"

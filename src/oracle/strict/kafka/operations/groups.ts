@@ -1,3 +1,6 @@
+// The group requests that the strict oracle can ask for, and the fields of their responses. They are independent of API
+// versions, and one may stand for several real requests. The client in src/commands/test/kafka sends them.
+
 import type { RequestingMember } from "./offsets.ts"
 
 /** A member of a classic group, as it joins. */

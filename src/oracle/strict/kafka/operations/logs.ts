@@ -1,3 +1,6 @@
+// The requests about a partition's log that the strict oracle can ask for, and the fields of their responses. They are
+// independent of API versions. The client in src/commands/test/kafka turns them into real requests.
+
 export interface StrictRecord {
   readonly key: string | null
   /** The client sends "r1 (70000 bytes)" as that many bytes. */

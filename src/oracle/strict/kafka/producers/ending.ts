@@ -1,3 +1,7 @@
+// The ways in which a transaction ends, for the commands in transactions.ts: a commit or an abort, a repeated or a
+// contradictory one, one without a transaction, and a new producer instance. A session is a producer's state in one
+// epoch. With KIP-890 every end raises the epoch, and so begins a new session.
+
 import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
 import { atLeast, type ResponsePattern } from "../../core/pattern.ts"
 import type { StrictRule } from "../../core/rule.ts"

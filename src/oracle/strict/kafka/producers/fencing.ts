@@ -1,3 +1,6 @@
+// Sends transactional requests with an old producer epoch, which a server must reject. They come from an instance that
+// was replaced (a zombie) or, with KIP-890, arrive late from a transaction that has ended.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { anyError } from "../../core/pattern.ts"
 import type { StrictRule } from "../../core/rule.ts"

@@ -1,3 +1,6 @@
+// The feature `idempotence`: commands in which an idempotent producer sends the next sequence number, repeats or skips
+// one, or changes its epoch. sequences.ts and resending.ts send the batches.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"

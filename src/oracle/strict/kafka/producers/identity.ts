@@ -1,3 +1,5 @@
+// Gets a producer its id and epoch with InitProducerId, and checks that no other producer of the run has that id.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { atLeast, FieldMatcher, type ResponsePattern } from "../../core/pattern.ts"
 import { ask } from "../operations/index.ts"

@@ -1,3 +1,6 @@
+// Offsets that are committed within a transaction, for the commands in transactions.ts. OffsetFetch must not show such
+// an offset while the transaction is open or after an abort, and must show it after the commit.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { FieldMatcher, type ResponsePattern } from "../../core/pattern.ts"
 import { ask } from "../operations/index.ts"

@@ -1,3 +1,6 @@
+// Retries of an idempotent producer. A batch that is sent again must not be written twice, even if the first attempt
+// lost its connection before the response.
+
 import { invariant } from "../../../../support/errors.ts"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { anyError, atLeast, errors, FieldMatcher } from "../../core/pattern.ts"

@@ -1,3 +1,6 @@
+// Sends the batches of an idempotent producer, and remembers their epochs, sequence numbers and offsets, from which the
+// commands in idempotence.ts compute the next or a deliberately wrong number.
+
 import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
 import type { StrictRule } from "../../core/rule.ts"
 import { describeBatch, expectAppended } from "../logs/writing.ts"

@@ -1,3 +1,5 @@
+// What the strict oracle remembers of the idempotent and transactional producers of a run.
+
 import type { StrictRecord } from "../operations/logs.ts"
 import type { EndTxnKind, StrictProducerInstance } from "../operations/producers.ts"
 import type { StrictPartition, StrictTransaction } from "../state.ts"

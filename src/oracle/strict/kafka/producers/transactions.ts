@@ -1,3 +1,7 @@
+// The features `transactions` and `transactions-kip-890`. Most commands exist in both protocols: the original one
+// ("first"), in which a client adds partitions explicitly, and that of KIP-890. The files beside this one send the
+// requests.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { command, oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,6 @@
+// Writes records within a transaction. In the original protocol the producer first sends AddPartitionsToTxn, and with
+// KIP-890 the write itself adds the partition.
+
 import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { settle } from "../logs/ends.ts"
 import { expectAppended } from "../logs/writing.ts"

@@ -1,3 +1,5 @@
+// The features for ephemeral and sequential nodes. The commands only choose the writes, and ../writes.ts checks them.
+
 import { oneOf, type StrictFeature } from "../../core/feature.ts"
 import { anyPlace, childOf, createPart, pickExistingPath, pickValidPath, rarely } from "../choices.ts"
 import { verify } from "../reads.ts"

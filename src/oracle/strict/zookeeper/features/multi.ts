@@ -1,3 +1,6 @@
+// The feature `multi`: transactions of up to three writes, of which the middle one may fail. A read afterwards checks
+// that all of them took effect, or none.
+
 import { oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"
 import { anyPlace, childOf, createPart, pickAnyPath, pickExistingPath, pickValidPath, withVersion } from "../choices.ts"
 import type { StrictWritePart } from "../operations.ts"

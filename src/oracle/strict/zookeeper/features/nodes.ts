@@ -1,3 +1,6 @@
+// The basic features of the ZooKeeper oracle: plain reads and writes, versions and stats, and create2. The commands
+// only choose the requests. ../reads.ts and ../writes.ts know what the responses must be.
+
 import { oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"
 import { anyError } from "../../core/pattern.ts"
 import {

@@ -1,3 +1,6 @@
+// The feature `sessions`: a session survives a lost connection, cannot be resumed after its close or with a wrong
+// password, and runs pipelined requests in order.
+
 import { ephemeralsOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ExchangeSteps } from "../../core/exchange.ts"
 import { oneOf, type StrictFeature } from "../../core/feature.ts"

@@ -1,3 +1,6 @@
+// The features for one-time, persistent and resumed watches. Each command sets a watch or changes a watched node.
+// ../watches.ts works out which events are then due, and ../events.ts checks them.
+
 import * as fc from "fast-check"
 import { listChildren, parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ExchangeSteps } from "../../core/exchange.ts"

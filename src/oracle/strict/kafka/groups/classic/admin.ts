@@ -1,3 +1,5 @@
+// The commands that describe, list and delete a classic consumer group, with the responses that they expect.
+
 import type { ExchangeSteps } from "../../../core/exchange.ts"
 import { command } from "../../../core/feature.ts"
 import { ask } from "../../operations/index.ts"

@@ -1,3 +1,6 @@
+// The feature `classic-groups`: commands in which members join, sync, send heartbeats, commit and leave. Each first
+// brings the run's group into the phase that it needs (rebalance.ts), so the commands can come in any order.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../../core/exchange.ts"
 import { command, oneOf, type StrictFeature } from "../../../core/feature.ts"

@@ -1,3 +1,7 @@
+// The steps of the classic group protocol that the commands share: a round of JoinGroup, then SyncGroup, and
+// LeaveGroup. The `ensure` functions send whatever is needed to reach a phase. If the members' responses disagree, the
+// oracle gives up that group, and the next command opens a new one.
+
 import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../../core/exchange.ts"
 import { anyError, FieldMatcher, type ResponsePattern } from "../../../core/pattern.ts"
 import { firstMember, type JoiningMember, type JoinRound, metadataOf } from "../../operations/groups.ts"

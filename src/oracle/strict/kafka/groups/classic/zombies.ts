@@ -1,3 +1,6 @@
+// Commands that test fencing in a classic group. A zombie is a member that continues with an old generation, after it
+// has left, or after another process took its instance id. Its heartbeats, syncs and commits must be rejected.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
 import { command, oneOf } from "../../../core/feature.ts"

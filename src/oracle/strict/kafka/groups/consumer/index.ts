@@ -1,3 +1,5 @@
+// The feature `consumer-groups`: commands for the group protocol of KIP-848, in which members only send heartbeats.
+
 import * as fc from "fast-check"
 import { command, type StrictFeature } from "../../../core/feature.ts"
 import { ask } from "../../operations/index.ts"

@@ -1,3 +1,5 @@
+// Lets members join and leave the run's KIP-848 group, and creates that group for the first command that needs it.
+
 import * as fc from "fast-check"
 import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
 import { command, type StrictCommand } from "../../../core/feature.ts"

@@ -1,3 +1,7 @@
+// Sends the heartbeats of a KIP-848 group, and checks the assignments in the responses. The coordinator may choose any
+// assignment, so the oracle checks properties instead of exact values: epochs never fall, a partition moves only after
+// its last owner has reported it revoked, and every partition eventually has an owner.
+
 import { isDeepStrictEqual } from "node:util"
 import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
 import { FieldMatcher, matches, type ResponsePattern } from "../../../core/pattern.ts"

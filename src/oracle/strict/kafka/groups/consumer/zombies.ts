@@ -1,3 +1,6 @@
+// Commands that test fencing in a KIP-848 group: a heartbeat or a commit must be rejected if it has a wrong member
+// epoch, or comes from a member that has left.
+
 import type { ExchangeSteps } from "../../../core/exchange.ts"
 import { anyError } from "../../../core/pattern.ts"
 import type { StrictRule } from "../../../core/rule.ts"

@@ -2,7 +2,10 @@ import * as z from "zod"
 
 /** What a history of ZooKeeper can say in its header. */
 export const zooKeeperSettings = z.strictObject({
-  /** A leader answers a sync alone, also one that was replaced and has not noticed. So ZooKeeper guarantees only `leader`. */
+  /**
+   * A leader answers a sync alone, even a leader that was replaced and has not noticed. So ZooKeeper guarantees
+   * only `leader`.
+   */
   sync: z.enum(["leader", "barrier"]).default("leader").meta({
     description:
       "What a client sees after a sync: all that the responding leader had committed, or all that was acknowledged.",

@@ -145,7 +145,7 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     when: ({ kafka, served }) => isNow(kafka) && isNow(served),
   },
   {
-    fields: "Fetch: a cut-off batch, and aborted transactions, after the last whole batch",
+    fields: "Fetch: what follows the last whole batch, which is the start of the next one and its aborted transactions",
     reason: "They come from the layout of Kafka's files, and clients ignore them",
     path: /^Fetch.*(records\.size|abortedTransactions\[\d+\])$/,
     when: isBeyondLastBatch,

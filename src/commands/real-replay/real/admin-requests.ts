@@ -1,8 +1,9 @@
 import type { AdminRequest, AdminTopicSettings } from "../../../model/broker/requests.ts"
+import { AdminClient, type TopicResults, type TopicSettings } from "../../../real-servers/admin-client.ts"
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { errorCode, errorName } from "../../../wire/kafka/errors.ts"
-import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
+import { adminAt, ask, responseTimeoutMs } from "./ask.ts"
 import { InconclusiveRoundError } from "./errors.ts"
 import { forwardMs } from "./settings.ts"
 import type { TopicViews } from "./snapshot.ts"
@@ -23,10 +24,10 @@ type Named<Is extends AdminRequest["is"] = AdminRequest["is"]> = AdminRequest & 
 
 type Election = Named<"elect-preferred" | "elect-unclean">
 
-/** The error codes by topic. Undefined if no response came. */
-type Codes = readonly { readonly name: string | null; readonly errorCode: number }[] | undefined
-
-/** Sends one request of Kafka for each kind, one after the other. */
+/**
+ * Sends the admin requests of one round, and returns the error name for each topic. Requests of the same type share one
+ * Kafka request. None is retried, because the first response is compared with the model.
+ */
 export async function administer(admin: AdminTarget, requests: readonly Named[]): Promise<readonly TopicResponse[]> {
   const all = <Is extends AdminRequest["is"]>(...kinds: readonly Is[]): readonly Named<Is>[] =>
     requests.filter((request): request is Named<Is> => kinds.some((is) => is === request.is))
@@ -51,7 +52,7 @@ async function electOneByOne(admin: AdminTarget, elections: readonly Election[])
 
 async function sendBatch<One extends { readonly name: string }>(
   admin: AdminTarget,
-  send: (admin: AdminTarget, batch: readonly [One, ...One[]]) => Promise<Codes>,
+  send: (admin: AdminTarget, batch: readonly [One, ...One[]]) => Promise<TopicResults>,
   [first, ...others]: readonly One[],
 ): Promise<readonly TopicResponse[]> {
   if (first === undefined) return []
@@ -73,64 +74,42 @@ async function sendBatch<One extends { readonly name: string }>(
 /** With ZooKeeper, some responses wait for leaders that may never come. `resolveEarlyTimeouts` makes up for the short wait. */
 const timeoutOf = ({ plan }: RealKafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
 
-function configsOf({
-  minInsyncReplicas,
-  uncleanElection,
-}: Partial<AdminTopicSettings>): readonly { name: string; value: string }[] {
-  const settings = { "min.insync.replicas": minInsyncReplicas, "unclean.leader.election.enable": uncleanElection }
-  return Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value: `${value}` }]))
-}
+const settingsOf = ({ minInsyncReplicas, uncleanElection }: Partial<AdminTopicSettings>): TopicSettings => ({
+  "min.insync.replicas": minInsyncReplicas,
+  "unclean.leader.election.enable": uncleanElection,
+})
 
-async function create({ kafka, broker }: AdminTarget, batch: readonly Named<"create">[]): Promise<Codes> {
-  const topics = batch.map(({ name, assignment, ...settings }) => ({
-    name,
-    numPartitions: -1,
-    replicationFactor: -1,
-    assignments: assignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
-    configs: configsOf(settings),
-  }))
-  return (await ask(kafka, broker, "CreateTopics", { topics, timeoutMs: timeoutOf(kafka) }))?.topics
-}
+const clientOf = ({ kafka, broker }: AdminTarget): AdminClient => adminAt(kafka, broker, timeoutOf(kafka))
 
-async function remove({ kafka, broker }: AdminTarget, batch: readonly Named<"delete">[]): Promise<Codes> {
-  const topicNames = batch.map(({ name }) => name)
-  return (await ask(kafka, broker, "DeleteTopics", { topicNames, timeoutMs: timeoutOf(kafka) }))?.responses
-}
+const create = (admin: AdminTarget, batch: readonly Named<"create">[]): Promise<TopicResults> =>
+  clientOf(admin).createTopics(batch.map((one) => ({ ...one, settings: settingsOf(one) })))
 
-async function addPartitions(
-  { kafka, broker, topics: known }: AdminTarget,
-  batch: readonly Named<"add-partition">[],
-): Promise<Codes> {
-  const topics = batch.map(({ name, replicas }) => ({
-    name,
-    count: (known.get(name)?.length ?? 1) + 1,
-    assignments: replicas === undefined ? null : [{ brokerIds: replicas }],
-  }))
-  return (await ask(kafka, broker, "CreatePartitions", { topics, timeoutMs: timeoutOf(kafka) }))?.results
-}
+const remove = (admin: AdminTarget, batch: readonly Named<"delete">[]): Promise<TopicResults> =>
+  clientOf(admin).deleteTopics(batch.map(({ name }) => name))
 
-async function configure({ kafka, broker }: AdminTarget, batch: readonly Named<"configure">[]): Promise<Codes> {
-  const resources = batch.map((one) => ({
-    resourceType: resourceTypes.topic,
-    resourceName: one.name,
-    configs: configsOf(one),
-  }))
-  const response = await ask(kafka, broker, "IncrementalAlterConfigs", { resources })
-  return response?.responses.map(({ resourceName, errorCode }) => ({ name: resourceName, errorCode }))
-}
+const addPartitions = (admin: AdminTarget, batch: readonly Named<"add-partition">[]): Promise<TopicResults> =>
+  clientOf(admin).createPartitions(
+    batch.map(({ name, replicas }) => ({
+      name,
+      count: (admin.topics.get(name)?.length ?? 1) + 1,
+      assignments: replicas === undefined ? null : [{ brokerIds: replicas }],
+    })),
+  )
 
-async function reassign(
+const configure = (admin: AdminTarget, batch: readonly Named<"configure">[]): Promise<TopicResults> =>
+  clientOf(admin).alterTopicConfigs(batch.map((one) => ({ name: one.name, settings: settingsOf(one) })))
+
+const reassign = (
   { kafka, broker }: AdminTarget,
   batch: readonly Named<"reassign" | "cancel">[],
-): Promise<Codes> {
-  const topics = batch.map((one) => ({
-    name: one.name,
-    partitions: [{ partitionIndex: one.partition ?? 0, replicas: "replicas" in one ? one.replicas : null }],
-  }))
-  const response = await ask(kafka, broker, "AlterPartitionReassignments", { topics })
-  if (response?.errorCode) return batch.map(({ name }) => ({ name, errorCode: response.errorCode }))
-  return response?.responses.flatMap(({ name, partitions }) => partitions.map(({ errorCode }) => ({ name, errorCode })))
-}
+): Promise<TopicResults> =>
+  adminAt(kafka, broker).reassign(
+    batch.map((one) => ({
+      topic: one.name,
+      index: one.partition ?? 0,
+      replicas: "replicas" in one ? one.replicas : null,
+    })),
+  )
 
 /** A short timeout for an election that may never get a response. */
 const hangingElectionMs = 5000
@@ -138,15 +117,13 @@ const hangingElectionMs = 5000
 async function elect(
   { kafka, broker, topics }: AdminTarget,
   [{ is, name, partition = 0 }]: readonly [Election, ...unknown[]],
-): Promise<Codes> {
-  // With ZooKeeper, the controller never answers for a partition that never had a leader.
+): Promise<TopicResults> {
+  // With ZooKeeper, the controller never responds for a partition that never had a leader.
   const mayHang = topics.get(name)?.[partition]?.epoch === -1
-  const request = {
-    electionType: is === "elect-unclean" ? 1 : 0,
-    topicPartitions: [{ topic: name, partitions: [partition] }],
-    timeoutMs: timeoutOf(kafka),
-  }
-  const response = await ask(kafka, broker, "ElectLeaders", request, mayHang ? hangingElectionMs : responseTimeoutMs)
+  const clientTimeoutMs = mayHang ? hangingElectionMs : responseTimeoutMs
+  const client = new AdminClient((api, request) => ask(kafka, broker, api, request, clientTimeoutMs), timeoutOf(kafka))
+  const type = is === "elect-unclean" ? "unclean" : "preferred"
+  const response = await client.electLeaders(type, [{ topic: name, index: partition }])
   if (response === undefined) return mayHang ? [{ name, errorCode: errorCode("REQUEST_TIMED_OUT") }] : undefined
   return [{ name, errorCode: response.replicaElectionResults[0]?.partitionResult[0]?.errorCode ?? response.errorCode }]
 }

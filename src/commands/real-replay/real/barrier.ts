@@ -1,19 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
-import { ask, resourceTypes, responseTimeoutMs } from "./ask.ts"
+import { resourceTypes } from "../../../wire/kafka/settings/resource-types.ts"
+import { ask, responseTimeoutMs } from "./ask.ts"
 import { fetchWaitMs } from "./settings.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 
 /** Short, because every round waits for the barrier. */
 const pollMs = 60
 
-/** A setting of all brokers that has no effect while it is large. */
+/** The barrier changes this dynamic setting of all brokers. It has no effect while its value is large. */
 const name = "max.connections"
 const allBrokers = { resourceType: resourceTypes.broker, resourceName: "" }
 
 /**
- * Shows that the servers have done all work that was queued. Brokers apply changes in order. So a broker that shows a new
- * value of a setting has applied each earlier change, also one that no response shows.
+ * Waits until the servers have done all work that was queued. It changes a harmless dynamic setting, and waits until
+ * each broker reports the new value. Brokers apply metadata changes in order, so they have then also applied every
+ * earlier change, even one that no response would show.
  */
 export class MetadataBarrier {
   readonly #kafka: RealKafkaCluster
@@ -23,7 +25,7 @@ export class MetadataBarrier {
     this.#kafka = kafka
   }
 
-  /** False if a server did not get that far. */
+  /** Returns false if a server did not respond, or did not report the new value in time. */
   async pass({ brokerMetadata, controller }: ClusterSnapshot): Promise<boolean> {
     const brokers = [...brokerMetadata.keys()]
     const admin = controller ?? brokers[0]
@@ -39,7 +41,7 @@ export class MetadataBarrier {
     return (await ask(this.#kafka, admin, "ListPartitionReassignments", { topics: null }))?.errorCode === 0
   }
 
-  /** The same, and the fetches that were open have ended too. So leaders know how far their followers have copied. */
+  /** Like `pass`, but it also waits for the open fetches to end, so that leaders know their followers' offsets. */
   async drain(snapshot: ClusterSnapshot): Promise<boolean> {
     if (!(await this.pass(snapshot))) return false
     await sleep(2 * fetchWaitMs)

@@ -1,9 +1,12 @@
+// Lists the replication work that a real cluster has not finished, such as a follower that lacks records or an ISR that
+// should still grow. A round waits until that work is done, or has stood still for long enough to count as stuck.
+
 import { type ActiveCut, isCutFromQuorum, reachesController, separatesBrokers } from "../../../driver/instance/cuts.ts"
 import type { PartitionView } from "../../../driver/instance/recording.ts"
 import { sameData } from "../../../engine/data.ts"
 import { noBroker } from "../../../model/broker/index.ts"
 import { parseReleaseLine } from "../../../real-servers/releases.ts"
-import { ask, resourceTypes } from "./ask.ts"
+import { adminAt } from "./ask.ts"
 import { readCheckpoint, readTopicId } from "./disks.ts"
 import { hasQuorum } from "./runnable.ts"
 import type { RealServers } from "./servers.ts"
@@ -21,7 +24,9 @@ export interface ReplicationContext {
   readonly topicId: (broker: number) => string | undefined
 }
 
-/** What leaders and followers should still do. It only decides how long a round waits, and never changes a view. */
+/**
+ * One sentence for each piece of unfinished work. It only decides how long a round waits, and never changes a result.
+ */
 export async function findUnfinishedReplication(
   servers: RealServers,
   { topics, controller }: ClusterSnapshot,
@@ -55,7 +60,10 @@ function withinReach(view: PartitionView, cut: ActiveCut): PartitionView {
   return { ...view, isr: view.isr.filter((broker) => !isIdle(broker)), logs: Object.fromEntries(logs) }
 }
 
-/** Each text names only the facts that concern it, so that work that is stuck keeps its text in later rounds. */
+/**
+ * The unfinished work of one partition. Each sentence names only the facts that concern that work, so that stuck work
+ * has the same sentence in later rounds, and is not waited for again.
+ */
 export function listPendingWork(view: PartitionView, context: ReplicationContext): readonly string[] {
   const { isr, logs, end } = view
   const leaderLog = leaderLogOf(view)
@@ -81,7 +89,10 @@ function isEndBehind(view: PartitionView): boolean {
   return leaderLog !== undefined && view.end !== leaderLog.length
 }
 
-/** While the high watermark stands still, a new leader cannot name the latest offset (KIP-207). */
+/**
+ * Whether the latest offset may lag behind the leader's log in a settled cluster. That is so while a short ISR or a
+ * dead ISR member holds the high watermark back. A new leader then responds with OFFSET_NOT_AVAILABLE (KIP-207).
+ */
 function mayEndWait({ isr, replicas, logs, end }: PartitionView, { minIsr }: ReplicationContext): boolean {
   const isHeldBack = isr.length < Math.min(minIsr, replicas.length) || isr.some((broker) => logs[broker] === undefined)
   return isHeldBack && (typeof end === "number" || end === "OFFSET_NOT_AVAILABLE")
@@ -93,12 +104,6 @@ async function fetchMinIsrs(servers: RealServers, topics: readonly string[]): Pr
   if (broker === undefined || topics.length === 0 || parseReleaseLine(servers.kafka.plan.release) < 307) return () => 1
   // Without ZooKeeper, the request would block a thread of the broker.
   if (!hasQuorum(servers.statuses)) return () => Number.POSITIVE_INFINITY
-  const configurationKeys = ["min.insync.replicas"]
-  const resources = topics.map((resourceName) => ({
-    resourceType: resourceTypes.topic,
-    resourceName,
-    configurationKeys,
-  }))
-  const response = await ask(servers.kafka, broker, "DescribeConfigs", { resources })
-  return (topic) => Number(response?.results.find(({ resourceName }) => resourceName === topic)?.configs[0]?.value ?? 1)
+  const results = await adminAt(servers.kafka, broker).describeTopicConfigs(topics, ["min.insync.replicas"])
+  return (topic) => Number(results?.find(({ resourceName }) => resourceName === topic)?.configs[0]?.value ?? 1)
 }

@@ -1,11 +1,10 @@
 import type { InputLocation, InputSetting } from "../../../deployment/files/setting.ts"
 import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
+import { resourceTypes } from "../../../wire/kafka/settings/resource-types.ts"
 import { explainErrorCode, read } from "./session.ts"
 
 export type DescribedConfig = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
-
-const resourceTypes = { topic: 2, broker: 4 } as const
 
 /** The numbers of Kafka's `ConfigSource`. Those between the two are the brokers'. */
 export const sources = { topic: 1, kafka: 5 } as const

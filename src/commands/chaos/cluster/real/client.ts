@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import { AdminClient } from "../../../../real-servers/admin-client.ts"
 import type { RealKafkaCluster } from "../../../../real-servers/kafka-cluster.ts"
 import { startupPolling } from "../../../../real-servers/waiting.ts"
 import { cached } from "../../../../support/collections.ts"
@@ -44,6 +45,10 @@ export class DirectClient {
     const response = await connection.call(api, request, { maxVersion: namedVersions[api] })
     idle.push(connection)
     return typeof response === "string" ? undefined : response
+  }
+
+  adminAt(broker: number | undefined): AdminClient {
+    return new AdminClient((api, request) => this.ask(broker, api, request))
   }
 
   /** Repeats an attempt until it gives neither undefined nor false. Throws `BrokerTrouble` if time runs out, or the run stops. */

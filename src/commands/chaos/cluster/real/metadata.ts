@@ -1,10 +1,7 @@
-import { groupBy } from "../../../../support/collections.ts"
 import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import type { ClusterPartition } from "../interface.ts"
 import type { DirectClient } from "./client.ts"
 
-const topicResource = 2
-const configOperations = { set: 0, delete: 1 }
 const topicConfigSource = 1
 
 export type RealPartition = Omit<ClusterPartition, "logStartOffset"> & { readonly topicId: string }
@@ -86,15 +83,9 @@ export class RealMetadata {
 
   /** Null restores a default. */
   async configure(topic: string, settings: Readonly<Record<string, string | null>>): Promise<void> {
-    const configs = Object.entries(settings).map(([name, value]) => ({
-      name,
-      value,
-      configOperation: value === null ? configOperations.delete : configOperations.set,
-    }))
-    const resources = [{ resourceType: topicResource, resourceName: topic, configs }]
     await this.#client.until(`new settings of ${topic}`, async () => {
-      const response = await this.#client.ask(this.up[0], "IncrementalAlterConfigs", { resources })
-      return response?.responses[0]?.errorCode === 0
+      const results = await this.#client.adminAt(this.up[0]).alterTopicConfigs([{ name: topic, settings }])
+      return results?.[0]?.errorCode === 0
     })
   }
 
@@ -117,23 +108,17 @@ export class RealMetadata {
 
   /** Kafka elects only the first replica on request, so the replicas are reordered before. */
   async #electNext(partitions: readonly RealPartition[]): Promise<void> {
-    const reorder = ({ index, leader, isr, replicas }: RealPartition) => {
+    const reorder = ({ topic, index, leader, isr, replicas }: RealPartition) => {
       const others = this.up.filter((one) => one !== leader && isr.includes(one))
       const next = others.find((one) => one > Number(leader)) ?? others[0]
-      return { partitionIndex: index, replicas: next ? [next, ...replicas.filter((one) => one !== next)] : replicas }
+      return { topic, index, replicas: next ? [next, ...replicas.filter((one) => one !== next)] : replicas }
     }
-    const byTopic = [...groupBy(partitions, ({ topic }) => topic)]
-    await this.#client.ask(this.up[0], "AlterPartitionReassignments", {
-      topics: byTopic.map(([name, some]) => ({ name, partitions: some.map(reorder) })),
-    })
-    await this.#client.ask(this.up[0], "ElectLeaders", {
-      topicPartitions: byTopic.map(([topic, some]) => ({ topic, partitions: some.map(({ index }) => index) })),
-    })
+    await this.#client.adminAt(this.up[0]).reassign(partitions.map(reorder))
+    await this.#client.adminAt(this.up[0]).electLeaders("preferred", partitions)
   }
 
   async #describe(topic: string, broker = this.up[0]): Promise<TopicConfigs | undefined> {
-    const resources = [{ resourceType: topicResource, resourceName: topic }]
-    const result = (await this.#client.ask(broker, "DescribeConfigs", { resources }))?.results[0]
+    const result = (await this.#client.adminAt(broker).describeTopicConfigs([topic]))?.[0]
     return result?.errorCode === 0 ? result.configs : undefined
   }
 }

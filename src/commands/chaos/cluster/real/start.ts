@@ -1,9 +1,9 @@
+import type { NewTopic } from "../../../../real-servers/admin-client.ts"
 import { RealKafkaCluster } from "../../../../real-servers/kafka-cluster.ts"
 import { checkRelease } from "../../../../real-servers/releases.ts"
 import { groupBy } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
 import { errorCode } from "../../../../wire/kafka/errors.ts"
-import type { KafkaRequests } from "../../../../wire/kafka/messages.ts"
 import { closeServersOnStop } from "../../core/real.ts"
 import type { ChaosSetup } from "../../options/resolved.ts"
 import type { RealServers } from "../../types.ts"
@@ -23,7 +23,7 @@ export interface StartedBrokers {
 }
 
 /** The topics with the replicas that the model gives them, so that a fault on a broker hits the same partitions. */
-async function planTopics(setup: ChaosSetup): Promise<NonNullable<KafkaRequests["CreateTopics"]["topics"]>> {
+async function planTopics(setup: ChaosSetup): Promise<readonly NewTopic[]> {
   const model = await startServedCluster({ ...setup, port: undefined }, () => {})
   const byTopic = groupBy(model.partitions(), ({ topic }) => topic)
   await model.stop()
@@ -31,21 +31,16 @@ async function planTopics(setup: ChaosSetup): Promise<NonNullable<KafkaRequests[
     const given = setup.topics?.[name]
     const own = typeof given === "object" ? given.settings : undefined
     const internal = { "cleanup.policy": "compact", "min.insync.replicas": partitions[0].minInsyncReplicas }
-    const settings = Object.entries(isCoordinatorTopic(name) ? internal : (own ?? {}))
-    return {
-      name,
-      numPartitions: -1,
-      replicationFactor: -1,
-      assignments: partitions.map(({ index, replicas }) => ({ partitionIndex: index, brokerIds: replicas })),
-      configs: settings.map(([setting, value]) => ({ name: setting, value: `${value}` })),
-    }
+    const settings = isCoordinatorTopic(name) ? internal : (own ?? {})
+    const assignment = partitions.toSorted((a, b) => a.index - b.index).map(({ replicas }) => replicas)
+    return { name, assignment, settings }
   })
 }
 
 async function createTopics(setup: ChaosSetup, { client, metadata }: StartedBrokers): Promise<void> {
   const topics = await planTopics(setup)
   await client.until("the topics", async () => {
-    const results = (await client.ask(1, "CreateTopics", { topics }))?.topics
+    const results = await client.adminAt(1).createTopics(topics)
     const invalid = results?.find((one) => one.errorCode === errorCode("INVALID_CONFIG"))
     if (invalid) throw new QuorateError("USAGE", `topic ${invalid.name}: ${invalid.errorMessage}`)
     return results?.every((one) => [0, errorCode("TOPIC_ALREADY_EXISTS")].includes(one.errorCode))
@@ -55,7 +50,7 @@ async function createTopics(setup: ChaosSetup, { client, metadata }: StartedBrok
     "the leaders",
     async () =>
       (await metadata.refresh()) &&
-      topics.every(({ name = "" }) => metadata.find(name)) &&
+      topics.every(({ name }) => metadata.find(name)) &&
       metadata.isSettled &&
       logs.refresh(),
   )

@@ -1,5 +1,6 @@
 import { DecodeError } from "../../../../wire/decode-error.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../../wire/kafka/messages.ts"
+import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../../server.ts"
 import type { TestedBrokers } from "../brokers.ts"
 import { createCalls, type KafkaCalls } from "../calls.ts"
@@ -64,7 +65,9 @@ async function readSettings(link: KafkaRunLink): Promise<void> {
     return typeof response === "string" ? undefined : response
   }
   const configs = await Promise.all(
-    ids.map((id) => ask(id, "DescribeConfigs", { resources: [{ resourceType: 4, resourceName: `${id}` }] })),
+    ids.map((id) =>
+      ask(id, "DescribeConfigs", { resources: [{ resourceType: resourceTypes.broker, resourceName: `${id}` }] }),
+    ),
   )
   // Kafka lists the quotas of addresses only if it is asked for them alone.
   const filters = [[], [{ entityType: "ip", matchType: 2 }]]

@@ -1,3 +1,4 @@
+import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"
 import { ownPrefix } from "../../options.ts"
 import { BlockedError } from "../../server.ts"
 import type { KafkaRunLink } from "../link.ts"
@@ -130,7 +131,7 @@ export async function probeConfigs(link: KafkaRunLink, exists: boolean): Promise
 
 async function readTopicSettings(link: KafkaRunLink): Promise<DescribedConfigs> {
   await awaitServed(link, 1)
-  const resources = [{ resourceType: 2, resourceName: link.topic }]
+  const resources = [{ resourceType: resourceTypes.topic, resourceName: link.topic }]
   const response = await (await link.connection(link.leader(0))).call("DescribeConfigs", { resources })
   return DescribedConfigs.from(
     typeof response === "string" ? [] : response.results,

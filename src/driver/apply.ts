@@ -1,3 +1,5 @@
+// Applies faults and requests to a driven model. Nothing here lets the cluster react: that is the job of `settle`.
+
 import { deepFreeze, sameData } from "../engine/data.ts"
 import type { Model } from "../engine/index.ts"
 import { isEnabled, listSteps, take } from "../engine/walk.ts"
@@ -80,12 +82,11 @@ export function restartBrokers(
 }
 
 /**
- * What becomes of a KRaft quorum when controllers fail or return. While a majority runs, another one takes over. The one that
- * fails may be the active one, which is the worst case. Without a majority, no broker reaches a controller, and nothing is
- * committed.
+ * What becomes of a KRaft quorum when controllers fail or return. The model has one process for all controllers, so the
+ * caller counts them. While a majority runs, a failure is a `failover`, because the active controller is the worst one
+ * to lose. Once the majority is `lost`, no broker reaches a controller, and nothing is committed until it is `back`.
  *
- * With `kraft.grain: raft` the model counts the controllers itself. But an event then takes about three
- * times as long, so that grain is left to the full search.
+ * With `kraft.grain: raft` the model would count the controllers itself, but an event would take three times as long.
  */
 export type QuorumChange = "none" | "failover" | "lost" | "back"
 

@@ -3,8 +3,11 @@ import type { BrokerId, DataPlane, StoredMetadata } from "../model/broker/index.
 import { upTo } from "../model/up-to.ts"
 
 /**
- * A model of a cluster that is driven from outside, and not searched. Its user chooses each event with `applyEvent`, and `settle` then
- * runs the protocol along one fair schedule. Both return a new `DriverState`, so a user can go back to any earlier one.
+ * A model of a cluster that is driven from outside, and not searched. The caller chooses each event with `applyEvent`,
+ * and `settle` then runs the protocol along one fair schedule.
+ *
+ * The driver holds no current state. Both functions return a new `DriverState` and leave the old one unchanged, so a
+ * caller can go back to any earlier state, and can cache results by state.
  */
 export interface ClusterDriver {
   readonly brokers: readonly BrokerId[]

@@ -1,3 +1,5 @@
+// Gives a model's configuration the rules of a Kafka or ZooKeeper release, from its profile in `spec/profiles`.
+
 import { systems } from "../../properties/systems.ts"
 import { isSwitchedOff } from "../formats/spec/optional-part.ts"
 import { applyOverrides, type Override } from "../formats/spec/overrides.ts"

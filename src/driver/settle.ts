@@ -1,3 +1,5 @@
+// Lets a driven model run its protocol steps until none is left, as a real cluster does after a fault or a request.
+
 import { runFairly } from "../engine/healing.ts"
 import type { EnabledStep, Model } from "../engine/index.ts"
 import { type DataPlane, withExpiredMetadata } from "../model/broker/index.ts"
@@ -50,7 +52,10 @@ export function settle<S extends object>(
   return { ...driverState, state, trail: { from, steps, before } }
 }
 
-/** The same after brokers have come back. In time, one with a new disk may lead, and clients learn of them. */
+/**
+ * Settles after brokers have come back. It also lets the slow timers fire: the controller holds its periodic elections,
+ * so that a broker with a new disk may lead, and clients refresh their metadata.
+ */
 export function settleWithClients(driver: ClusterDriver, driverState: DriverState): DriverState {
   const rest = settle(driver, driverState, { elects: true })
   const state = withExpiredMetadata(rest.state)

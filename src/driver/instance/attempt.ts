@@ -1,3 +1,5 @@
+// Replays one recorded round in the model of one topic under a given schedule, and compares the result with Kafka's.
+
 import type { BrokerId } from "../../model/broker/index.ts"
 import type { DriverState, StepHistory } from "../driver.ts"
 import { ofTopic } from "./changes.ts"
@@ -14,11 +16,11 @@ export interface TopicTracker {
   readonly topic: string
   readonly instance: TopicModel
   readonly driverState: DriverState
-  /** See `computeEpochLeads`. */
+  /** For each partition: how far Kafka's leader epoch was ahead of the model's after the previous round. */
   readonly leads: readonly number[]
 }
 
-/** The model at rest after a round, under one schedule. */
+/** The settled model after a round, under one schedule. */
 export interface ScheduleAttempt {
   readonly driverState: DriverState
   /** The steps that led to rest, before the recorder killed a broker that was locked out. */
@@ -29,7 +31,10 @@ export interface ScheduleAttempt {
   readonly mismatch: ObservationMismatch | undefined
 }
 
-/** Starts a round in the model. The result lets it come to rest, and compares it with the recording. */
+/**
+ * Applies the event of a round to the model. The returned function settles the model under a schedule, and compares it
+ * with the recording. It can be called for several schedules.
+ */
 export function prepareAttempts(
   tracker: TopicTracker,
   context: RecordedRoundContext,
@@ -72,7 +77,7 @@ function withoutLockedOut(instance: TopicModel, driverState: DriverState, contex
   return now
 }
 
-/** Nothing, if nobody could describe the real cluster. */
+/** What the model shows of the topic. It is empty if no server could describe the real cluster in this round. */
 function observeModel(
   instance: TopicModel,
   { state }: DriverState,

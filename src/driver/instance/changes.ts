@@ -1,3 +1,5 @@
+// Computes and applies the changes of topics between two rounds. A recording's file stores only these changes.
+
 import { sameData } from "../../engine/data.ts"
 import type { PartitionView, RecordedRound } from "./recording.ts"
 

@@ -1,3 +1,5 @@
+// Compares a recording of real Kafka with the model, and lists the rounds after which they differ.
+
 import { type ComparisonCounts, countResults } from "./counts.ts"
 import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import type { RuleSelection } from "./instance.ts"
@@ -54,7 +56,7 @@ function findDifference(
   ]
 }
 
-/** The model of some topic must lock out each broker that Kafka locks out. */
+/** Reports each round in which a real broker could not register, unless the model of some topic predicts that. */
 const findUnexplainedLockOuts = (
   { rounds }: KafkaRecording,
   results: readonly TopicRoundResult[],

@@ -1,3 +1,5 @@
+// Counts how much of a recording was really compared with the model, so that "no differences" has a size.
+
 import { sameData } from "../../engine/data.ts"
 import { ofTopic } from "./changes.ts"
 import type { TopicRoundResult } from "./topics.ts"
@@ -10,7 +12,7 @@ export interface ComparisonCounts {
   readonly topics: number
   /** The events after which the state was compared. */
   readonly events: number
-  /** Those of them that changed the real topic. */
+  /** The compared events that changed the real topic. */
   readonly changing: number
   /** The same as `events`, but the event of a server counts once for all topics. */
   readonly distinct: number
@@ -18,7 +20,7 @@ export interface ComparisonCounts {
   readonly ofServers: number
   /** Not compared: events of a topic after its state has differed. */
   readonly dropped: number
-  /** Compared only by their answer: nobody could describe the real cluster. */
+  /** The events of which only the response was compared, because no server could describe the real cluster. */
   readonly unseen: number
   /** How often the fair schedule differed in state or answer, and another one came closer. */
   readonly otherSchedule: number

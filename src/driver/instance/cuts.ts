@@ -1,3 +1,6 @@
+// Says who reaches whom during the network partition ("cut") of a recording or a plan. A cut separates one server from
+// the quorum, from the other brokers, or from both.
+
 import type { LockstepMove, PartitionView, ServerEvent } from "./recording.ts"
 
 /** The event that began the current network partition. There is at most one at a time. */
@@ -10,7 +13,7 @@ export function findActiveCut(moves: readonly LockstepMove[]): ActiveCut {
   return last?.is === "cut" ? last : undefined
 }
 
-/** Such a broker loses its session, and does not learn of that. */
+/** Whether this server is cut off from the quorum. Such a broker loses its session, and does not learn of that. */
 export const isCutFromQuorum = (cut: ActiveCut, role: ServerEvent["role"], id: number): boolean =>
   cut?.role === role && cut.id === id && cut.from !== "brokers"
 
@@ -19,7 +22,7 @@ export const separatesBrokers = (cut: ActiveCut, one: number, other: number): bo
 
 const notLeading: readonly PartitionView["end"][] = [null, "NOT_LEADER_OR_FOLLOWER", "UNKNOWN_TOPIC_OR_PARTITION"]
 
-/** `endAt` is a broker's response to ListOffsets. */
+/** Adds the replicas that still respond as leaders, although they are not. `endAt` is their response to ListOffsets. */
 export function withStaleLeaders(view: PartitionView, endAt: (broker: number) => PartitionView["end"]): PartitionView {
   const others = Object.keys(view.logs)
     .map(Number)

@@ -1,3 +1,5 @@
+// Compares what Kafka and the model show of one topic after a round. A "side" is one of the two.
+
 import { sameData } from "../../engine/data.ts"
 import { changedFields, ofTopic } from "./changes.ts"
 import type { PartitionView, RecordedRound } from "./recording.ts"
@@ -47,7 +49,10 @@ export function eventName({ server, requests }: RecordedRound, topic: string): s
   return server.role === "broker" ? server.is : `${server.is} quorum`
 }
 
-/** How far the real leader epoch of each partition is ahead of the model's. One difference then counts only once. */
+/**
+ * How far the real leader epoch of each partition is ahead of the model's. Later rounds are compared with that lead, so
+ * that one extra epoch is reported once, and not after every round.
+ */
 export const computeEpochLeads = (real: TopicObservation, model: TopicObservation): readonly number[] =>
   real.partitions?.map(({ epoch }, index) => epoch - (model.partitions?.[index]?.epoch ?? 0)) ?? []
 

@@ -1,3 +1,6 @@
+// Finds the schedule under which the model of a topic comes closest to one recorded round. Real servers race, so the
+// fair schedule is only the first guess. A mismatch is reported only if none of the other schedules avoids it.
+
 import { prepareAttempts, type ScheduleAttempt, type TopicTracker } from "./attempt.ts"
 import type { ObservationMismatch } from "./difference.ts"
 import type { RecordedRoundContext } from "./round-contexts.ts"

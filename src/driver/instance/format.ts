@@ -1,3 +1,5 @@
+// Formats moves, partitions and timelines as single lines, for reports of differences between Kafka and the model.
+
 import type { TopicObservation } from "./difference.ts"
 import type { LockstepMove, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "./recording.ts"
 

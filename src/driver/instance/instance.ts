@@ -1,3 +1,5 @@
+// Builds the model that follows one topic of a recording: a cluster of the recorded size, with the release's rules.
+
 import { toCanonicalJson } from "../../engine/data.ts"
 import { applyOverrides, parseOverride } from "../../formats/spec/overrides.ts"
 import * as kraft from "../../model/kraft/index.ts"

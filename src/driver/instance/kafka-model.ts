@@ -1,3 +1,5 @@
+// One interface for the models of KRaft and of ZooKeeper mode, for code that sends them admin requests.
+
 import { type DataPlane, listBrokerIds } from "../../model/broker/index.ts"
 import type { AdminRequest, Answered } from "../../model/broker/requests.ts"
 import * as kraft from "../../model/kraft/index.ts"

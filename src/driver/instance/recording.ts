@@ -1,16 +1,23 @@
+// The types of a recording: the moves that were made on a real cluster, and what the cluster showed after each.
+
 import type { AdminRequest } from "../../model/broker/requests.ts"
 import { upTo } from "../../model/up-to.ts"
 
-/** What happened on real servers, round by round. The model follows it later, without Java. */
+/**
+ * What happened on real servers, round by round. The model follows it later, without Java.
+ *
+ * Each round was observed after the cluster had settled. It holds only what can be seen from outside the servers, and
+ * no decision of the model, so a recording stays valid when the model's rules change.
+ */
 export interface KafkaRecording {
   readonly cluster: ClusterShape
-  /** The seed that drew the events. A recording of a written timeline has none. */
+  /** The seed that generated the events. A recording of a written script has none. */
   readonly seed?: number
   /** At first all servers run, and there is no topic. */
   readonly rounds: readonly RecordedRound[]
 }
 
-/** The servers of the quorum are processes of their own, and count from 1. */
+/** The release and the size of a real cluster. The servers of the quorum are separate processes, numbered from 1. */
 export interface ClusterShape {
   /** Such as `kafka-4.4.0`. */
   readonly release: string

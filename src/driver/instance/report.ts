@@ -1,3 +1,5 @@
+// The text that reports a comparison of recordings with the model.
+
 import { groupBy } from "../../support/collections.ts"
 import type { RecordingComparison } from "./compare.ts"
 import { sumCounts } from "./counts.ts"

@@ -1,3 +1,5 @@
+// Sends a recorded write or admin request to the model of a topic, and reads the model's response once it has settled.
+
 import { applyEffect } from "../../engine/index.ts"
 import {
   type BrokerId,

@@ -1,3 +1,6 @@
+// Derives what each round of a recording does not state itself, such as which servers are paused and whether the quorum
+// has a majority.
+
 import type { BrokerId } from "../../model/broker/index.ts"
 import type { RecordedTopics } from "./changes.ts"
 import type { ActiveCut } from "./cuts.ts"

@@ -1,3 +1,6 @@
+// The orders in which the model can take its steps after an event. Beside the fair schedule, there are schedules that
+// delay some steps, to match the races of real servers.
+
 import type { EnabledStep } from "../../engine/index.ts"
 import type { BrokerId, DataPlane } from "../../model/broker/index.ts"
 import { splitWords } from "../../model/schedule.ts"
@@ -50,7 +53,10 @@ export function settleWithSchedule(
   return settle(instance, early, { without, waits })
 }
 
-/** What can be late in a run that took these steps: each action, each broker, each action at one broker, and each two brokers. */
+/**
+ * The sets of steps to try delaying, given the steps of a fair run: those of one action, of one broker, of one action
+ * at one broker, and of two brokers.
+ */
 export function listDelays(trail: StepHistory | null): readonly StepFilter[] {
   const steps = trail?.steps ?? []
   const traits: readonly ((step: Step) => unknown)[] = [
@@ -67,8 +73,8 @@ export function listDelays(trail: StepHistory | null): readonly StepFilter[] {
 }
 
 /**
- * Another topic can lock a broker out, and the model of this one cannot know. The controller then fails at the broker's
- * registration, or at the heartbeat that would unfence it.
+ * Filters that keep some brokers out of the cluster, by blocking their registration or the heartbeat that would unfence
+ * them. Real Kafka can fail at either because of another topic, which the model of this topic does not have.
  */
 export const lockOuts = (brokers: readonly BrokerId[]): readonly StepFilter[] =>
   ["RegisterBroker", "SendHeartbeat"].map(

@@ -1,3 +1,5 @@
+// Applies a server event of a recording, such as a kill, a pause or a network partition, to the model of one topic.
+
 import { deepFreeze } from "../../engine/data.ts"
 import { findStep, take } from "../../engine/walk.ts"
 import { type BrokerId, brokerProcess, replicaName } from "../../model/broker/index.ts"

@@ -1,3 +1,5 @@
+// Runs a separate model for each topic of a recording through all rounds, until its state first differs from Kafka's.
+
 import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { DriverState } from "../driver.ts"
@@ -56,19 +58,22 @@ function followRounds(start: TopicTracker, contexts: readonly RecordedRoundConte
   })
 }
 
-/** The model before each round up to `last`, as long as it has had no request. Topics begin there. */
+/**
+ * The state before each round up to `last`, in a model that gets only the server events. The model of a topic starts
+ * from the state before its first request.
+ */
 function withoutTopic(
   instance: TopicModel,
   contexts: readonly RecordedRoundContext[],
   last: number,
 ): readonly DriverState[] {
   let driverState = settleWithSchedule(instance, instance.atRest, { winner: contexts[0]?.winner })
-  const situations = [driverState]
+  const driverStates = [driverState]
   for (const context of contexts.slice(0, last)) {
     driverState = follow({ topic: "", instance, driverState, leads: [] }, context).driverState
-    situations.push(driverState)
+    driverStates.push(driverState)
   }
-  return situations
+  return driverStates
 }
 
 const partitionsMax = 8

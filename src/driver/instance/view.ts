@@ -1,3 +1,5 @@
+// Reads a state of the model in the form in which a recording shows a real cluster, so that the two can be compared.
+
 import type { BrokerBehaviour } from "../../model/broker/config.ts"
 import {
   type BrokerId,

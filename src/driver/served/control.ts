@@ -25,7 +25,10 @@ const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "AbandonPreVote", 
 /** Some older rules look at each version that a broker has missed. */
 const versionsKept = 50
 
-/** Takes the steps among the controllers, and those between the active one and the brokers. */
+/**
+ * The part of a served cluster's driver that takes the steps of the control plane, in place: elections and commits
+ * among the KRaft controllers, and registrations, heartbeats, metadata and ISR changes between them and the brokers.
+ */
 export class ControlPlaneDriver {
   readonly #cluster: ServedModel
   readonly #brokerSteps: readonly ((typeof brokerSteps)[number] | "ExpireLostSession")[]
@@ -118,7 +121,10 @@ export class ControlPlaneDriver {
     return hasMoved
   }
 
-  /** Makes a new version cheap to change and to read: `current` would copy one that is not frozen. */
+  /**
+   * Freezes the newest version of the metadata, and stores its topics and partitions in layers. That makes it cheap to
+   * change and to read, because immer's `current` would copy a version that is not frozen.
+   */
   #seal(): void {
     const version = this.#cluster.state.metadataLog.versions.at(-1)
     if (version === undefined || Object.isFrozen(version)) return

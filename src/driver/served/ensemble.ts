@@ -33,7 +33,7 @@ import {
 import { invariant } from "../../support/errors.ts"
 import { runRounds } from "./rounds.ts"
 
-/** Whether there is room for a transaction. If so, it is committed. */
+/** Whether a transaction fits within the ensemble's quota. If it returns true, the transaction is committed. */
 export type TxnAdmissionCheck = (before: DataTree, txn: ZkTxn) => boolean
 
 /** Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is at rest. */

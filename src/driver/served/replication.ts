@@ -36,7 +36,10 @@ export class ReplicationDriver {
     )
   }
 
-  /** Carries over to the channels of each partition what a step of a broker has sent or dropped. */
+  /**
+   * Each partition has its own fetch channels here, so that it can settle alone. This moves the messages that a
+   * broker's step has put into the model's shared channels, and drops the fetches of brokers that have stopped.
+   */
   followBrokers(): void {
     const { state, kraft, fetches } = this.#cluster
     for (const { link } of this.#links)

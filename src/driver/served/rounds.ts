@@ -1,3 +1,5 @@
+// Repeats the steps of a served cluster until it has settled, and detects a cluster that never will.
+
 import { invariant } from "../../support/errors.ts"
 
 /** Under older and wrong rules, a request can be rejected and sent again forever. Such a cluster is `retrying`. */

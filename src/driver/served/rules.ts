@@ -1,3 +1,6 @@
+// Resolves the rule choices of a served cluster from a release and `--set`. It rejects a choice that a served cluster
+// would ignore, so that nobody believes to be testing against a rule that has no effect.
+
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import type { CompactionConfig } from "../../model/compaction/config.ts"

@@ -1,3 +1,5 @@
+// The actions of the model that a served cluster takes, each with the type of its choice, and how to take one in place.
+
 import type { Action } from "../../engine/model.ts"
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { LaggingFollowers } from "../../model/broker/actions/replication/shrink-isr.ts"

@@ -31,7 +31,10 @@ const handlers = {
   WriteTxnMarkers: "AppendMarker",
 } as const
 
-/** Takes the steps of transactions, for the requests and ids that have something in flight. */
+/**
+ * Hands the transactional requests of real clients to the model, takes its steps for them, and resolves their
+ * responses. It tries only the requests and transactional ids that have something in flight.
+ */
 export class TransactionRequestDriver {
   readonly #cluster: ServedModel
   readonly #pending = new PendingRequests<CallName, TransactionCallResult>()

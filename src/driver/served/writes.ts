@@ -12,7 +12,9 @@ export type ProduceMessage = Extract<ClientMessage, { kind: "Produce" }>
 /** A broker that stops sends no response. `NETWORK_EXCEPTION` is a client's name for that. */
 export type ServedProduceError = ProduceError | "NETWORK_EXCEPTION"
 
-/** The batches outside transactions that wait for their replicas. */
+/**
+ * Appends the non-transactional batches of real producers, and holds each acks=all response until the model sends it.
+ */
 export class ProduceDriver {
   readonly #cluster: ServedModel
   readonly #pending = new PendingRequests<number, ServedProduceError | null>()

@@ -1,6 +1,9 @@
 import type { ServerEvent } from "../../../driver/instance/recording.ts"
 
-/** Measures for how long brokers are paused or dead. */
+/**
+ * Measures the longest time for which a broker has been paused or killed. If that time exceeds the broker's session,
+ * the cluster may have noticed a pause that the plan meant to hide.
+ */
 export class DowntimeTracker {
   readonly #now: () => number
   readonly #since = new Map<number, number>()

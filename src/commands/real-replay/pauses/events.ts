@@ -1,9 +1,13 @@
+// The events `Pause` and `Resume`, which a plan inserts among the events of a trace, and helpers that classify events.
+
 import type { Step } from "../../../engine/index.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import type { ExternalEvent } from "../reproduce/events.ts"
 import type { PlannedMove } from "../reproduce/plan.ts"
 
-/** The model has no such actions, because any of its processes can be slow. A plan needs them. */
+/**
+ * The model has no action for a pause, because any of its processes can be slow. A real broker needs SIGSTOP for that.
+ */
 export const pause = (broker: BrokerId): ExternalEvent => ({ action: "Pause", choice: { broker }, step: null })
 export const resume = (broker: BrokerId): ExternalEvent => ({ action: "Resume", choice: { broker }, step: null })
 

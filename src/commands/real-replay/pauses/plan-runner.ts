@@ -1,3 +1,9 @@
+// Performs the moves of a plan on real servers, one at a time, and returns what the cluster shows after each.
+//
+// Outside a pause, a move waits until the cluster has settled. During a pause the cluster cannot settle, so a move
+// waits until the cluster shows the state that the model expects. A write can then stay open, and its response is
+// reported under `late` in the round in which it arrives.
+
 import type { LockstepMove, RecordedRound, ServerEvent } from "../../../driver/instance/recording.ts"
 import { noBroker } from "../../../model/broker/index.ts"
 import { HistoryRecorder } from "../../../wire/recorder/history.ts"
@@ -12,9 +18,9 @@ import { DowntimeTracker } from "./downtime-tracker.ts"
 import { type ClusterTimeouts, computeTimeouts } from "./times.ts"
 import { RecordWriter } from "./writer.ts"
 
-/** How a plan is played. */
+/** The options for running a plan on real servers. */
 export interface ReproductionRunnerOptions extends RealClusterOptions {
-  /** How many times longer than usual the sessions are. */
+  /** The factor by which broker sessions are longer than usual. A retry on a busy machine raises it. */
   readonly room?: number
   /** Gets the writes and their answers. */
   readonly history?: HistoryRecorder
@@ -23,19 +29,19 @@ export interface ReproductionRunnerOptions extends RealClusterOptions {
 /** A cluster that differs from the model and stands still for so long will not agree later. In milliseconds. */
 const stuckMs = 8000
 
-/** An open write outlasts each run. */
+/** The timeout of a write during a pause. It is longer than any run, so the write stays open until Kafka responds. */
 const openMs = 3_600_000
 
 /** A pause that has used this share of the allowed lag may have been noticed, so a difference after it proves nothing. */
 const noticedLagShare = 0.9
 
-/** Runs a plan on real servers. A cluster does not settle during a pause, so then it waits for the expected state. */
+/** Owns the real cluster of one run, and the writes and controlled shutdowns that are still open. */
 export class ReproductionRunner {
   readonly cluster: RealCluster
   readonly #times: ClusterTimeouts | undefined
   readonly #writer: RecordWriter
-  readonly #silences = new DowntimeTracker(() => performance.now())
-  /** The brokers that began to stop during a pause. They may have to wait for its end. */
+  readonly #downtime = new DowntimeTracker(() => performance.now())
+  /** The controlled shutdowns that began during a pause, by broker. They may not finish until the pause ends. */
   readonly #stops = new Map<number, Promise<void>>()
   #topics: RecordedRound["topics"]
 
@@ -49,10 +55,10 @@ export class ReproductionRunner {
     { cluster, plannedMoves }: Pick<ReproductionPlan, "cluster" | "plannedMoves">,
     options: ReproductionRunnerOptions = {},
   ): Promise<ReproductionRunner> {
-    const { room = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
-    const times = computeTimeouts(plannedMoves, room)
+    const { room: sessionFactor = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
+    const times = computeTimeouts(plannedMoves, sessionFactor)
     const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
-    const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)
+    const sessionMs = times?.sessionMs ?? sessionFactor * sessionMsOf(cluster, others)
     return new ReproductionRunner(await RealCluster.start(cluster, { ...others, settings, sessionMs }), times, history)
   }
 
@@ -64,7 +70,7 @@ export class ReproductionRunner {
     return round
   }
 
-  /** Ends all pauses, starts all brokers that are down, and waits for rest. */
+  /** Ends all pauses, starts all brokers that are down, and waits until the cluster has settled. */
   async heal(): Promise<void> {
     await this.#actOnAll("paused", "resume")
     await this.#stopped()
@@ -84,8 +90,8 @@ export class ReproductionRunner {
   }
 
   async #untilSettled({ move }: PlannedMove): Promise<ReproductionRound> {
-    if (this.#silences.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
-    this.#silences.clear()
+    if (this.#downtime.longestMs > (this.#times?.sessionMs ?? Number.POSITIVE_INFINITY)) throw overlongPause()
+    this.#downtime.clear()
     const isResume = move.server?.is === "resume"
     if (!isResume) await this.#stopped()
     // In a network partition, the cluster chooses the receiver and the timeout of a write.
@@ -111,8 +117,8 @@ export class ReproductionRunner {
     const { sessionMs = 0, lagMs = sessionMs } = this.#times ?? {}
     const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : lagDetectionFactor * lagMs))
     const differs = missing(observed).length > 0
-    if (timer !== undefined) this.#silences.clear()
-    if (differs && this.#silences.longestMs - stuckMs > noticedLagShare * lagMs) throw overlongPause()
+    if (timer !== undefined) this.#downtime.clear()
+    if (differs && this.#downtime.longestMs - stuckMs > noticedLagShare * lagMs) throw overlongPause()
     return roundWith(observed)
   }
 
@@ -125,7 +131,7 @@ export class ReproductionRunner {
   }
 
   async #signal(event: ServerEvent): Promise<void> {
-    this.#silences.note(event)
+    this.#downtime.note(event)
     if (event.is === "stop") {
       this.#stops.set(event.id, this.cluster.stopInTime(event.id))
       return
@@ -145,7 +151,7 @@ export class ReproductionRunner {
     return this.#writer.send(leader, `${topic}-${partition}`, write, waitMs)
   }
 
-  /** Adds the response to the round's own write, and those to earlier ones. */
+  /** Adds the response to this round's own write, and the responses that have arrived for earlier writes. */
   #withResponses(round: RecordedRound): ReproductionRound {
     const late = new Map(this.#writer.answers)
     const [topic = "", write] = Object.entries(round.requests ?? {})[0] ?? []
@@ -154,7 +160,7 @@ export class ReproductionRunner {
     return { ...own, ...round, ...(late.size > 0 && { late: Object.fromEntries(late) }) }
   }
 
-  /** Nobody can say when a broker that stops is gone, so its logs are not compared. */
+  /** Removes the logs of brokers that are shutting down, because the moment at which they exit is unpredictable. */
   #visible({ topics = {}, ...others }: ObservedCluster): ObservedCluster {
     const running = ([broker]: readonly [string, unknown]): boolean => !this.#stops.has(Number(broker))
     const shown = Object.entries(topics).map(([topic, views]) => [

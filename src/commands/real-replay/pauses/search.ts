@@ -1,3 +1,9 @@
+// Finds the broker pauses that let real servers reproduce a trace whose violation needs a slow broker.
+//
+// The search runs in the model. It extends partial plans ("drafts") by the next event of the trace, by a resume, or by
+// a new pause. It tries all drafts with one number of pauses before any with more, so the first plan found has the
+// fewest. A plan is rejected if its result depends on the order in which a resumed broker does its work.
+
 import { brokerIdsOf } from "../../../driver/instance/recording.ts"
 import { listDelays } from "../../../driver/instance/schedules.ts"
 import { sameData, toCanonicalJson } from "../../../engine/data.ts"
@@ -18,9 +24,12 @@ interface PartialPlan {
   readonly events: readonly ExternalEvent[]
   /** How many events of the trace it has placed. */
   readonly placed: number
-  /** Kills that a pause stands for so far. The cluster notices a kill soon, and a pause only when it is meant to. */
+  /**
+   * Kills of the trace that a pause replaces so far. The cluster would notice a kill soon, but it does not notice a
+   * short pause. The kill happens when its pause ends.
+   */
   readonly kills: readonly ExternalEvent[]
-  /** Whether the events hold a race. */
+  /** Whether the result of these events depends on a race. It is a function because that is costly to find out. */
   readonly isRacy: () => boolean
 }
 
@@ -107,7 +116,7 @@ function addPause(
   return [...plain, ...begin({ ...draft, placed: draft.placed + 1, kills: [...draft.kills, next] }, brokerOf(next))]
 }
 
-/** As in a plan without pauses, an event of the trace that is not possible at rest is left out. */
+/** As in a plan without pauses, an event of the trace may be skipped if it is impossible in a settled cluster. */
 const mayBeLeftOut = ({ dryRun }: PartialPlan, { step }: ExternalEvent): boolean =>
   step !== null && pausesIn(dryRun).held.length === 0
 

@@ -1,3 +1,9 @@
+// Predicts in the model what real servers do while some brokers are paused with SIGSTOP.
+//
+// A paused broker takes no step. While a paused broker still has its session, it is "held": the pause is then assumed
+// to be shorter than every timeout, so no timer fires. Events whose result would be a race on real servers are
+// rejected.
+
 import type { StepHistory } from "../../../driver/driver.ts"
 import type { RecordedRound } from "../../../driver/instance/recording.ts"
 import type { SettleSchedule } from "../../../driver/instance/schedules.ts"
@@ -16,8 +22,9 @@ import { brokerOf, isKill, timerOf } from "./events.ts"
 export const pausesIn = ({ pauses }: PlanProgress): PausedBrokers => pauses ?? { paused: [], held: [] }
 
 /**
- * Lets an event happen while brokers may be paused, and lets all other processes come to rest. Undefined if a real cluster cannot
- * do that. The steps in `late` wait until nothing else can happen.
+ * Applies an event while brokers may be paused, and lets all other processes settle. Returns undefined if a real
+ * cluster cannot do that. `real` are the rounds that a real cluster has run so far. The steps in `late` wait until
+ * nothing else can happen.
  */
 export function simulateWithPauses(
   releaseModel: ReleaseModel,
@@ -129,7 +136,7 @@ function addTiming(
   return { ...how, expected: isInPause ? withOpenWrite(expected) : expected }
 }
 
-/** The records that some rounds have written, and whose answers had not come by their end. */
+/** The records that some rounds have written, and that had no response by the end of the last round. */
 function findOpenRecords(rounds: readonly ReproductionRound[]): readonly number[] {
   const opened = rounds.flatMap(({ requests = {}, answers = {} }) =>
     Object.entries(requests).flatMap(([topic, request]) =>
@@ -152,7 +159,7 @@ function findLateResponses(rounds: readonly ReproductionRound[], state: DataPlan
   return answers.length === 0 ? {} : { late: Object.fromEntries(answers) }
 }
 
-/** A write without a response times out in a cluster at rest. During a pause it continues waiting. */
+/** In a settled cluster, a write without a response has timed out. During a pause, it is still waiting. */
 function withOpenWrite(round: ReproductionRound): ReproductionRound {
   const [topic = "", request] = Object.entries(round.requests ?? {})[0] ?? []
   const isOpen = request?.is === "write" && round.answers?.[topic] === "REQUEST_TIMED_OUT"

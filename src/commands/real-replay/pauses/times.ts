@@ -1,3 +1,5 @@
+// Chooses the timeouts of a real cluster, so that the short pauses of a plan end before the cluster notices them.
+
 import type { PlannedMove } from "../reproduce/plan.ts"
 import { DowntimeTracker } from "./downtime-tracker.ts"
 
@@ -8,10 +10,10 @@ export interface ClusterTimeouts {
   readonly lagMs?: number
 }
 
-/** The time for one cue. It takes about a second on an idle machine, and the start of a server takes five. */
+/** The time allowed for one move. On an idle machine it takes about a second, or five if it starts a server. */
 const allowanceMs = ({ move }: PlannedMove): number => (move.server?.is.startsWith("start") ? 20_000 : 4000)
 
-/** Where no cue waits for the end of a session, a long one costs nothing. */
+/** If no move waits for a session to expire, a long session costs no time. */
 const longSessionMs = 60_000
 
 /** The longest time for which the cluster must not notice that a broker is paused or killed. */
@@ -28,11 +30,17 @@ function longestSilenceMs(plannedMoves: readonly PlannedMove[]): number {
   return longest
 }
 
-/** At rest, a broker that was killed, stopped or paused has lost its session. A start waits for the end of the last one. */
+/**
+ * Whether a move lasts until some session has expired. A cluster settles only after a broker that was killed, stopped
+ * or paused has lost its session, and a broker that starts must wait for the end of its previous session.
+ */
 const waitsForSession = ({ move: { server }, isInPause, timer }: PlannedMove): boolean =>
   timer?.of === "session" || (server !== undefined && (!isInPause || server.is.startsWith("start")))
 
-/** Timers that outlast the pauses of some cues, `room` times over. Undefined if no pause has to end within its session. */
+/**
+ * Timeouts that outlast the pauses of a plan, multiplied by `sessionFactor`. Undefined if no pause has to end within
+ * its broker's session.
+ */
 export function computeTimeouts(plannedMoves: readonly PlannedMove[], sessionFactor = 1): ClusterTimeouts | undefined {
   const pauseMs = sessionFactor * longestSilenceMs(plannedMoves)
   if (pauseMs === 0) return undefined

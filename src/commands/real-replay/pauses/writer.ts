@@ -19,7 +19,7 @@ export class RecordWriter {
     this.#history = history
   }
 
-  /** Kafka's answers that have come and were not taken yet, by record. */
+  /** The responses that have arrived, and that no round has reported yet: the error name by record number. */
   get answers(): ReadonlyMap<number, string> {
     return this.#answers
   }
@@ -38,7 +38,7 @@ export class RecordWriter {
     if (!isLost(response)) this.#answers.set(record, response)
   }
 
-  /** A round has shown the responses to these records. */
+  /** Forgets the responses to these records, because a round has reported them. */
   take(records: Iterable<number>): void {
     for (const record of records) this.#answers.delete(record)
   }

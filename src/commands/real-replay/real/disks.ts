@@ -1,3 +1,5 @@
+// Reads a real broker's data directory, because no request shows a follower's records or its saved high watermarks.
+
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"

@@ -3,8 +3,9 @@ import type { RequestsByTopic, ResponsesByTopic } from "./requests.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 
 /**
- * With ZooKeeper, a broker holds some responses back until its own metadata shows the result, which may never happen. So those
- * requests have a short timeout. If the result is there at rest, a patient client would have got `NONE`.
+ * Corrects the responses that timed out only because of our short timeout. With ZooKeeper, a broker delays the response
+ * to some admin requests until its own metadata shows the result, which may never happen, so these requests have a
+ * short timeout. If the settled cluster shows the result, a client with a longer timeout would have got `NONE`.
  */
 export function resolveEarlyTimeouts(
   responses: ResponsesByTopic,

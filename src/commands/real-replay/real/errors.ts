@@ -1,6 +1,9 @@
 import { QuorateError } from "../../../support/errors.ts"
 
-/** A round that says nothing about Kafka: it never came to rest, or the machine disturbed it. A new cluster may do better. */
+/**
+ * A round whose result says nothing about Kafka. The cluster never settled (`restless`), or a busy machine caused a
+ * fault that no event asked for (`disturbed`).
+ */
 export class InconclusiveRoundError extends QuorateError {
   readonly kind: "restless" | "disturbed"
 
@@ -14,8 +17,8 @@ export class InconclusiveRoundError extends QuorateError {
 const attempts = 3
 
 /**
- * On a busy machine, a broker can lose its session on its own. That says nothing about Kafka, so `run` is repeated. It starts a new
- * cluster, whose sessions are `room` times as long.
+ * Repeats `run` if it was disturbed, as when a healthy broker loses its session on a busy machine. Each attempt must
+ * start a new cluster, whose sessions are `sessionFactor` times as long as usual.
  */
 export async function retryIfDisturbed<Result>(
   run: (sessionFactor: number) => Promise<Result>,

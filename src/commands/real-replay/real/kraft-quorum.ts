@@ -1,3 +1,6 @@
+// Controls and reads the KRaft controllers of a real cluster. `RealQuorum` is the interface that it shares with
+// ZooKeeper.
+
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { parseReleaseLine } from "../../../real-servers/releases.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"

@@ -1,4 +1,5 @@
-/** Lines of the servers' logs that show what no request shows. Their wording is the same from 3.1 to 4.4. */
+// Finds facts in the logs of real servers that no request shows. The wording of these lines is the same from Kafka 3.1
+// to 4.4.
 
 const count = (log: string, pattern: string): number => log.match(new RegExp(pattern, "g"))?.length ?? 0
 

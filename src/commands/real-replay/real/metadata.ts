@@ -1,10 +1,12 @@
+// Checks whether the brokers' metadata has caught up with the cluster. Until it has, the cluster has not settled.
+
 import { type ActiveCut, reachesController } from "../../../driver/instance/cuts.ts"
 import type { PartitionView } from "../../../driver/instance/recording.ts"
 import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import { type MetadataByBroker, sortIds } from "./quorum.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 
-/** Why the brokers do not know yet who is up. Undefined if they do. No cluster rests like that. */
+/** Describes a broker whose list of live brokers, or whose controller, is out of date. Undefined if none is. */
 export function findDisagreement(brokerMetadata: MetadataByBroker, controller?: number): string | undefined {
   const up = [...brokerMetadata.keys()]
   for (const [broker, { brokers, controllerId }] of brokerMetadata) {
@@ -34,7 +36,7 @@ export function findStaleMetadata(
   })
 }
 
-/** Metadata names no leader that is down. */
+/** Whether a broker's metadata matches the controller's view. Metadata reports a leader that is down as -1. */
 function isSame(
   partition: WirePartitionMetadata,
   { leader, epoch, isr, replicas }: PartitionView,

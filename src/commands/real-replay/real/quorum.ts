@@ -1,3 +1,5 @@
+// What KRaft and ZooKeeper mode have in common for a replay: servers that store the metadata, and a way to read it.
+
 import type { PartitionView } from "../../../driver/instance/recording.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
@@ -31,7 +33,7 @@ export interface RealQuorum {
   isServing(id: number): Promise<boolean>
   /** The server that leads, once all of these follow it. */
   leaderOf(up: readonly number[]): Promise<number | undefined>
-  /** A text says what is missing for a response. */
+  /** Reads what the controller has decided. A string says why that is not possible now. */
   read(brokerMetadata: MetadataByBroker): Promise<ControllerView | string>
   close(): Promise<void>
 }

@@ -23,32 +23,41 @@ const reconnectMs = 20_000
 /** The part of a round that shows the cluster. */
 export type ObservedCluster = Pick<RecordedRound, "topics" | "controller" | "quorumLeader" | "lockedOut">
 
-/** Real servers that play the moves of a recording. `play` is `act` or `send`, and then `rest`. */
+/**
+ * A real cluster that runs moves one at a time, for `replay --real` and for new recordings. `perform` does a whole
+ * round: `act` for a server event or `send` for requests, and then `rest`, which waits until the cluster has settled.
+ *
+ * Invariants:
+ * 1. Servers are signalled and started only through this class, so `statuses` is what the moves have made of them.
+ * 2. `rest` returns a state only if it stayed the same while the servers emptied their queues.
+ * 3. If a healthy broker lost its session or left an ISR during a round, `rest` throws `InconclusiveRoundError`. So a
+ *    busy machine is not reported as a difference from the model.
+ */
 export class RealCluster {
   readonly shape: ClusterShape
   readonly #servers: RealServers
-  readonly #watch: ServerMonitor
+  readonly #monitor: ServerMonitor
   readonly #barrier: MetadataBarrier
-  readonly #finder: SettleDetector
+  readonly #detector: SettleDetector
   #snapshot: ClusterSnapshot = { topics: new Map(), brokerMetadata: new Map(), unfinished: [] }
   #isClosed = false
 
   private constructor(shape: ClusterShape, servers: RealServers, sessionMs: number) {
     this.shape = shape
     this.#servers = servers
-    this.#watch = new ServerMonitor(servers)
+    this.#monitor = new ServerMonitor(servers)
     this.#barrier = new MetadataBarrier(servers.kafka)
     const stuckMs = lagDetectionFactor * lagMsOf(shape, sessionMs) + isrChangeMs + (shape.hasRelays ? reconnectMs : 0)
-    this.#finder = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
+    this.#detector = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
   }
 
-  /** Returns once all servers run and are at rest. None of them outlives this process. */
+  /** Returns once all servers run and have settled. None of them outlives this process. */
   static async start(shape: ClusterShape, options: RealClusterOptions = {}): Promise<RealCluster> {
     const cluster = new RealCluster(shape, await RealServers.start(shape, options), sessionMsOf(shape, options))
     try {
       // A session that was lost during the start does no harm, since there is no topic yet.
-      await cluster.#finder.find(() => cluster.#candidate())
-      cluster.#watch.beginRound()
+      await cluster.#detector.find(() => cluster.#candidate())
+      cluster.#monitor.beginRound()
       await cluster.rest()
       return cluster
     } catch (error) {
@@ -69,10 +78,10 @@ export class RealCluster {
 
   /** The work that Kafka left undone in the last round, although it had the time. */
   get stuck(): readonly string[] {
-    return this.#finder.stuck
+    return this.#detector.stuck
   }
 
-  /** Plays a move, and waits for rest. Throws `InconclusiveRoundError` if the result says nothing about Kafka. */
+  /** Runs a move, and waits until the cluster has settled. Throws `InconclusiveRoundError` if it was disturbed. */
   async perform(move: LockstepMove): Promise<RecordedRound> {
     const obstacle = whyUnrunnable(this.statuses, move)
     if (obstacle !== undefined) throw new QuorateError("USAGE", `This move cannot be played: ${obstacle}.`)
@@ -86,24 +95,24 @@ export class RealCluster {
     return { requests, answers: resolveEarlyTimeouts(answers, requests, this.#snapshot), ...observed }
   }
 
-  /** Signals or starts a server, and does not wait for rest. So a pause can end within its session. */
+  /** Signals or starts a server without waiting for the cluster to settle, so a pause can end within its session. */
   async act(event: ServerEvent): Promise<void> {
     await this.#servers.act(event)
-    this.#watch.note(event)
+    this.#monitor.note(event)
   }
 
-  /** Stops a broker that serves clients until it may go. That takes until all paused brokers have resumed. */
+  /** Begins a controlled shutdown. The broker serves clients until it ends, which can need all pauses to end. */
   stopInTime(id: number): Promise<void> {
-    this.#watch.note({ is: "stop", role: "broker", id })
+    this.#monitor.note({ is: "stop", role: "broker", id })
     return this.#servers.stopInTime(id)
   }
 
-  /** Sends requests to the servers that the last look or rest showed, and waits only for the responses. */
+  /** Sends requests to the leaders and the controller of the last snapshot, and waits only for the responses. */
   send(requests: RequestsByTopic): Promise<ResponsesByTopic> {
     return send(this.#servers, this.#snapshot, requests)
   }
 
-  /** The cluster now, at rest or not. It leaves out paused brokers. Undefined if the others do not answer. */
+  /** The cluster now, settled or not, without its paused brokers. Undefined if the others do not respond. */
   async look(): Promise<ObservedCluster | undefined> {
     const snapshot = this.#servers.canDescribe ? await takeSnapshot(this.#servers) : undefined
     if (typeof snapshot !== "object") return undefined
@@ -111,10 +120,13 @@ export class RealCluster {
     return toObserved(snapshot)
   }
 
-  /** Waits for rest. A paused broker must lose its session for that. Throws `InconclusiveRoundError`. */
+  /**
+   * Waits until the cluster has settled, which includes that each paused broker has lost its session. Throws
+   * `InconclusiveRoundError` if it never settles, or was disturbed.
+   */
   async rest(): Promise<ObservedCluster> {
-    this.#snapshot = (await this.#finder.find(() => this.#candidate())).snapshot
-    const lockedOut = this.#watch.endRound(this.#snapshot.topics)
+    this.#snapshot = (await this.#detector.find(() => this.#candidate())).snapshot
+    const lockedOut = this.#monitor.endRound(this.#snapshot.topics)
     const quorumLeader = this.shape.hasRelays && (await this.quorumLeader())
     return {
       ...(this.#servers.canDescribe && toObserved(this.#snapshot)),
@@ -128,8 +140,8 @@ export class RealCluster {
    * may keep their sessions. Their open fetches have ended when this returns.
    */
   async until(missing: (observed: ObservedCluster) => readonly string[], stuckMs: number): Promise<ObservedCluster> {
-    const finder = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
-    const { snapshot } = await finder.find(async () => {
+    const detector = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })
+    const { snapshot } = await detector.find(async () => {
       if (this.#isClosed) throw new Error("The cluster is closed.")
       const snapshot = await takeSnapshot(this.#servers)
       if (typeof snapshot === "string") return snapshot
@@ -159,13 +171,13 @@ export class RealCluster {
   async #candidate(): Promise<(SettleCandidate & { readonly snapshot: ClusterSnapshot }) | string> {
     if (this.#isClosed) throw new Error("The cluster is closed.")
     const servers = this.#servers
-    await this.#watch.checkProcesses()
+    await this.#monitor.checkProcesses()
     const snapshot = await takeStableSnapshot(servers, this.#snapshot)
     if (typeof snapshot === "string") return snapshot
     const replication = await findUnfinishedReplication(servers, snapshot)
     const { cut } = servers.statuses
     const unfinished = [
-      ...this.#watch.openSessions(),
+      ...this.#monitor.openSessions(),
       ...snapshot.unfinished,
       ...findStaleMetadata(snapshot, cut),
       ...replication,
@@ -184,7 +196,7 @@ function toObserved({ topics, controller }: ClusterSnapshot): ObservedCluster {
   return { topics: Object.fromEntries(topics), ...(controller !== undefined && { controller }) }
 }
 
-/** Looks at the cluster once the servers agree on who is up and who leads them. A text says why they do not. */
+/** Takes a snapshot once the servers agree on who is up and who leads them. A string says why they do not yet. */
 async function takeStableSnapshot(servers: RealServers, before: ClusterSnapshot): Promise<ClusterSnapshot | string> {
   if (hasQuorum(servers.statuses) && (await servers.quorumLeader()) === undefined)
     return "the quorum has no stable leader"

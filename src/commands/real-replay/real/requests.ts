@@ -1,3 +1,5 @@
+// Sends the requests of one round to a real cluster: writes to the leaders, and admin requests to one broker.
+
 import type { RecordWrite, TopicRequest } from "../../../driver/instance/recording.ts"
 import { noBroker } from "../../../model/broker/index.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
@@ -21,7 +23,7 @@ export type ResponsesByTopic = { readonly [topic: string]: string }
 
 type NamedWrite = RecordWrite & { readonly name: string }
 
-/** Sends at most one request for each topic, to the servers that `sight` names. */
+/** Sends at most one request for each topic, to the servers that `snapshot` names. Returns the error name by topic. */
 export async function send(
   servers: RealServers,
   snapshot: ClusterSnapshot,

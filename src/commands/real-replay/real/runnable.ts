@@ -1,3 +1,6 @@
+// Tracks which servers are up, paused or down, and decides from that which moves a real cluster can run. A move is
+// rejected if it would hang, or if a race would decide its result, because it could not be compared with the model.
+
 import { type ActiveCut, findActiveCut } from "../../../driver/instance/cuts.ts"
 import type { ClusterShape, LockstepMove, ServerEvent } from "../../../driver/instance/recording.ts"
 import { upTo } from "../../../model/up-to.ts"

@@ -17,7 +17,11 @@ import { hasQuorum, idsOf, statusAfter, statusOf } from "./runnable.ts"
 import type { RealServers } from "./servers.ts"
 import type { TopicViews } from "./snapshot.ts"
 
-/** Notices what happens to servers in a round beside its events. */
+/**
+ * Watches the processes and logs of the servers for things that no event of the round asked for: a server that exits, a
+ * broker that cannot register ("locked out"), or a healthy broker that loses its session or leaves an ISR. A lock-out
+ * is a result of the round. Most of the others come from a busy machine, and make the round inconclusive.
+ */
 export class ServerMonitor {
   readonly #servers: RealServers
   readonly #logs: ServerLogs
@@ -57,8 +61,8 @@ export class ServerMonitor {
   }
 
   /**
-   * The brokers whose sessions have yet to end, where no metadata shows it. From 4.0 on, KRaft fences a broker that has
-   * stopped in order once more. And after the last broker, nobody is left to ask.
+   * The session expiries that a round must still wait for, although no metadata shows them. From 4.0 on, KRaft fences a
+   * broker once more after its controlled shutdown. And once the last broker is down, no broker can report metadata.
    */
   openSessions(): readonly string[] {
     const { kafka, statuses } = this.#servers
@@ -104,7 +108,10 @@ export class ServerMonitor {
     this.#lockedOut = []
   }
 
-  /** A follower that is back in the ISR was only slow. A leader that wakes from a pause finds all slow, but has no say. */
+  /**
+   * A healthy follower that left an ISR in this round and is back in it, so it was only slow. The log of a leader that
+   * had an event is ignored: after a pause it finds all followers slow, but cannot remove them.
+   */
   #slowFollower(topics: TopicViews): number | undefined {
     const healthy = this.#servers.up("broker").filter((broker) => this.#events.every(({ id }) => id !== broker))
     const { cut } = this.#servers.statuses

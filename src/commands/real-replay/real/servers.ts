@@ -28,7 +28,7 @@ import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
 
 const serversMax = 9
 
-/** The processes of a cluster, and the status that the events have given each. */
+/** Starts the brokers and the quorum of a real cluster, applies server events to them, and tracks their statuses. */
 export class RealServers {
   readonly kafka: RealKafkaCluster
   readonly quorum: RealQuorum

@@ -1,3 +1,6 @@
+// The broker settings of a real cluster for replays and recordings. The timeouts are short, so that a round ends soon,
+// and far apart, so that they expire in a predictable order.
+
 import type { ClusterShape } from "../../../driver/instance/recording.ts"
 import type { RealClusterPlan } from "../../../real-servers/kafka-settings.ts"
 import type { ServerProperties } from "../../../real-servers/server-processes.ts"
@@ -16,8 +19,9 @@ export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealC
 }
 
 /**
- * A follower leaves the ISR long after it loses its session. So the two timers do not race, and a slow one has time. But most
- * writes in a network partition wait for this timer, so with relays it is short. A cut causes no race: without writes, nobody lags.
+ * The value of `replica.lag.time.max.ms`. It is much longer than the session, so that the two timers do not race. With
+ * relays it equals the session, because most writes during a network partition wait for it. That causes no race, since
+ * no follower lags until something is written.
  */
 export const lagMsOf = ({ hasRelays }: ClusterShape, sessionMs: number): number =>
   hasRelays ? sessionMs : sessionMs + 15_000

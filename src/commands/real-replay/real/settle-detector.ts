@@ -38,12 +38,12 @@ export class SettleDetector {
     this.#clock = clock
   }
 
-  /** The work that was left undone at the last rest. The next rest does not wait for it again. */
+  /** The work that was stuck when the cluster last settled. The next `find` does not wait for it again. */
   get stuck(): readonly string[] {
     return this.#stuck
   }
 
-  /** `look` returns a text as long as the cluster is surely not at rest. */
+  /** Polls `look` until the cluster has settled. `look` returns a string, the reason, while it surely has not. */
   async find<Found extends SettleCandidate>(look: () => Promise<Found | string>): Promise<Found> {
     const { now, sleep } = this.#clock
     let same = { text: "", since: 0, flushes: 0 }

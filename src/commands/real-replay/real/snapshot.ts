@@ -1,3 +1,8 @@
+// Reads the state of a real cluster in the form that is compared with the model: the controller's view of each
+// partition, the records on each running replica, and the leader's latest offset.
+//
+// Where a function returns a string in place of its result, the string says why the cluster cannot be read now.
+
 import { withStaleLeaders } from "../../../driver/instance/cuts.ts"
 import type { PartitionView } from "../../../driver/instance/recording.ts"
 import type { RealKafkaCluster } from "../../../real-servers/kafka-cluster.ts"
@@ -15,7 +20,7 @@ export interface ClusterSnapshot extends ControllerView {
   readonly brokerMetadata: MetadataByBroker
 }
 
-/** Reads the controller's state, the metadata of the brokers, and their logs. A text says why that is not possible now. */
+/** Reads the controller's state, the metadata of the brokers, and their logs. */
 export async function takeSnapshot(servers: RealServers): Promise<ClusterSnapshot | string> {
   const brokerMetadata = await fetchMetadata(servers, null)
   if (typeof brokerMetadata === "string") return brokerMetadata
@@ -25,7 +30,7 @@ export async function takeSnapshot(servers: RealServers): Promise<ClusterSnapsho
   return typeof topics === "string" ? topics : { ...stored, brokerMetadata, topics }
 }
 
-/** Adds what the replicas that are up have now. */
+/** Adds the records of the running replicas, and the latest offsets, to the controller's view of the partitions. */
 export async function withLogs(servers: RealServers, topics: ControllerView["topics"]): Promise<TopicViews | string> {
   const { kafka } = servers
   const up = servers.up("broker")

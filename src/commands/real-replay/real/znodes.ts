@@ -1,3 +1,5 @@
+// Reads the controller's view of a cluster in ZooKeeper mode directly from Kafka's znodes.
+
 import type { ZooKeeperWireSession } from "../../../wire/zookeeper/session.ts"
 import { type AssignedPartition, type ControllerView, sortIds } from "./quorum.ts"
 

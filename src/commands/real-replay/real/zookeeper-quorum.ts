@@ -8,7 +8,7 @@ import { responseTimeoutMs } from "./ask.ts"
 import type { ControllerView, MetadataByBroker, RealQuorum } from "./quorum.ts"
 import { readZnodes } from "./znodes.ts"
 
-/** The ZooKeeper servers of a cluster. */
+/** Controls the ZooKeeper servers of a real cluster, and reads Kafka's metadata from them. */
 export class ZooKeeperQuorum implements RealQuorum {
   readonly processes: ServerProcesses
   readonly #ensemble: ZooKeeperEnsemble

@@ -1,3 +1,6 @@
+// The schema of a recording's file. It has one JSON object on each line: first the cluster, and then one line for each
+// round, with the round's move and the fields that have changed.
+
 import * as z from "zod"
 
 export const recordingFormat = "quorate-tape/1"

@@ -1,3 +1,5 @@
+// Reads a recording, validates each line, and expands the stored changes into whole rounds.
+
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
 import type * as z from "zod"
@@ -24,7 +26,7 @@ function readRecordingText(file: string): string {
   }
 }
 
-/** Ends the reading with what is wrong in a line. */
+/** Throws an error that says what is wrong in the current line. */
 type Refuse = (...says: readonly string[]) => never
 
 const refuseAt =
@@ -62,7 +64,7 @@ export function parseRecording(text: string, file: string): KafkaRecording {
 export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
   parseLine(schema, readRecordingText(file).split("\n", 1)[0] ?? "", refuseAt(file, 1))
 
-/** A file of another kind of recording: a head, and then one round in each line. */
+/** Reads a recording with other schemas, such as that of a ZooKeeper ensemble: a head, and then a round per line. */
 export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round: z.ZodType<Line>): [Head, Line[]] {
   const [first = "", ...others] = readRecordingText(file).trimEnd().split("\n")
   return [

@@ -1,3 +1,5 @@
+// Lists the recordings in `spec/tapes`.
+
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"

@@ -1,3 +1,6 @@
+// Explains why a trace cannot run on real servers: which step needs exact timing, or which rule or setting the real
+// cluster lacks. It finds out by replaying variants of the trace in the model.
+
 import { heal, runFairly } from "../../../engine/healing.ts"
 import { replay, type Step } from "../../../engine/index.ts"
 import { listEvents } from "../../../engine/random/generate/retime.ts"
@@ -11,7 +14,10 @@ import type { ConfigDifference } from "./release-model.ts"
 
 const stepsMax = 2_000
 
-/** Whether the property is violated at rest, if the steps run as written up to `exact`, and from then on with rest after each event. */
+/**
+ * Whether the property is violated in a settled cluster, if the first `exact` steps run as written, and after them only
+ * the faults and requests run, with the cluster settling after each.
+ */
 function violatesWhenSettled(
   { model, property }: Pick<Trace, "model" | "property">,
   steps: readonly Step[],
@@ -30,7 +36,7 @@ function violatesWhenSettled(
   return property.kind === "afterHealing" && property.broken(heal(model, state, stepsMax, property).state) !== null
 }
 
-/** The step of a trace that needs exact timing. Undefined if the violation stays with rest after each event. */
+/** Bisects for the step that needs exact timing. Undefined if the violation survives settling after each event. */
 export function findTimingObstacle(trace: Trace, length: number): ReproductionObstacle | undefined {
   const steps = trace.data.steps.slice(0, length)
   const { name, kind } = trace.property

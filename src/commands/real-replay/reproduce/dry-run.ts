@@ -1,3 +1,6 @@
+// Runs the events of a trace in the model, as real servers would run them, before any server is started. The run
+// collects the planned moves with their expected states, and stops as soon as a client could see the violation.
+
 import { crash } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
 import type { RecordedRound } from "../../../driver/instance/recording.ts"
@@ -17,11 +20,11 @@ import { symptoms } from "./symptoms.ts"
 
 /** A dry run of some events in the model, which settles after each one. */
 export interface DryRun extends PlanProgress {
-  /** The events that were not possible at rest. */
+  /** The events that were skipped, because they were impossible in the settled cluster. */
   readonly leftOut: readonly ExternalEvent[]
-  /** The property that was violated at rest, if any. */
+  /** The property that a settled state has violated, if any. */
   readonly broken?: string
-  /** Set once a client can see that. No event follows then. */
+  /** Set once a client can see the violation. No further event runs then. */
   readonly symptom?: SymptomDetector
 }
 
@@ -92,7 +95,10 @@ function listRestarts({ model }: ReleaseModel, { state, hasQuorum }: DriverState
     .map(({ action, choice }) => ({ action, choice, step: null }))
 }
 
-/** The model's own healing also lets timers fire that a run on real servers does not wait for. */
+/**
+ * Where a liveness property is violated, both now and after the model has healed. Healing also fires timers that a real
+ * run does not wait for, so it rules out a stall that would end later.
+ */
 function findLastingViolation({ model }: ReleaseModel, property: Property<DataPlane>, state: DataPlane): Where | null {
   if (property.kind !== "afterHealing") return null
   const where = property.broken(state)
@@ -118,7 +124,7 @@ function checkProperties(
   return now
 }
 
-/** A client sees some violations only when a request of its own is rejected. */
+/** Adds the request that makes a violation visible, for those that a client sees only as a rejected request. */
 function probe(
   releaseModel: ReleaseModel,
   now: PlanProgress,

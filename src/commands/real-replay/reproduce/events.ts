@@ -1,3 +1,5 @@
+// The faults and requests of a trace, which are the only steps that a replay applies to real servers.
+
 import type { Step } from "../../../engine/index.ts"
 import { brokerProcess } from "../../../model/broker/index.ts"
 import { controllerProcess } from "../../../model/kraft/names.ts"
@@ -25,8 +27,8 @@ const controllerEvents: ReadonlyMap<string, string> = new Map([
 ])
 
 /**
- * With `kraft.grain: log`, one process stands for all controllers. One real controller plays it: a failover restarts it, and it is
- * down while it is cut off from every broker.
+ * Translates events for a model with `kraft.grain: log`, in which one process stands for all controllers. One real
+ * controller takes its place. A failover restarts it, and it is down while the trace cuts it off from every broker.
  */
 export function withOneController(
   events: readonly ExternalEvent[],

@@ -1,3 +1,5 @@
+// Computes the round that the model expects from real servers, and compares a real round with it.
+
 import { ofTopic } from "../../../driver/instance/changes.ts"
 import type { ActiveCut } from "../../../driver/instance/cuts.ts"
 import {

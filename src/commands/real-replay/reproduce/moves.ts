@@ -1,3 +1,6 @@
+// Translates a fault or a request of the model into moves on real servers. `translations` has an entry for each action
+// that can run there. For any other action, `whyNoMove` says what it would need.
+
 import type { LockstepMove, ServerEvent, TopicRequest } from "../../../driver/instance/recording.ts"
 import type { Step } from "../../../engine/index.ts"
 import { indexOf, type StoredMetadata, topicOf } from "../../../model/broker/index.ts"
@@ -118,7 +121,7 @@ const translations: ReadonlyMap<string, Translation> = new Map([
   ["DeleteTopic", ofTopic(() => [{ is: "delete" }])],
 ])
 
-/** What the other faults need, by the names of their actions. */
+/** For the faults without a translation: a pattern for the action's name, and what running it would need. */
 const requiredTools: readonly (readonly [RegExp, string])[] = [
   [/^(LearnerTimesOut|TimeOutEarly)$/, "a server that pauses at the right moment"],
   [/^(HealLink|CutSite|HealSite|DelayChannel)$/, "more control of the network than cutting off one broker"],

@@ -1,3 +1,6 @@
+// Translates the link cuts of a trace into network partitions. The model cuts single links in one direction, but a
+// replay can only cut off one broker in both directions: from the quorum, from the other brokers, or from both.
+
 import type { ServerEvent } from "../../../driver/instance/recording.ts"
 import type { Step } from "../../../engine/index.ts"
 import { formatTraceStep } from "../../../formats/trace/steps.ts"
@@ -5,7 +8,7 @@ import { brokerOf } from "../pauses/events.ts"
 import type { ExternalEvent } from "./events.ts"
 import { isObstacle, newObstacle, type ReproductionObstacle } from "./plan.ts"
 
-/** The model cuts single links. A plan cuts off a broker with this event, whose choice is a `ServerEvent`. */
+/** The action name of the event that cuts off a broker, or heals that cut. Its choice is a `ServerEvent`. */
 export const networkAction = "ChangeNetwork"
 
 const isBroker = (process: string): boolean => process.startsWith("broker")

@@ -7,9 +7,9 @@ export interface PlannedMove {
   readonly move: LockstepMove
   /** Absent where the model has no such state, as while the start state is being built. */
   readonly expected?: ReproductionRound
-  /** A broker is paused within its session, or was until this move. So the cluster does not come to rest. */
+  /** Whether a paused broker still has its session, or had it until this move. The cluster then cannot settle. */
   readonly isInPause?: boolean
-  /** The move is empty, and the cue waits until a paused broker loses its session or its place in an ISR. */
+  /** Set if the move is empty, and only waits until a paused broker loses its session or leaves an ISR. */
   readonly timer?: { readonly of: "session" | "lag"; readonly broker: number }
 }
 
@@ -22,12 +22,23 @@ export type ReproductionRound = RecordedRound & { readonly late?: { readonly [re
 /** Describes the violation that some rounds show at their end, such as a lost record. Null if they show none. */
 export type SymptomDetector = (rounds: readonly ReproductionRound[]) => string | null
 
-/** All that real servers have to do to show the violation of a trace. */
+/**
+ * All that real servers have to do to show the violation of a trace. `createPlan` makes it from the model alone, and
+ * `runPlan` runs it.
+ *
+ * Invariants:
+ * 1. A real cluster can run each move after the moves before it, without hanging.
+ * 2. `symptom` finds the violation in the rounds that the model expects.
+ * 3. `symptom` reads only rounds, so on real rounds it reports what Kafka did, and not what the model predicted.
+ */
 export interface ReproductionPlan {
   readonly cluster: ClusterShape
   readonly plannedMoves: readonly PlannedMove[]
   readonly symptom: SymptomDetector
-  /** The cues again, with the races in the model decided as in some real rounds. Undefined if that loses the violation. */
+  /**
+   * Plans the moves again, with the model's races decided as they were in some real rounds. Undefined if the violation
+   * then no longer occurs.
+   */
   readonly along?: (rounds: readonly RecordedRound[]) => readonly PlannedMove[] | undefined
   /** Where the plan departs from the trace: rules, settings and steps. */
   readonly notes: readonly string[]

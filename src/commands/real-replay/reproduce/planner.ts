@@ -1,3 +1,8 @@
+// Turns a trace into a plan for real servers, or into the reason why there is none.
+//
+// It keeps only the faults and requests of the trace, and runs them in the model of the real release, settling after
+// each. If the violation does not show that way, it searches for broker pauses that bring it back.
+
 import type { KafkaConfig } from "../../../driver/instance/kafka-model.ts"
 import { listEvents } from "../../../engine/random/generate/retime.ts"
 import { ruleChoices } from "../../../formats/spec/choices.ts"
@@ -31,10 +36,7 @@ import { chooseRelease, profileOfRelease } from "./releases.ts"
 import { findUnrunnableMove } from "./statuses.ts"
 import { symptoms } from "./symptoms.ts"
 
-/**
- * Turns a trace into moves for real servers, and tries them in the model. It starts no server. Without `release`, it takes the
- * release that is nearest to the trace.
- */
+/** Starts no server. Without `release`, it takes the release whose rules are nearest to those of the trace. */
 export function createPlan(trace: Trace, release?: string): ReproductionPlan | ReproductionObstacle {
   const { system } = trace
   if (system.name !== "kraft" && system.name !== "cluster")

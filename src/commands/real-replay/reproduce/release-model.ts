@@ -1,3 +1,6 @@
+// Builds the model of the cluster that a replay really starts. It has the size and the topics of the trace, but the
+// rules of the real release and default settings. A trace may differ from that, and `departures` lists where.
+
 import { createKafkaModel, type KafkaConfig, type KafkaModel, modeIn } from "../../../driver/instance/kafka-model.ts"
 import type { ClusterShape } from "../../../driver/instance/recording.ts"
 import { withReleaseRules } from "../../../driver/release.ts"
@@ -26,7 +29,9 @@ export interface ConfigDifference {
   readonly inCluster: unknown
 }
 
-/** The real cluster has these as the trace does, or only steps that cannot run on real servers read them. */
+/**
+ * The keys that keep the trace's values. The real cluster gets them too, or only steps that it cannot run read them.
+ */
 const kept = [
   ...["brokers", "spareBrokers", "brokerIds", "racks", "clients", "topics", "consumer", "remembersAcks1"].map(
     (key) => `kafka.${key}`,
@@ -36,7 +41,7 @@ const kept = [
   ...["kraft.racks", "zookeeper.racks", "start", "budgets"],
 ]
 
-/** These only say which runs a search visits. */
+/** These keys only limit which runs a search visits, so a difference in them is not reported. */
 const ofSearch = [
   "prompt",
   "diskReports",
@@ -49,7 +54,7 @@ const ofSearch = [
   "kafka.profile",
 ]
 
-/** A failover of the one process that stands for all controllers takes these faults. */
+/** The budgets that a model needs to simulate the crashes and restarts of a single real controller. */
 const forFailovers = { cuts: 100, controllerFailovers: 100 }
 
 export const modeOf = ({ system }: Pick<Trace, "system">): ClusterShape["mode"] =>

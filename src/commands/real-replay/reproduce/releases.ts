@@ -1,3 +1,5 @@
+// Chooses the Kafka release on which a trace is reproduced.
+
 import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { profileIn } from "../../../formats/spec/configuration.ts"
 import { type Profile, readProfilesOf, resolveProfile } from "../../../formats/spec/profiles.ts"
@@ -43,7 +45,10 @@ export function chooseRelease(trace: Trace, wanted: string | undefined): string 
   )
 }
 
-/** The newest release that lacks the fewest rules of a trace. Defaults count less, also those of the time when it was written. */
+/**
+ * The newest release that lacks the fewest rules of a trace. Rules that the trace has chosen count first. Those that it
+ * has only as defaults, today's or those of its baseline, break ties.
+ */
 function findNearestRelease(trace: Trace, releases: readonly string[]): string {
   const defaults = new Map(ruleChoices(trace.system).map(({ id, values }) => [id, values[0]]))
   const former = readBaselineValues(newestBaseline, trace.system.name)

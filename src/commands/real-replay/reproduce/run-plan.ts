@@ -1,3 +1,6 @@
+// Runs a plan move by move, and compares each real round with the model's prediction. If they differ, the model may
+// decide its races as Kafka did and plan the rest again. A difference is reported only if that does not explain it.
+
 import type { RecordedRound } from "../../../driver/instance/recording.ts"
 import { sameData } from "../../../engine/data.ts"
 import { findDeviations, type TopicDeviation } from "./expectation.ts"
@@ -15,13 +18,13 @@ export type ReproductionResult =
   | { readonly answer: "differs"; readonly plannedMove: PlannedMove; readonly deviations: readonly TopicDeviation[] }
   | ReproductionObstacle
 
-/** A cue, and what the real cluster made of it. */
+/** A planned move, and the round that the real cluster showed after it. */
 export interface ExecutedMove {
   readonly plannedMove: PlannedMove
   readonly round: ReproductionRound
 }
 
-/** Plays the cues of a plan, and compares after each. `onRound` sees every round, also one that differs. */
+/** `runMove` performs a move on real servers. `onRound` sees every round, also one that differs from the model. */
 export async function runPlan(
   plan: ReproductionPlan,
   runMove: (plannedMove: PlannedMove) => Promise<RecordedRound>,

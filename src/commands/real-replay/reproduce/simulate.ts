@@ -1,3 +1,6 @@
+// Applies one event of a trace to the model, lets the cluster settle, and appends the matching moves to a plan, with
+// the round that real servers should then show. It also plans the moves that create the trace's start state.
+
 import { applyEvent, withQuorum } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
 import { type ActiveCut, findActiveCut } from "../../../driver/instance/cuts.ts"
@@ -24,7 +27,7 @@ import type { PlannedMove, ReproductionRound } from "./plan.ts"
 import { hasOneController, type ReleaseModel } from "./release-model.ts"
 import { canBeDescribed } from "./statuses.ts"
 
-/** The model at rest, and the cues that lead there. */
+/** The settled state of the model, and the planned moves that lead there. */
 export interface PlanProgress {
   readonly driverState: DriverState
   readonly plannedMoves: readonly PlannedMove[]
@@ -75,8 +78,8 @@ export function planSetup(releaseModel: ReleaseModel): PlanProgress {
 }
 
 /**
- * Lets an event happen in the model, and the cluster come to rest. Undefined if the event is not possible. If the real cluster has
- * played it already, the model takes an order of messages that leads to the same result.
+ * Applies an event in the model, and lets the cluster settle. Undefined if the event is not possible. If `real` has the
+ * round of this event already, the model looks for an order of messages that leads to the same result.
  */
 export function simulateEvent(
   releaseModel: ReleaseModel,

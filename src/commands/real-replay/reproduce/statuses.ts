@@ -1,3 +1,5 @@
+// Checks the moves of a plan against the statuses that earlier moves have given the servers: up, paused or down.
+
 import type { ClusterShape, LockstepMove } from "../../../driver/instance/recording.ts"
 import { canDescribe, statusesAfter, whyUnrunnable } from "../real/runnable.ts"
 import { newObstacle, type PlannedMove, type ReproductionObstacle } from "./plan.ts"
@@ -6,7 +8,7 @@ import { newObstacle, type PlannedMove, type ReproductionObstacle } from "./plan
 export const canBeDescribed = (cluster: ClusterShape, moves: readonly LockstepMove[]): boolean =>
   canDescribe(statusesAfter(cluster, moves), cluster.mode)
 
-/** The first cue that a real cluster cannot play. */
+/** The obstacle for the first move that a real cluster cannot run. Undefined if it can run all of them. */
 export function findUnrunnableMove(
   cluster: ClusterShape,
   plannedMoves: readonly PlannedMove[],

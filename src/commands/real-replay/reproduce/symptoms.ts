@@ -1,3 +1,7 @@
+// Recognises a violated property from outside. The model's properties read internal state, which real servers do not
+// show. So each supported property has a symptom here: a check that reads only the responses and partition views of the
+// rounds, and describes the violation in a sentence.
+
 import type { PartitionView, RecordWrite } from "../../../driver/instance/recording.ts"
 import { sameData } from "../../../engine/data.ts"
 import type { Where } from "../../../engine/index.ts"
@@ -35,7 +39,7 @@ function minIsrOf(rounds: readonly ReproductionRound[], topic: string): number {
 
 /** Looks at the partition that the model names, or at all of them if it names none. */
 const inPartition =
-  (sign: PartitionCheck) =>
+  (check: PartitionCheck) =>
   ({ partition }: Where): SymptomDetector =>
   (rounds) =>
     Object.entries(rounds.at(-1)?.topics ?? {})
@@ -48,10 +52,10 @@ const inPartition =
         })),
       )
       .filter(({ name }) => partition === undefined || name === partition)
-      .map(sign)
+      .map(check)
       .find((text) => text !== null) ?? null
 
-/** One of some running brokers lacks an acknowledged record. */
+/** The symptom that a running broker among `holders` lacks an acknowledged record. `role` names them in the text. */
 const lacksRecord = (role: string, holders: (view: PartitionView) => readonly number[], acks: 1 | "all" = "all") =>
   inPartition((seen) => {
     const acknowledged = seen.writes.filter((write) => write.answer === "NONE" && (write.acks ?? "all") === acks)

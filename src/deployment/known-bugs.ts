@@ -1,3 +1,5 @@
+// Lists the known bugs of a cluster's release from the catalogue in `spec/bugs`. No model runs for that.
+
 import { join } from "node:path"
 import { findReleaseProfile } from "../driver/release.ts"
 import { readEntriesWith } from "../formats/spec/bugs.ts"

@@ -1,3 +1,5 @@
+// The result of reading a cluster's files: its servers and topics, with only the facts that decide what it survives.
+
 import type { ReleaseProfiles } from "../driver/release.ts"
 import { isHierarchicalQuorum, majority } from "../model/quorum/index.ts"
 import { upTo } from "../model/up-to.ts"
@@ -40,7 +42,14 @@ export interface DowntimeLimit {
   readonly isDefault: boolean
 }
 
-/** A real cluster: its processes with their ids, and its topics. */
+/**
+ * A real cluster: its processes with their ids, and its topics. `interpret/` builds it, and `survive` and `to-model/`
+ * read it.
+ *
+ * It is one definite cluster: whatever the input leaves open has an assumed value here. `InterpretedCluster` lists
+ * those gaps, and builds the layouts with other values. A layout is never changed, because results are cached by its
+ * identity.
+ */
 export interface ClusterLayout {
   readonly servers: readonly LayoutServer[]
   readonly metadata: MetadataQuorum

@@ -1,3 +1,5 @@
+// Groups topics by their replication settings, because topics with equal settings share one failure table.
+
 import { groupBy } from "../support/collections.ts"
 import type { ReplicationSettings } from "./cluster.ts"
 import type { ClusterTopic } from "./layout.ts"

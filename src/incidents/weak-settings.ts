@@ -1,8 +1,8 @@
-// Shows the losses that a cluster's own settings allow, and that no property forbids.
+// Shows the losses that a cluster's own settings allow, and that therefore violate no property.
 //
-// With enough failures any cluster loses a record, so these are only the losses that need no luck: one broker is enough to acknowledge
-// a record, or no broker keeps its disk. Each is a short incident, which real servers can run too. It counts only if the model loses the
-// record.
+// With enough failures any cluster loses a record, so this covers only losses that need no race: one broker is enough
+// to acknowledge a record, or no broker keeps its disk. Each candidate is a short incident, which real servers can run
+// too. It is reported only if the model really loses the record.
 
 import { type KafkaClusterState, storedPartitions } from "../../properties/kafka/stored-partitions.ts"
 import { toOverride } from "../formats/spec/overrides.ts"

@@ -3,7 +3,7 @@ import { listsEvents } from "../formats/trace/read.ts"
 import { partAt } from "../support/validate.ts"
 import type { IncidentPlan } from "./plan/plan.ts"
 
-/** What the user has written in an incident. A trace lists every setting, so it has no such values. */
+/** The settings that the user has written in an incident file. Empty for a trace, which lists every setting. */
 export function listIncidentValues({ file: { document }, ample, settings }: IncidentPlan): readonly WrittenValue[] {
   const isWritten = listsEvents(document) && partAt(document.data, ["baseline"]) === undefined
   return isWritten ? listWrittenValues(ample.system, ample.config, settings) : []

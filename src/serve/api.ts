@@ -1,3 +1,6 @@
+// What the handlers in `apis/` share: how a handler is defined, the context of its request, and lookups of topics and
+// partitions in the metadata of the broker that received it.
+
 import type { Kafka } from "../model/broker/config.ts"
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import type { Replica } from "../model/broker/replica/state.ts"

@@ -1,3 +1,5 @@
+// Creates topics on demand, as Kafka does: those that clients ask for, and the internal topics of the coordinators.
+
 import type { BrokerId } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import { activeBrokers, placeReplicas } from "../model/kraft/controller/placement.ts"

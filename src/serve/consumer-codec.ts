@@ -1,3 +1,5 @@
+// Encodes and decodes the subscriptions and assignments that classic consumers put into JoinGroup and SyncGroup.
+
 import type { PartitionName } from "../model/broker/ids.ts"
 import { indexOf, partitionName, topicOf } from "../model/broker/names.ts"
 import type { ConsumerCodec } from "../model/groups/coordinator/operation.ts"

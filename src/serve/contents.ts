@@ -1,3 +1,5 @@
+// Reads a served cluster directly, without a client: its records, its committed offsets and its status.
+
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import type { Replica } from "../model/broker/replica/state.ts"

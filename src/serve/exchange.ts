@@ -1,3 +1,8 @@
+// Takes one request through a broker. It calls the handler, lets the cluster settle, and returns the response.
+//
+// Watchers see the request at three moments: `received` before the handler, `appended` before replication, and `done`
+// before the response leaves. Triggers inject their faults there.
+
 import { transactionLog } from "../model/transactions/entries.ts"
 import type { MessageStruct } from "../wire/kafka/codec.ts"
 import type { ReceivedRequest } from "../wire/kafka/server-side.ts"
@@ -12,7 +17,7 @@ type HandlerResult = MessageStruct | "silence" | "close"
 /** A request as watchers see it. */
 export type WatchedRequest = CaughtRequest & { canFail(code: number): boolean }
 
-/** One request on its way through a broker, where watchers can lose, delay or fail it. */
+/** One request in progress, with the delays and the error that watchers have given it. */
 export class BrokerExchange {
   readonly #received: ReceivedRequest
   readonly #context: BrokerRequestContext

@@ -1,3 +1,6 @@
+// Collects the settings that a user passes to a served cluster, and sorts them into broker settings, rules of the
+// model, and container variables without effect.
+
 import { isHarmless } from "../model/broker/known-settings/table.ts"
 import { propertyName } from "../support/java-properties.ts"
 import { parseSettings } from "./pasted-settings.ts"

@@ -1,3 +1,5 @@
+// Puts the timeouts of consumer groups on the server's clock. The model says which of them are running.
+
 import { emptyClassicGroup, type GroupMetadata } from "../model/groups/coordinator/group.ts"
 import type { KeptTimer } from "../model/groups/coordinator/kept-timers.ts"
 import type { GroupTimeout } from "../model/groups/coordinator/requests.ts"

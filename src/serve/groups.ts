@@ -1,3 +1,5 @@
+// What the handlers of group requests share: the call to the model's group coordinator, and conversions for responses.
+
 import { randomBytes } from "node:crypto"
 import type { PartitionName } from "../model/broker/ids.ts"
 import { validateGroupRequest } from "../model/groups/coordinator/admission.ts"

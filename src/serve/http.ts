@@ -1,3 +1,5 @@
+// The HTTP API of a served cluster or ensemble, for tests in other languages. It rejects requests from web pages.
+
 import { createServer, type IncomingMessage } from "node:http"
 import { isIP } from "node:net"
 import { QuorateError } from "../support/errors.ts"

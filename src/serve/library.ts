@@ -1,3 +1,5 @@
+// The public entry points `startCluster` and `startEnsemble`, and the type of a running cluster.
+
 import type { CaughtRequest, Faults, RequestWatcher, RunningTimeout, Trigger, Undo } from "./faults/types.ts"
 import type {
   ClusterOptions,

@@ -1,3 +1,5 @@
+// Validates the options of `startCluster` and `startEnsemble`.
+
 import { isIPv6 } from "node:net"
 import * as z from "zod"
 import type { ClusterOptions } from "./types.ts"

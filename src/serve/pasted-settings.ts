@@ -1,3 +1,5 @@
+// Parses broker settings that a user has pasted from a Compose file, an env file or a `server.properties`.
+
 import { createRequire } from "node:module"
 import { interpolate, type VariableScope } from "../support/interpolation.ts"
 import { splitPropertyEntries } from "../support/java-properties.ts"

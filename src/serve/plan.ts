@@ -1,3 +1,5 @@
+// Turns the options of `startCluster` into the rules, the settings and the first topics of a served cluster.
+
 import { cleanerBehaviour } from "../model/compaction/behaviour.ts"
 import { coordinatorBehaviour } from "../model/groups/coordinator/behaviour.ts"
 import { kraftClusterConfig } from "../model/kraft/config.ts"

@@ -1,3 +1,6 @@
+// Handles the client connections of all brokers: it decodes each request, passes it to its handler, and writes the
+// response.
+
 import type { Socket } from "node:net"
 import { TLSSocket } from "node:tls"
 import type { BrokerId } from "../model/broker/ids.ts"

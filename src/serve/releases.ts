@@ -1,3 +1,5 @@
+// Which API versions and feature levels each Kafka release has, so that a served cluster offers those of its release.
+
 import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
 import type { ServedApi } from "./api.ts"
 import type { ServerPlan } from "./server.ts"

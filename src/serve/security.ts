@@ -1,3 +1,5 @@
+// Sets up TLS and SASL for a listener.
+
 import { createPrivateKey, X509Certificate } from "node:crypto"
 import { createSecureContext, type SecureContext } from "node:tls"
 import { type SaslStep, serverMechanisms } from "../wire/sasl-server.ts"

@@ -19,7 +19,11 @@ export interface ServerPlan {
   readonly log: (line: string) => void
 }
 
-/** A running model, and all that its brokers need beside it to respond on the wire. */
+/**
+ * A running Kafka cluster. `driver` has the model, which makes the decisions of Kafka's protocols. The other fields
+ * have what the model lacks: the bytes of the records, the start times of timeouts, and the fetches that wait. Handlers
+ * change the model only through `driver`.
+ */
 export class ClusterServer extends ServerHost {
   readonly plan: ServerPlan
   readonly driver: ServedDriver

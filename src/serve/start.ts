@@ -1,3 +1,5 @@
+// Starts a served Kafka cluster: builds the model, creates the first topics, opens the ports, and starts the timers.
+
 import { checkOptions } from "../support/validate.ts"
 import { createControls } from "./controls.ts"
 import type { HttpApi } from "./http.ts"

@@ -1,3 +1,6 @@
+// Gives the model a clock. At each tick it asks which timeouts are running in the model's state, notes when each was
+// first seen, and fires those that have run for their configured time.
+
 import type { GroupTimeout } from "../model/groups/coordinator/requests.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached, groupBy } from "../support/collections.ts"

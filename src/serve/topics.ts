@@ -1,3 +1,5 @@
+// Validates new topics and topic settings as Kafka does, and passes them to the model's controller.
+
 import type { TopicName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import type { AdminTopicSettings } from "../model/broker/requests.ts"

@@ -1,3 +1,6 @@
+// What the handlers of transactional requests share: the calls to the model's coordinator and leaders, and the
+// differences between protocol versions.
+
 import type { TransactionCallResult } from "../driver/served/transaction-calls.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import type {

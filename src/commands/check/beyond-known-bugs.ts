@@ -1,3 +1,6 @@
+// Keeps a known bug from hiding other violations in a search of one cluster. When the search hits a listed bug, that
+// bug is fixed in the model, and the search starts again.
+
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { listFixSettings, scenarioSpec } from "../../search/clusters/build.ts"

@@ -1,3 +1,9 @@
+// The entry of `quorate check`. It chooses what to run (random runs, an exhaustive search, or other timings of a trace
+// or an incident), runs it, and decides the verdict.
+//
+// A search without a violation is not always a pass. "Doubts" withdraw it, for example if a replaced rule never changed
+// an outcome. `verdict.ts` collects them.
+
 import { compareSampleOfRuns, type Report, type Violation } from "../../engine/index.ts"
 import { listContradictedProperties, replacedRules } from "../../formats/spec/extension.ts"
 import { hasOwnCode } from "../../formats/spec/model-origin.ts"
@@ -33,7 +39,10 @@ export interface MergedShards {
   readonly contradicted?: readonly string[]
 }
 
-/** Checks a scenario within the limits on time and memory. The command, `merge` and the library all call this. */
+/**
+ * Checks a scenario within the limits on time and memory. The command, `merge` and the library all call this. With
+ * `merged`, the results of the shards take the place of the runs.
+ */
 export function check(
   given: Scenario,
   request: CheckOptions,
@@ -86,7 +95,7 @@ export function check(
     isGoalSearch,
     stopped,
   }
-  // Last, because the sample and the advice must not count as a use of a replaced rule.
+  // These come last, because they run the model again, which must not count as a use of a replaced rule.
   if (report.engine === "random" && hasOwnCode(scenario.system) && (stopped ?? "time") === "time")
     compareSampleOfRuns(outcome.scenario.model, outcome.properties, report)
   const advice = isGoalSearch || (stopped ?? "time") !== "time" ? undefined : outcome.incident?.advise()

@@ -1,3 +1,6 @@
+// Resolves `--property` and a scenario's own list into the properties to check. "Notices" are included: outcomes that
+// Kafka allows but that a report mentions, such as the loss of a record with acks=1.
+
 import { isNotice, type Property } from "../../engine/index.ts"
 import {
   exceptionIn,
@@ -59,8 +62,8 @@ export function resolvePropertyNames(scenario: Scenario, entries: readonly strin
 }
 
 /**
- * A scenario whose model remembers what notices need. A trace of a notice needs the same configuration to replay. Other traces
- * do not, so the configuration stays as it was written.
+ * A scenario whose model also records the history that notices read. The configuration changes only if a notice is the
+ * goal, because only its trace needs that history to replay.
  */
 export function withNoticeTracking(
   scenario: Scenario,

@@ -1,3 +1,6 @@
+// Goals are states that a scenario should be able to reach. This file searches for one (`--goal`), decides when an
+// unreached goal does not matter, and looks for the notices that an exhaustive search cannot see.
+
 import { type AlwaysNext, exhaustive, isNotice, type Property, type Report, type Verdict } from "../../engine/index.ts"
 import { goalToProperty } from "../../formats/spec/goal.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
@@ -5,7 +8,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { findNearest, joinTruncated } from "../../support/nearest.ts"
 import { checksAllProperties } from "./results.ts"
 
-/** The goal of `--goal` as a property. Fails where the scenario has no such goal. */
+/** The goal of `--goal` as a property that is violated when the goal is reached. Throws if there is no such goal. */
 export function negateGoal(
   { allProperties, system }: Pick<Scenario, "allProperties" | "system">,
   name: string,

@@ -1,3 +1,5 @@
+// The options of a check, and how they combine with the scenario's own settings for its runs.
+
 import type { Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"

@@ -1,3 +1,5 @@
+// The types that flow through a check: the context that each engine gets, its result, and the finished check.
+
 import type { KnownStates, Property, Report, RunTally, Step, Verdict, Violation } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"

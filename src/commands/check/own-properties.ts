@@ -1,3 +1,5 @@
+// Finds the properties that the user's module has added to a check, and the known bugs that violate them.
+
 import { retrace } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { selectProperties } from "./chosen-properties.ts"

@@ -1,3 +1,6 @@
+// A user's module can replace rules of the model with its own functions. This file finds out what that has changed:
+// whether a replaced rule had any effect, whether a violation needs it, and whether it causes new losses.
+
 import { exhaustive, isNotice, retrace, type Violation } from "../../engine/index.ts"
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"

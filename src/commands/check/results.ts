@@ -1,3 +1,5 @@
+// Questions about a finished check that its reports share: which properties and goals it checked, and which it skipped.
+
 import { isNotice, type Property, type PropertyReport } from "../../engine/index.ts"
 import type { CheckResult } from "./outcome.ts"
 

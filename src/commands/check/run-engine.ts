@@ -1,3 +1,6 @@
+// Runs one engine on the scenario's own cluster: an exhaustive search, or random runs of one strategy. It sets up the
+// properties, the threads and the saved search.
+
 import {
   type Checkpoint,
   type ExhaustiveOptions,
@@ -32,7 +35,7 @@ import { newRunPool } from "./threads/run-pool.ts"
 import { newSearchPool } from "./threads/search-pool.ts"
 import { bytesLeft } from "./watch.ts"
 
-/** One exhaustive search, or random runs of one strategy, in the scenario's own cluster. `more` are options of those runs. */
+/** `more` has further options for random runs. */
 export function runEngine(given: Scenario, context: CheckContext, more: ExploreOptions = {}): EngineResult {
   const { host, settings, request, shards } = context
   const { goal, shard } = request
@@ -85,7 +88,7 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
 
 const isProof = ({ verdict }: Report): boolean => verdict === "holds" || verdict === "holds-to-bound"
 
-/** The properties whose situation is in none of the states that the search has covered. */
+/** The properties that the search has not exercised: none of its states has the situation that they are about. */
 function searchSituations(
   { settings: { depth, maxStates }, request, watch: { shouldStop } }: CheckContext,
   { model }: Scenario,

@@ -1,3 +1,5 @@
+// Runs the default strategy `mixed` of `src/search` for a check, and converts its result.
+
 import { computeShardRange } from "../../engine/random/count/tally.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { createPlan, type SearchPlan } from "../../search/plan.ts"

@@ -1,3 +1,5 @@
+// Checks other timings of a saved trace: the same faults and requests, with the protocol steps in random orders.
+
 import { type Chance, isNotice, type Model, retrace, type Step } from "../../engine/index.ts"
 import type { EventScript } from "../../engine/random/generate/retime.ts"
 import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
@@ -19,7 +21,10 @@ import type { CheckContext, EngineResult, TimingsReport } from "./outcome.ts"
 import { planSearch, toEngineResult } from "./run-mixed.ts"
 import type { TraceEvents } from "./trace-events.ts"
 
-/** That a timing keeps the trace's own `prompt`, and that it then also keeps the timing of the trace's first steps. */
+/**
+ * The probability that a timing keeps the trace's `prompt` setting (the channels that deliver at once), and that it
+ * then also keeps some of the trace's first steps as they are.
+ */
 const probabilities = { ownPrompt: 0.3, ownStart: 0.4 } as const
 
 /** The timings of one cluster. */

@@ -1,3 +1,5 @@
+// Implements `--shrink` for a saved trace, by repeating the shrinking passes of `src/search` with growing effort.
+
 import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"

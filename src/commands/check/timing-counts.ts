@@ -4,7 +4,7 @@ import type { IncidentRun } from "../../incidents/run/run-incident.ts"
 import { statesSeenMax } from "../../search/report.ts"
 import type { TimedEvent, TimingsReport } from "./outcome.ts"
 
-/** Totals over the timings of an incident. */
+/** Adds up the timings of an incident into the counts that the report of any random check has. */
 export class TimingCounts {
   readonly #events: readonly (Omit<TimedEvent, "impossible" | "withoutEffect"> & {
     impossible: number

@@ -1,3 +1,5 @@
+// Turns a saved trace into a scenario and a list of events, so that `check` can try other timings of them.
+
 import type { Property, Step, Violation } from "../../engine/index.ts"
 import { listEvents } from "../../engine/random/generate/retime.ts"
 import { selectByNames } from "../../formats/spec/property-names.ts"

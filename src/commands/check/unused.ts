@@ -1,3 +1,6 @@
+// Finds the parts of a scenario that made no difference in a check, so that a pass does not seem to cover them: rule
+// choices without effect, budgets that no run spent, and the user's actions that never ran.
+
 import { sameData } from "../../engine/data.ts"
 import { exhaustive, type Model, sampleRuns } from "../../engine/index.ts"
 import type { ChangedRule } from "../../formats/spec/chosen.ts"

@@ -1,4 +1,5 @@
-// The verdict of a check: that of its engine, unless a doubt withdraws it.
+// Decides the verdict of a check. It is that of the engine, unless a doubt withdraws a pass. A doubt is a reason why
+// the runs say too little, such as a named property whose situation never occurred, or a setting without effect.
 
 import type { Report, Verdict } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"

@@ -1,3 +1,7 @@
+// Suggests the smallest configuration change that lets a cluster survive more, and says what it gains and costs. A
+// change is judged by computing the failure table again for the changed cluster. If a requirement has failed,
+// `repair.ts` finds the change, and this file only describes its effect.
+
 import type { ClusterLayout, ClusterTopic } from "../../deployment/layout.ts"
 import { brokersOf, canExist } from "../../deployment/layout.ts"
 import { classifyTopics, namesOf, type TopicClass } from "../../deployment/topic-classes.ts"

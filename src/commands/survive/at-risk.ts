@@ -1,3 +1,5 @@
+// Lists the named topics that stop or lose records now, or after the failure of one broker or one rack.
+
 import { type ClusterLayout, type ClusterTopic, nameOf, racksOf } from "../../deployment/layout.ts"
 import { cached } from "../../support/collections.ts"
 import { runFailureCases } from "./failure-cases.ts"
@@ -87,7 +89,7 @@ export function findTopicsAtRisk(layout: ClusterLayout, topics: readonly Cluster
   const listed = [...found].flatMap(([{ name, partitions }, risks]): readonly TopicAtRisk[] => {
     for (const risk of risks.values()) risk.partitions.sort((a, b) => a - b)
     const sorted = [...risks.values()].sort((a, b) => byDanger(a, b) || byName(a.fails, b.fails))
-    // Of the ways in which a topic may be placed, the worst one counts.
+    // If the input does not show the topic's placement, only the worst result of each failure is listed.
     const isFirst = (risk: TopicRisk): boolean => sorted.find(({ fails }) => fails === risk.fails) === risk
     const [worst, ...others] = partitions === undefined ? sorted.filter(isFirst) : sorted
     return name === null || worst === undefined

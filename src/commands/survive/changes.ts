@@ -1,3 +1,6 @@
+// The configuration changes that advice can suggest. Each returns a changed copy of the cluster's layout, for the
+// caller to try in the model.
+
 import { modelSizeMax, type ReplicationSettings } from "../../deployment/cluster.ts"
 import {
   brokersOf,
@@ -135,7 +138,7 @@ export const withBrokers = (layout: ClusterLayout, count: number): ClusterLayout
   servers: [...layout.servers, ...createServers(layout, "broker", count - brokersOf(layout).length)],
 })
 
-/** The next odd number of voters: an even one survives no more than one less. */
+/** Proposes the next odd number of voters, because an even number tolerates no more failures than the odd one below. */
 export function proposeQuorumChanges(
   layout: ClusterLayout,
   { replicationFactor }: ReplicationSettings,

@@ -1,3 +1,6 @@
+// Runs a failure on one partition. A failure such as "1 broker" has several cases, one for each broker that can make a
+// difference.
+
 import type { ClusterLayout } from "../../deployment/layout.ts"
 import type { ClusterFailure } from "./failures.ts"
 import type { PartitionPlacement } from "./placements.ts"
@@ -25,6 +28,8 @@ export function runFailureCases(
   })
 }
 
-/** The way that does most harm. Of equal ways, the longest shows the most: a rolling restart up to its last broker. */
+/**
+ * The case that does most harm. Of equal cases it takes the longest, such as a rolling restart up to its last broker.
+ */
 export const findWorstCase = (cases: readonly FailureCase[]): FailureCase | undefined =>
   cases.toSorted((a, b) => byHarm(a.outcome, b.outcome) || b.run.story.length - a.run.story.length)[0]

@@ -1,3 +1,8 @@
+// Defines the failures that `survive` tries, such as "2 brokers", "1 rack" or a rolling restart.
+//
+// A failure expands into cases, each a list of server events. Trying every choice of servers would be too slow. So
+// servers that are interchangeable for the watched partition form a pool, and a case takes only the first ones of each.
+
 import {
   brokersOf,
   type ClusterLayout,
@@ -16,27 +21,27 @@ import { formatCount } from "../../support/text.ts"
 import { findEquivalentFollower, type PartitionPlacement, rackTraitsOf, traitsOf } from "./placements.ts"
 import type { ServerEvent } from "./runs/run.ts"
 
-/** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
+/** The cluster in which a failure happens, and the brokers of the watched partition, with its leader first. */
 export interface FailureScope {
   readonly layout: ClusterLayout
   readonly replicas: readonly LayoutServer[]
   readonly down: readonly LayoutServer[]
-  /** With it, followers in the same state stand for each other. */
+  /** If it is set, followers in the same state count as interchangeable, which saves cases. */
   readonly placement?: PartitionPlacement | undefined
 }
 
 /** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
 export interface ClusterFailure {
   readonly says: string
-  /** The events of each way that can differ for the partition. */
+  /** One list of events for each case that can have a different result for the partition. */
   readonly cases: (scope: FailureScope) => readonly (readonly ServerEvent[])[]
   /** The servers that it names. */
   readonly named?: readonly LayoutServer[]
   /** The kind of the processes that fail, if they are all of one kind. */
   readonly kind?: LayoutServer["kind"]
   /**
-   * Without a failed verdict, advice covers only these: single failures that a configuration can help with. Nobody adds servers
-   * for a second failure while the first one does harm.
+   * Whether advice covers this failure even if no verdict has failed. That holds only for single failures that a
+   * configuration can help with.
    */
   readonly getsAdvice?: boolean
 }

@@ -1,3 +1,6 @@
+// Finds out in which ways each topic can lose an acknowledged record. For each cause it picks the start states, runs a
+// search or a fixed sequence of events from each, and reports the shortest timeline.
+
 import { modelSizeMax } from "../../deployment/cluster.ts"
 import { type ClusterLayout, canExist } from "../../deployment/layout.ts"
 import { labelsOf, type TopicClass } from "../../deployment/topic-classes.ts"
@@ -43,7 +46,7 @@ export function searchLosses(
   const topicsOf = ({ topics }: Start, kind: LossKind): TopicClass["topics"] =>
     topics.filter((topic) => kind !== "acks1" || own.has(topic))
   const searched: (Start & Found)[] = []
-  // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter timeline.
+  // There are many start states. Each is searched only as deep as it can still add a topic, or a shorter timeline.
   const limitFor = (start: Start, kind: LossKind): number => {
     const losing = searched.filter((one) => one[kind] !== undefined)
     const known = new Set(losing.flatMap(({ topics }) => topics))
@@ -82,8 +85,9 @@ interface Start {
 }
 
 /**
- * Where the search begins: at the partitions as they are now, so that a timeline has their brokers. Leaders move and replicas catch up,
- * so it also begins at every placement that the topics may get. No timeline has a rack, so racks make no difference.
+ * The start states of the search. It starts from the partitions as they are now, so that a timeline names their real
+ * brokers. It also starts from every placement that the topics may get, because leaders move and replicas catch up.
+ * Racks are removed, since no timeline has a rack failure.
  */
 function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   const now = { ...given, servers: given.servers.map(({ rack: _, ...server }) => server) }

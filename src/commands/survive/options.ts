@@ -1,3 +1,5 @@
+// The options of `survive` and `surviveLive`, and their validation.
+
 import * as z from "zod"
 import type { ClusterOverrides } from "../../deployment/interpret/cluster-overrides.ts"
 import { QuorateError } from "../../support/errors.ts"

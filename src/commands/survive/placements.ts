@@ -1,3 +1,9 @@
+// Groups the partitions of a cluster, so that the model runs once for each group and not once for each partition.
+//
+// Two partitions are in one group if they have the same settings and the same "shape": their replicas are in the same
+// states, on brokers with the same traits, and share racks in the same way. If the input does not show where a topic
+// is, it gets one placement of each shape that Kafka could choose.
+
 import { modelSizeMax, type ReplicationSettings } from "../../deployment/cluster.ts"
 import type { ObservedPartition } from "../../deployment/files/setting.ts"
 import {
@@ -37,7 +43,10 @@ export interface PartitionGroup {
   readonly members: readonly GroupedPartition[]
 }
 
-/** Brokers with the same traits can stand for each other, as long as no rack fails. */
+/**
+ * A key for what sets a broker apart in a failure: whether it votes, loses its disk or is down, and which ZooKeeper
+ * servers it has no address of. Brokers with equal keys are interchangeable, as long as no rack fails.
+ */
 export const traitsOf = ({ seat, isEphemeral, isDown, unknownSeats = [] }: LayoutServer): string =>
   `${seat === undefined ? "" : "v"}${isEphemeral ? "e" : ""}${isDown ? "d" : ""}${unknownSeats}`
 
@@ -60,7 +69,10 @@ export function rackTraitsOf(layout: ClusterLayout, servers: readonly LayoutServ
 
 const brokersById = new WeakMap<ClusterLayout["servers"], ReadonlyMap<number, LayoutServer>>()
 
-/** Where a partition is that a tool has shown. A reassignment may add more replicas than the model has. Then some that lag are left out. */
+/**
+ * The placement of a partition that the input lists. A reassignment can give it more replicas than the model supports.
+ * Some replicas outside the ISR are then left out.
+ */
 export function placementOf(
   layout: ClusterLayout,
   topic: ClusterTopic,

@@ -1,3 +1,5 @@
+// The parts from which `repair.ts` builds a repair, such as more brokers, more replicas or persistent storage.
+
 import type { ClusterLayout, ClusterTopic } from "../../deployment/layout.ts"
 import { brokersOf, canExist, isEnsemble, racksOf, votersOf } from "../../deployment/layout.ts"
 import { defaultTopics } from "../../deployment/topic-classes.ts"

@@ -1,3 +1,6 @@
+// Finds a small set of changes with which a cluster meets the requirements that it fails. It applies all remedies at
+// once, and then drops or shrinks each one for as long as the model still meets the requirements.
+
 import type { InterpretedCluster } from "../../deployment/interpret/interpret.ts"
 import type { ClusterLayout } from "../../deployment/layout.ts"
 import { brokersOf } from "../../deployment/layout.ts"

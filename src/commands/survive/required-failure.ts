@@ -1,3 +1,5 @@
+// Parses the text of `--require` into a failure, and checks that the cluster has the servers or racks that it names.
+
 import {
   brokersOf,
   type ClusterLayout,

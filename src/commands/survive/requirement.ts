@@ -1,3 +1,5 @@
+// Checks one requirement on one exactly known Kafka cluster. `verdict.ts` adds what the input leaves open.
+
 import { type ClusterLayout, type ClusterTopic, canExist, internalTopicsOf } from "../../deployment/layout.ts"
 import { defaultTopics, labelsOf } from "../../deployment/topic-classes.ts"
 import { type FailureCase, findWorstCase, runFailureCases } from "./failure-cases.ts"
@@ -42,7 +44,7 @@ export interface RequirementViolation {
   readonly isBrokenAlready: boolean
 }
 
-/** Lets everything fail that a requirement names, in each way, for all partitions. */
+/** Runs every case of the required failure on each group of partitions, and collects what stops or is lost. */
 export function checkRequirement(layout: ClusterLayout, requires: string, failure: ClusterFailure): RequirementVerdict {
   const needs = { writes: layout.topics, ...internalTopicsOf(layout) }
   const all = [...new Set(Object.values(needs).flat())]

@@ -1,3 +1,6 @@
+// Computes the failure table of a Kafka cluster. Each row is one failure, and each cell says whether something still
+// works in the worst case of that failure.
+
 import {
   brokersOf,
   type ClusterLayout,
@@ -127,7 +130,7 @@ export function computeRow(
 
 const groups = new WeakMap<ClusterLayout, Map<readonly ClusterTopic[] | ClusterTopic, readonly PartitionGroup[]>>()
 
-/** The groups of some topics. They are the same for every row. */
+/** The partition groups of some topics. They are cached, because every row needs the same ones. */
 export function sharedGroupsOf(layout: ClusterLayout, topics: readonly ClusterTopic[]): readonly PartitionGroup[] {
   const known = cached(
     groups,
@@ -139,7 +142,10 @@ export function sharedGroupsOf(layout: ClusterLayout, topics: readonly ClusterTo
 
 const ways = new WeakMap<readonly PartitionGroup[], Map<string, readonly FailureCase[]>>()
 
-/** The tables of all kinds, and the advice, share the ways of the internal topics. The rows of a cluster differ in their names. */
+/**
+ * Runs a failure on the groups of some topics. Results are cached by the failure's name, which is unique within a
+ * table, because all tables and the advice need those of the internal topics.
+ */
 function runCases(
   layout: ClusterLayout,
   topics: readonly ClusterTopic[],

@@ -1,3 +1,6 @@
+// A breadth-first search for the shortest sequence of failures and restarts that loses an acknowledged record. The
+// cluster settles after each event, so the search finds no loss that needs a race.
+
 import { replicaName } from "../../model/broker/index.ts"
 import { isUp } from "../../model/broker/liveness.ts"
 import { traitsOf } from "./placements.ts"

@@ -1,3 +1,5 @@
+// The whole analysis of one Kafka cluster: its failure table, its ways to lose records, its verdicts and its advice.
+
 import type { ClusterSummary } from "../../deployment/cluster.ts"
 import type { InterpretedCluster } from "../../deployment/interpret/interpret.ts"
 import { findReleaseBugs, type ReleaseBugs } from "../../deployment/known-bugs.ts"

@@ -1,3 +1,5 @@
+// The entry of `survive`: reads the input, analyses each cluster in it, and builds the report.
+
 import { readInputs } from "../../deployment/files/read-inputs.ts"
 import type { ClusterInput } from "../../deployment/files/setting.ts"
 import { type InputSummary, type InterpretedCluster, interpretInputs } from "../../deployment/interpret/interpret.ts"

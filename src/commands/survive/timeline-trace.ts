@@ -1,3 +1,5 @@
+// Turns a timeline of `survive` into a trace file, which `replay` can show or run on real servers.
+
 import { findBuiltInSystem } from "../../driver/release.ts"
 import { takeEnabledSteps } from "../../engine/walk.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"

@@ -1,3 +1,5 @@
+// Decides a requirement although the input leaves some facts open. Each open fact is a "gap".
+
 import type { InputGap } from "../../deployment/files/setting.ts"
 import type { InterpretedCluster } from "../../deployment/interpret/interpret.ts"
 import { type ClusterLayout, isEnsemble, kindNames, mainKindOf } from "../../deployment/layout.ts"
@@ -9,8 +11,8 @@ import { NotInClusterError, parseFailure } from "./required-failure.ts"
 import { checkRequirement, type RequirementVerdict } from "./requirement.ts"
 
 /**
- * Checks a requirement, despite gaps in the input. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.
- * Otherwise it is undecided, and names the gaps that change the result.
+ * A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best one. Otherwise the verdict is
+ * undecided, and names the gaps that change the result.
  */
 export function decideRequirement(
   { layout, doubts, extremeCase }: InterpretedCluster,
@@ -29,7 +31,7 @@ export function decideRequirement(
       return isMetIn(other, requires, failure) !== usual.isMet
     })
   const all = [...new Set(doubts.map(({ gap }) => gap))]
-  // Another number of voters would hide that the listed ones cannot be reached.
+  // The reach of the voters is also tried alone, because assuming another number of voters would hide that gap.
   if (!changes(all) && !changes(all.filter((gap) => gap === "reach of voters"))) return usual
   const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))
   const named = (decisive.length > 0 ? decisive : doubts).map(({ says }) => says)

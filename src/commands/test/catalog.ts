@@ -1,3 +1,5 @@
+// Lists the features and rules that `quorate test` checks for each system, without connecting to a server.
+
 import type { StrictFeature, StrictModel } from "../../oracle/strict/core/feature.ts"
 import { protocolRules, surplusRules } from "../../oracle/strict/core/protocol.ts"
 import type { StrictRule } from "../../oracle/strict/core/rule.ts"

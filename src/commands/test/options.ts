@@ -1,3 +1,5 @@
+// The options of `testServer`, with their defaults and limits.
+
 import type { CommandCall } from "../../oracle/strict/core/feature.ts"
 import { defaultTimeoutSeconds } from "../../wire/url.ts"
 

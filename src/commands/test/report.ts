@@ -1,3 +1,5 @@
+// The types of a test's report, as the library returns it and `--json` prints it.
+
 import type { CommandCall } from "../../oracle/strict/core/feature.ts"
 import type { StrictRule } from "../../oracle/strict/core/rule.ts"
 

@@ -1,3 +1,6 @@
+// The interface between the test and a system. `kafka/` and `zookeeper/` each implement `TestedServer`, and throw these
+// errors to say why a request has no response that can be checked.
+
 import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
 import type { ClientSecurity } from "../../wire/access.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "./concurrent/workload.ts"
@@ -64,7 +67,10 @@ export interface TestRunClient {
   close(): Promise<void>
 }
 
-/** A live server, or a cluster of them, that has been found safe to test. */
+/**
+ * A live server, or a cluster of them, that has been found safe to test. The test reaches it only through this
+ * interface. Everything that it creates there has a name with the test's prefix, and `close` removes it.
+ */
 export interface TestedServer<Offer = unknown> {
   /** Describes the server, such as "3 brokers". */
   readonly about: string

@@ -1,3 +1,5 @@
+// Runs a whole test: connects, runs both phases, removes what they have created, and builds the report.
+
 import { randomBytes } from "node:crypto"
 import type { StrictModel } from "../../oracle/strict/core/feature.ts"
 import { QuorateError } from "../../support/errors.ts"

@@ -1,3 +1,5 @@
+// The entry of the readers. It tells the format of each input from its content, and passes it to the right reader.
+
 import { relative } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { joinTruncated } from "../../support/nearest.ts"

@@ -1,3 +1,5 @@
+// Reads the configuration file of a single server: `server.properties`, `zoo.cfg`, or a list of `KAFKA_*` variables.
+
 import { basename } from "node:path"
 import { type PropertiesEntry, parseJavaProperties, splitPropertyEntries } from "../../support/java-properties.ts"
 import { settingTypes } from "../interpret/validation/setting-types.ts"

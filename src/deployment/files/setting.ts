@@ -1,3 +1,6 @@
+// The types in which every reader reports what a file says, and the list of the settings that matter. Each value keeps
+// its file and line, so that a result can say where it comes from.
+
 /** A line of a file, or the URL of a running cluster with line 0. */
 export interface InputLocation {
   readonly file: string
@@ -126,7 +129,10 @@ export const topicFieldsFrom = (
       .filter(([, setting]) => setting),
   )
 
-/** What an input leaves open. A requirement is decided only if it has the same result at best and at worst. */
+/**
+ * A fact that the input leaves open. A requirement is decided only if it has the same result with the best and with the
+ * worst value of each gap.
+ */
 export type InputGap =
   /** A part of the cluster, such as a topic. It may break a requirement, and cannot repair one. */
   | "unseen"

@@ -1,3 +1,5 @@
+// Reads the bytes of files, folders and pipes, within one limit for all of them. It does not interpret them.
+
 import { closeSync, openSync, statSync } from "node:fs"
 import { basename, dirname } from "node:path"
 import { detectEncoding } from "../../support/encoding.ts"

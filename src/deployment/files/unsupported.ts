@@ -1,3 +1,6 @@
+// Recognises the kinds of files that cannot be read, such as templates and scripts, so that the error says what to pass
+// instead.
+
 import { basename } from "node:path"
 import { joinTruncated } from "../../support/nearest.ts"
 import { newInputError } from "./input-error.ts"

@@ -1,3 +1,6 @@
+// Sorts YAML and JSON inputs into Compose projects, Kubernetes resources and Helm values, and calls the reader of each.
+// In a folder with several variants of a file, it chooses the one to read.
+
 import { basename, dirname, relative, sep } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { joinTruncated } from "../../support/nearest.ts"

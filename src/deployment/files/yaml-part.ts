@@ -1,3 +1,6 @@
+// Parses the YAML of other programs into a tree in which each part knows its file and line. The size of a document and
+// the expansion of its aliases are limited, so that no input can exhaust the memory.
+
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments } from "yaml"
 import { inputError } from "../../support/problem.ts"
 import { guardYaml, type YamlRejection } from "../../support/yaml/guard.ts"

@@ -1,3 +1,6 @@
+// Cuts a large YAML or JSON text into pieces that can be parsed one at a time: its documents, and the items of a long
+// list such as kubectl prints. Parsing needs far more memory than the text.
+
 /** A part of a YAML or JSON text that can be parsed alone. */
 export interface YamlPiece {
   readonly text: string

@@ -1,3 +1,5 @@
+// Parses the addresses with which servers name their quorum, and finds the configured processes that they lead to.
+
 import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"
 import { type HasSettings, settingOf, splitItems } from "./values.ts"
 

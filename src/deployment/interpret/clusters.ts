@@ -1,3 +1,5 @@
+// Sorts the processes of an input into clusters, because one input can describe several.
+
 import { cached, groupBy } from "../../support/collections.ts"
 import type { ConfiguredProcess } from "../files/setting.ts"
 import { controllersOf, createResolver, isOwn, type PeerAddress, peersOf, zooKeeperOf } from "./addresses.ts"

@@ -1,3 +1,6 @@
+// Computes how long a broker may stay down before its replicas of compacted topics can miss a tombstone, which depends
+// on `delete.retention.ms`.
+
 import { groupBy } from "../../support/collections.ts"
 import { truncateLine } from "../../support/text.ts"
 import { type ConfiguredTopic, cleanerDefaults, type InputSetting } from "../files/setting.ts"

@@ -1,3 +1,6 @@
+// With KRaft, some topic defaults come from the controller and not from the brokers. This file handles clusters whose
+// separate controllers have other values than their brokers.
+
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { type BrokerDefault, defaultMinIsr, defaultReplication } from "./defaults.ts"
 import type { Interpretation } from "./interpretation.ts"

@@ -1,3 +1,6 @@
+// Resolves the broker settings that topics inherit, such as `min.insync.replicas`, where brokers disagree or the input
+// does not show the value.
+
 import type { InputGap, InputSetting } from "../files/setting.ts"
 import type { Interpretation } from "./interpretation.ts"
 import type { ClusterParts } from "./parts.ts"

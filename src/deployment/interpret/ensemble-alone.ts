@@ -1,3 +1,5 @@
+// Builds the layout of a ZooKeeper ensemble that is checked without Kafka.
+
 import { QuorateError } from "../../support/errors.ts"
 import { modelSizeMax, noReplicas } from "../cluster.ts"
 import type { ClusterLayout } from "../layout.ts"

@@ -1,3 +1,5 @@
+// Infers the voters of a ZooKeeper ensemble from the best evidence in the input, and notes what stays uncertain.
+
 import { upTo } from "../../model/up-to.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount } from "../../support/text.ts"

@@ -1,3 +1,6 @@
+// Turns what the readers have found into one `ClusterLayout` for each cluster, with a record of what was read, assumed
+// and left open.
+
 import { isHarmless } from "../../model/broker/known-settings/table.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"

@@ -17,7 +17,11 @@ export interface ExtremeCase {
   readonly rack?: string | undefined
 }
 
-/** Collects the settings that were read, the assumptions and the notes, while files and options are interpreted. */
+/**
+ * Accompanies one pass from the input to a layout, and collects the settings that were read, the assumptions and the
+ * notes. A pass with an `ExtremeCase` builds the best or the worst cluster: `pickExtreme` then replaces the usual
+ * assumption for its gaps.
+ */
 export class Interpretation {
   readonly #taken = new Map<string, UsedSetting>()
   /** Each assumption, with the name of its setting if it is about one. */

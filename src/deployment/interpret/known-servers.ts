@@ -1,3 +1,6 @@
+// Finds the ZooKeeper servers that a broker's `zookeeper.connect` omits. The broker cannot use them when the others
+// fail.
+
 import { joinTruncated } from "../../support/nearest.ts"
 import type { ConfiguredProcess } from "../files/setting.ts"
 import { createResolver, type PeerAddress, parseAddress, serverLines, zooKeeperOf } from "./addresses.ts"

@@ -1,3 +1,6 @@
+// Builds the list of Kafka processes by joining those that files configure with those that tools show, and gives each
+// an id.
+
 import { upTo } from "../../model/up-to.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount } from "../../support/text.ts"

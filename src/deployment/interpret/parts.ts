@@ -1,3 +1,5 @@
+// Splits the whole input into one `ClusterParts` for each cluster: its processes, its topics and what tools show of it.
+
 import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"

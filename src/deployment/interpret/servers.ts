@@ -1,3 +1,6 @@
+// Builds the servers of a layout: brokers and voters, with their racks and whether they are down now. Where the input
+// does not show how many there are, it assumes a number and records the gap.
+
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { type MetadataQuorum, modelSizeMax } from "../cluster.ts"

@@ -1,3 +1,6 @@
+// Builds the topics of a layout, including `__consumer_offsets` and `__transaction_state`, with their effective
+// settings.
+
 import { isUncleanByDefault, type ReleaseProfiles } from "../../driver/release.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { cached, groupBy } from "../../support/collections.ts"

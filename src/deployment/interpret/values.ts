@@ -1,3 +1,5 @@
+// Looks up and parses the settings of a process. An invalid value throws an error with its file and line.
+
 import { truncateLine } from "../../support/text.ts"
 import { newInputError } from "../files/input-error.ts"
 import type { ConfiguredProcess, InputSetting } from "../files/setting.ts"

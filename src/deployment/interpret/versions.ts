@@ -1,3 +1,5 @@
+// Finds the releases of Kafka and ZooKeeper that a cluster runs, and the profiles that have their rules.
+
 import type { ReleaseProfiles } from "../../driver/release.ts"
 import { findReleaseProfile } from "../../driver/release.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"

@@ -1,3 +1,5 @@
+// Decides which Kafka processes are the voters of the KRaft quorum.
+
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount } from "../../support/text.ts"
 import { controllersOf, votersIn } from "./addresses.ts"

@@ -1,3 +1,6 @@
+// Implements the key `cluster` of scenarios, incidents and suites, which names a cluster's files in place of a
+// configuration of the model.
+
 import { dirname, isAbsolute, join } from "node:path"
 import { findBuiltInSystem } from "../../driver/release.ts"
 import { type ClusterDocument, clusterKeySchema, namesCluster } from "../../formats/spec/cluster-source.ts"

@@ -1,4 +1,5 @@
-// What an operator can do about the end of an incident.
+// Collects what an operator can do about the end of an incident: the known bug behind it, the setting that would have
+// prevented a loss, and the bugs of the release that the model cannot show.
 
 import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
 import type { IncidentTrace } from "../load.ts"
@@ -17,7 +18,10 @@ export interface Advice {
   readonly sentences: readonly string[]
 }
 
-/** `isExplained` says that a known bug is named already. A long run gets no replays, because each would take as long again. */
+/**
+ * `isExplained` says that a known bug is named already. An incident that is too long to keep its states is not replayed
+ * with other settings, because each replay would take as long again.
+ */
 export function adviseOnIncident(
   trace: IncidentTrace,
   isExplained: boolean,
@@ -26,7 +30,7 @@ export function adviseOnIncident(
   const canReplay = trace.incident.states !== undefined && !trace.incident.isCutShort
   const preventions = canReplay ? findPreventions(trace, timings) : undefined
   const isSettled = timings[0].size === 0
-  // They depend on the events, and not on their timing.
+  // Unmodelled bugs depend on the events and not on their timing, so only the settled run lists them.
   const unmodelledBugs = isSettled ? listUnmodelledBugs(trace) : []
   return {
     causes: canReplay && !isExplained ? findKnownCauses(trace, timings).map(({ id }) => id) : [],

@@ -19,7 +19,7 @@ import { hasLoss, rerun, type Timings, type Variant } from "./rerun.ts"
 export interface Prevention {
   /** With Kafka's name: `min.insync.replicas=2`. */
   readonly setting: string
-  /** What goes worse in the replay, each as a clause. */
+  /** What gets worse with this setting, such as rejected writes. Each entry is a clause of the advice's sentence. */
   readonly price: readonly string[]
 }
 
@@ -103,7 +103,7 @@ function listCandidates(
       ...one,
       overrides: [...(one.overrides ?? []), ...cleanTopics],
     })),
-    // Nothing says which brokers stated replicas would grow to.
+    // If the file lists the replicas, nothing says which brokers would get more, so no higher factor is tried.
     topics.some(({ replicas }) => replicas) ? [] : raise("replication.factor", "replicationFactor", kafka.brokers),
     change("log.flush.interval.messages=1", ["kafka", "flushesEveryRecord"], true, "each write waits for the disk"),
   ]

@@ -1,3 +1,5 @@
+// Runs an incident again with other settings or edited events, to find out whether a change would have helped.
+
 import type { Override } from "../../formats/spec/overrides.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { type IncidentPlan, planIncident } from "../plan/plan.ts"
@@ -14,8 +16,8 @@ export interface Variant {
 const refusals: readonly ErrorCode[] = ["BAD_SPEC", "BAD_TRACE", "USAGE"]
 
 /**
- * The timings in which a remedy must work. The first is that of the run at hand. Any change can derail one race by chance, so a
- * timing that is not settled comes with others that did the same harm.
+ * The timings in which a remedy must work. The first is that of the run being explained. Any change can avoid one race
+ * by chance, so a timing other than the settled one is followed by more timings that did the same harm.
  */
 export type Timings = readonly [Timing, ...Timing[]]
 

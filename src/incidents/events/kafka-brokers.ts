@@ -27,7 +27,10 @@ const brokerWord = (
   apply: (draft, word) => apply(draft, resolveBroker(draft, word)),
 })
 
-/** The controller's work needs no replication. Without this, a list would let followers catch up meanwhile. */
+/**
+ * Whether a step is a follower's fetch. An event that waits for the controller holds these back, because otherwise
+ * followers would catch up in the middle of a list of events.
+ */
 export const isReplication = ({ action }: Step): boolean => action === "HandleFetch"
 
 /** Ends a running broker with a controlled shutdown, or a crash, and waits for one that is stopping already. */

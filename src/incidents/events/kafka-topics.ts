@@ -60,7 +60,7 @@ function requireAdminApi(draft: KafkaDraft): void {
   throw new UnmetNeed(reason, { "kafka.reassignsThroughZooKeeper": false })
 }
 
-/** A refusal of the event's own. Kafka's reason comes first if it has one, such as a missing controller. */
+/** The reason to give if the event itself rejects a request. Kafka's own reason wins, such as a missing controller. */
 const preferObstacle = ({ state }: KafkaDraft, action: string, choice: AdminChoice, reason: string): string =>
   findAdminObstacle(state, action, choice) ?? reason
 
@@ -185,7 +185,7 @@ function explainKeptRecords(state: KafkaClusterState, stored: CommittedPartition
   return `${partition} has no committed record that could be deleted`
 }
 
-/** The model takes this step, and then finds that it must write nothing. */
+/** Fails the request if a reassignment blocks new partitions. The model would take the step, and then write nothing. */
 function requireExpandable(draft: KafkaDraft, topic: string): void {
   const isChecked = partAt(draft.config, ["kafka", "topicExpansion"]) === "asked"
   if (isChecked && isExpansionBlocked(draft.state, topic) && draft.canStep("ExpandTopic", { topic }))

@@ -64,7 +64,10 @@ function findDestination({ calls }: TransactionalCluster, { action, choice }: St
 /** A consumer's session.timeout.ms is 45 s, and transaction.timeout.ms is 60 s. */
 const forTheDeparted = ["ReplaceOwner", "AbortAbandonedTransaction"]
 
-/** Whether settling takes the steps of this action. Only a model for the events of transactions has CommitTransaction. */
+/**
+ * Whether this action is a timeout that settling fires. That holds only in a model that is built for transaction
+ * events, which is recognised by its action CommitTransaction.
+ */
 export const isTransactionTimeout = (actions: readonly { readonly name: string }[], action: string): boolean =>
   forTheDeparted.includes(action) && actions.some(({ name }) => name === "CommitTransaction")
 

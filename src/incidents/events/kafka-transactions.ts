@@ -25,7 +25,7 @@ import { awaitResponse } from "./kafka-transactions-timing.ts"
 import { listPossibleChoices } from "./step-word.ts"
 import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, type WantedChoice } from "./vocabulary.ts"
 
-/** The `offer` of an event whose arguments are some fields of a possible step. */
+/** Builds an event's `offer`, the arguments that random runs may give it, from some fields of the enabled steps. */
 export const offerFields =
   (actions: readonly string[], ...fields: readonly string[]) =>
   <S extends object>(model: Model<S>, state: S): readonly string[] => {

@@ -27,7 +27,10 @@ export function resolveRack({ config }: { readonly config: unknown }, word = "")
 export const listRackCrashes = (config: unknown, rack: string): readonly SiteCrash[] =>
   (sitesOf(config)?.[rack]?.processes ?? []).flatMap((process) => findNumberedCrash(process) ?? [])
 
-/** Whoever gives racks only to the brokers, or names those of the voters otherwise, may not expect a quorum that outlives the rack. */
+/**
+ * Adds a note if the rack has no controller or ZooKeeper server. A user who gave racks only to the brokers, or named
+ * the quorum's racks differently, may not expect the quorum to survive.
+ */
 function noteQuorum<S extends DrivenState>({ config, notes }: EventDraft<S>, rack: string): void {
   const hasVoter = (one: string): boolean => listRackCrashes(config, one).some(({ action }) => action !== "CrashBroker")
   if (hasVoter(rack)) return

@@ -1,4 +1,6 @@
-// What the events of a model are, and what running them needs to know of that model.
+// The types with which each model defines its events. A "word" is one kind of event, such as `crash BROKER`, and a
+// "vocabulary" is all words of a model, with the order of its timeouts. An event reports that it cannot happen by
+// throwing one of the errors at the end of this file.
 
 import type { Model, Step, Where } from "../../engine/index.ts"
 import type { Budgets } from "../../model/budgets.ts"
@@ -39,13 +41,17 @@ export interface EventNeeds {
   readonly grain?: string
   /** Other settings. Of several numbers for one key, the largest counts. */
   settings?(config: unknown, ...args: string[]): Settings
-  /** Whether a cluster has what the event is about. Only then does a full search generate it, because its settings would add that. */
+  /**
+   * Whether a cluster already has what the event is about, such as racks or transactions. A full search generates the
+   * event only then, because otherwise the event's `settings` would change the cluster.
+   */
   fits?(config: unknown): boolean
   /**
-   * The events of a simulation come one by one, so its model is built again for an event that it lacks. This says when it has this one:
-   * - `always`: from the start, because the event costs nothing while it is not used;
-   * - `onceUsed`: from its first use, because it makes each step slower, or gives some properties an exemption;
-   * - `byArguments`: each use builds the model again, because its arguments change the size of the cluster.
+   * When the model of a simulation supports this event. A simulation gets its events one by one, and rebuilds its model
+   * for an event that the model lacks.
+   * - `always`: from the start, because the event costs nothing while it is not used.
+   * - `onceUsed`: from its first use, because it makes each step slower, or gives some properties an exemption.
+   * - `byArguments`: each use rebuilds the model, because its arguments change the size of the cluster.
    */
   readonly included: "always" | "onceUsed" | "byArguments"
 }
@@ -66,7 +72,7 @@ export interface Timeouts<S extends DrivenState> {
   listDue?(draft: EventDraft<S>): readonly Step[]
 }
 
-/** The events of one model. */
+/** The events of one model, and what running them needs to know about that model. */
 export interface Vocabulary<S extends DrivenState> {
   readonly words: readonly EventWord<S>[]
   /** By the name of an event. */

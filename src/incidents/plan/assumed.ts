@@ -11,7 +11,7 @@ const returns = ["restart", "lose-disk", "lose-tail", "expire-broker", "heal", "
 
 const ofConsumers = ["auto.offset.reset", "isolation.level"]
 
-/** A simulation does not know its events yet, so all that it can take count. */
+/** A simulation does not know its events yet, so every event that it may get counts as used. */
 export function describeAssumed(file: IncidentFile, facts: SettingFacts): readonly string[] {
   const uses = [
     ...file.events.flatMap((event) => (event.step === undefined ? event : [])),

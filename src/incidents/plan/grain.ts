@@ -1,3 +1,6 @@
+// Chooses the level of detail ("grain") of an incident's model. A finer level has more faults, such as those of single
+// KRaft controllers, but each step takes longer.
+
 import type { Action } from "../../engine/index.ts"
 import { findUnmetCondition } from "../../formats/spec/conditions.ts"
 import { toOverride } from "../../formats/spec/overrides.ts"

@@ -31,6 +31,10 @@ export interface PlanOptions {
   readonly needs?: Settings | undefined
 }
 
+/**
+ * An incident that is ready to run: its events, and a settled model in which they can happen. A plan never changes, so
+ * each timing and each replay of it starts from the same state.
+ */
 export interface IncidentPlan {
   readonly file: IncidentFile
   readonly options: PlanOptions
@@ -184,7 +188,7 @@ function listBudgets(
   )
 }
 
-/** A profile takes back the budgets of what its release cannot do. */
+/** The budgets that the release's profile has set to 0, each with the reason: that release lacks the feature. */
 function listUnsupported({ system, model, overrides }: Trace): Readonly<Record<string, string>> {
   const isSet = (name: unknown): boolean => overrides.some(({ path }) => path[0] === "budgets" && path[1] === name)
   const lacking = (system.newerFeatures ?? []).filter(

@@ -19,7 +19,10 @@ interface Mention {
 
 const defaultTopic = "orders"
 
-/** The second topic of a scenario without `kafka.topics`. Incidents of 0.5.0 had it too, so it keeps its shape and its place. */
+/**
+ * The name `payments` is special: it is the second default topic of a scenario. Released incident files rely on its
+ * settings and its placement, so it keeps them unless a third topic is named.
+ */
 const builtIn = {
   topic: "payments",
   shape: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 },

@@ -35,9 +35,11 @@ export interface IncidentFile {
   readonly property: string | undefined
   readonly leader: FirstLeader | undefined
   readonly events: readonly WrittenEvent[]
-  /** In a test, events come one by one. So its cluster is built for these too, whatever their arguments will be. */
+  /**
+   * The events that a simulation may get later. Its cluster is built for these too, whatever their arguments will be.
+   */
   readonly laterWords?: readonly EventWord<DrivenState>[]
-  /** The same, but each only if it needs no finer level of detail and no setting that the cluster lacks. */
+  /** More such events. Each is included only if it needs no finer level of detail, and no setting that is missing. */
   readonly optionalWords?: readonly EventWord<DrivenState>[]
 }
 
@@ -91,7 +93,7 @@ export function readIncidentFile(document: SpecDocument, systems: readonly Syste
       })),
     )
     .map((event, index) => ({ ...event, number: index + 1 }))
-  // Every model has this property, and the result of the run replaces it.
+  // A trace must name a property. This placeholder exists in every model, and the result of the run replaces it.
   const data = { model, baseline, config, module, property: property ?? noDeadlockIn({}).name, steps: [] }
   return {
     document,

@@ -1,10 +1,12 @@
+// Summarises in one line what an event has changed: controller, leaders, ISRs and acknowledged records.
+
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import { sameData } from "../../engine/data.ts"
 import { leaderServer } from "../../model/zookeeper/index.ts"
 import { formatCount } from "../../support/text.ts"
 import { isKafkaState, isZooKeeperState } from "./loss-watch.ts"
 
-/** What an event has changed in the end, for an incident with too many steps to show. Empty if nothing has. */
+/** For an incident with too many steps to show. Empty if nothing has changed. */
 export function summariseEvent(before: object, after: object): string {
   const [was, is] = [before, after].map((state) => (isZooKeeperState(state) ? leaderServer(state) : null))
   const ofEnsemble = was === is ? [] : [is === null ? "ZooKeeper has no leader" : `ZooKeeper server ${is} leads`]

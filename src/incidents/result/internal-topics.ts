@@ -1,7 +1,7 @@
-// What does not work in the partitions of the internal topics that the model leaves out.
+// Finds the outages in those partitions of `__consumer_offsets` and `__transaction_state` that the model leaves out.
 //
-// The model has one partition of each. Kafka has 50 by default, and places them at random. So a trouble is certain only if each
-// placement has it, or if the configuration states the replicas.
+// The model has one partition of each. Kafka has 50 by default, and places them at random. So an outage is certain only
+// if every placement has it, or if the configuration lists the replicas.
 
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"

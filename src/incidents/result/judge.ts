@@ -26,7 +26,9 @@ export interface Findings {
   readonly checked: readonly string[]
   /** Those that the run has exempted, so that they say nothing about it. */
   readonly exempt: readonly string[]
-  /** Those among them that forbid a loss of the run, unless they have an exemption for its cause. */
+  /**
+   * The exempt properties that are about a kind of loss that the run had. They held only because they allow its cause.
+   */
   readonly exemptFromLoss: readonly string[]
   /** The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones. */
   readonly exemptions: readonly Exemption[]

@@ -1,3 +1,6 @@
+// Follows a run state by state to find what it has lost. The last state alone is not enough, because a loss must still
+// count after the leader that lacked the record has stopped.
+
 import {
   isKraft,
   type KafkaClusterState,

@@ -18,7 +18,7 @@ const smallClusterPartitionsMax = 3
 /** The legend spells out so many partitions. */
 const namesMax = 6
 
-/** A model whose story follows some partitions, and the location to give that story. */
+/** A model whose timeline (its `story`) shows only some partitions, and the location to pass to that timeline. */
 export interface TimelineFocus {
   readonly model: Model<object>
   readonly where: Where

@@ -11,7 +11,10 @@ export interface TransactionalRecord extends ReadRecord {
   readonly ordinal: number
 }
 
-/** Remembers where leaders have appended the records of transactions. It must see each state of a run, because the model does not. */
+/**
+ * Remembers where leaders have appended the records of Kafka's transactions, so that a lost record of a committed
+ * transaction can be named. It must see each state of a run, because the model does not keep those places.
+ */
 export class TransactionalRecords {
   /** By transaction and ordinal. A record that is sent again replaces its earlier place. */
   readonly #appended = new Map<string, TransactionalRecord & { readonly partition: string }>()

@@ -1,3 +1,5 @@
+// Finds the ZooKeeper transactions that an incident has lost. Kafka's transactions are in `transactional-records.ts`.
+
 import { hasOrWrites } from "../../../properties/zookeeper/committed.ts"
 import { sameData } from "../../engine/data.ts"
 import { formatZxid } from "../../model/zookeeper/descriptions/format.ts"
@@ -5,8 +7,8 @@ import { epochOf, holds, leaderServer, type ZkTxn, type ZooKeeperState } from ".
 import type { Loss } from "./losses.ts"
 
 /**
- * Finds the committed transactions that an ensemble has lost. It must see each state of a run, because the model forgets a
- * transaction once it is in every snapshot. After a lost disk, another transaction can get the same zxid.
+ * It must see each state of a run, because the model forgets a transaction once it is in every snapshot. It compares
+ * contents and not only zxids, because after a lost disk another transaction can get the same zxid.
  */
 export class CommittedTransactions {
   /** By zxid: the transaction as the servers had it when it was committed. */

@@ -1,3 +1,6 @@
+// A "trouble" is something that does not work at the end of an incident, such as an offline partition. It is a fact
+// about the cluster, and need not violate any property.
+
 export interface Trouble {
   /**
    * - `offline`: clients can neither read nor write a partition;

@@ -1,4 +1,9 @@
-// What an event changes while it runs. `applyEvent` makes a draft of an immutable `Simulation`, and a new one from the result.
+// The mutable cluster that one event works on. `applyEvent` makes a draft from an immutable `Simulation`, passes it to
+// the event, and makes a new `Simulation` from the result.
+//
+// An event takes its own steps with `step` and `tryStep`. It lets the protocol run with `runRequest`, `waitUntil` or
+// `pause`, which skip the steps that are held back. Every change is a step in the draft's log, so `mark` can undo an
+// event that turns out to be impossible.
 
 import { hasValues } from "../../driver/apply.ts"
 import { stepIdentity } from "../../engine/healing.ts"
@@ -56,7 +61,7 @@ interface RequestScope<S> {
   readonly until?: (state: S) => boolean
 }
 
-/** An early event waits for so many random steps, and then until the cluster has settled. */
+/** An event that comes too early retries after each of this many random steps. After that, the cluster settles. */
 const waitingStepsMax = 100
 
 export class EventDraft<S extends DrivenState> extends StepLog<S> {
@@ -290,7 +295,9 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     return { actions, mayRun, until: isDone, lengthMax: this.steps.length + this.#stepsMax }
   }
 
-  /** The same in the order of `yieldsTo`. */
+  /**
+   * Restricts a scope to the order of a settled run, in which the steps of some actions wait for others (`yieldsTo`).
+   */
   #orderly(scope: ProtocolScope<S>): ProtocolScope<S> {
     const { yieldsTo = {}, waits } = this.vocabulary.timeouts
     const before = new Map(Object.entries(yieldsTo).map(([name, names]) => [name, this.#select(names)]))
@@ -324,8 +331,9 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
 }
 
 /**
- * Several times the steps that a cluster of this size needs to settle, also if each earlier event was a write that a replica still
- * has to fetch. Endless elections make ever larger states, so the limit is tight.
+ * The limit on the steps for settling once. It is several times what a cluster of this size needs, even if each earlier
+ * event was a write that a replica still has to fetch. It is no higher, because endless elections make ever larger
+ * states.
  */
 export const estimateSettlingSteps = ({ state, count }: Pick<Simulation, "state" | "count">): number =>
   300 + 20 * (Object.keys(state.links).length + Object.keys(state.replicas ?? {}).length + count)

@@ -45,7 +45,7 @@ export function deliverMessages<S extends object>(log: StepLog<S>, scope: Protoc
   if (isRepeating()) log.rewind(lengthAtNew)
 }
 
-/** A storm of messages gets a timeout after this share of the steps, because the timeout may end it. */
+/** If messages still flow after this share of the allowed steps, a timeout fires anyway, because it may end them. */
 const stormShare = 0.25
 
 /**

@@ -32,7 +32,11 @@ export interface SimulationSetup<S extends DrivenState = DrivenState> {
   readonly unsupported: Readonly<Record<string, string>>
 }
 
-/** A cluster between two events. */
+/**
+ * A cluster between two events: the state of the model, and what earlier events have left behind, such as steps that
+ * are held back. It is immutable, so a caller can apply different events to the same value. The invariants at the top
+ * of this file say how `applyEvent` makes the next one.
+ */
 export interface Simulation<S extends DrivenState = DrivenState> extends ClusterMemory<S> {
   readonly setup: SimulationSetup<S>
   readonly state: S

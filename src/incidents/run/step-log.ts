@@ -2,7 +2,7 @@ import { type StepTracker, trackerOf } from "../../engine/incremental/step-track
 import type { Action, EnabledStep, Model } from "../../engine/index.ts"
 import { take } from "../../engine/walk.ts"
 
-/** Some steps of a model from a state on, with the states after them. It can go back to an earlier length. */
+/** The steps that a model has taken from a first state, with the state after each. `rewind` undoes the latest ones. */
 export class StepLog<S extends object> {
   readonly model: Model<S>
   readonly steps: EnabledStep<S>[] = []

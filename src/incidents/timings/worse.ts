@@ -21,7 +21,7 @@ export function listHarms(ending: Ending, settled: Ending): readonly Harm[] {
   return [...(losesMore ? (["loss"] as const) : []), ...(hasOutage ? (["outage"] as const) : [])]
 }
 
-/** The properties whose violation a client or an administrator sees. The others are internal: they guard how Kafka keeps these. */
+/** The properties whose violation a client or an administrator sees. All others are about Kafka's internal state. */
 export const visibleProperties: readonly string[] = [
   // Records
   "acknowledged-records-survive",

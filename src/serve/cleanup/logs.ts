@@ -1,3 +1,6 @@
+// Applies compaction, retention and producer expiry to the replicas of a served cluster. The model has no sizes or
+// times, so this file chooses what to remove, and the driver then changes the log.
+
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { cleanBatches } from "../../model/compaction/cleaner.ts"

@@ -1,3 +1,5 @@
+// Expires the committed offsets of groups after `offsets.retention.minutes`.
+
 import { mayExpire } from "../../model/groups/coordinator/deletion.ts"
 import type { GroupMetadata } from "../../model/groups/coordinator/group.ts"
 import { storedIn } from "../../model/transactions/group/offset-store.ts"

@@ -1,3 +1,6 @@
+// Divides the log of a replica into segments. The model has none, but Kafka compacts and deletes whole segments, so
+// clients can see their boundaries.
+
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { directoryOf } from "../../model/served/log-cleaner.ts"
 import { cached } from "../../support/collections.ts"

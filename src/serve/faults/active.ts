@@ -1,3 +1,5 @@
+// Tracks the faults that last, such as a crashed broker, so that each can be listed and undone on its own.
+
 import type { Undo } from "./types.ts"
 
 /** A fault that lasts until it is undone, such as a crashed broker or a network partition. */

@@ -1,3 +1,5 @@
+// Builds the response for a request that a trigger fails with a chosen error.
+
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { MessageStruct } from "../../wire/kafka/codec.ts"
 import { buildErrorResponse } from "../../wire/kafka/error-response.ts"

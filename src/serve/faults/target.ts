@@ -1,3 +1,6 @@
+// What a served Kafka cluster and a served ZooKeeper ensemble share for fault injection. Each is a "target" with a
+// table of faults, from which the library's methods and the text commands are both derived.
+
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { ServerHost } from "../host.ts"
 import { refuse } from "../usage.ts"

@@ -1,3 +1,5 @@
+// Serves one client connection of a ZooKeeper server: the handshake, its requests in order, and its watch events.
+
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
 import { channelTo, removeServedClient, type ServedZkClient } from "../../model/zookeeper/served/state.ts"

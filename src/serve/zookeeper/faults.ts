@@ -1,3 +1,5 @@
+// The faults of a served ZooKeeper ensemble.
+
 import { crash, start } from "../../model/zookeeper/atomic/lifecycle.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { cutLink } from "../faults/active.ts"

@@ -1,3 +1,5 @@
+// Responds to ZooKeeper's four-letter commands, such as `ruok` and `mntr`, which health checks use.
+
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { EnsembleConnection } from "./connection.ts"
 import { watchCount } from "./handlers.ts"

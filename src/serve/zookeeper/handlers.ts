@@ -1,3 +1,6 @@
+// The handler of each ZooKeeper request. Reads come from the model's data tree, and writes are committed through its
+// driver.
+
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { ServedZkWrite } from "../../model/zookeeper/served/writes.ts"
 import { read } from "../../model/zookeeper/serving/reads.ts"

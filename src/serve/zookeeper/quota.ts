@@ -1,3 +1,5 @@
+// Limits the number and the size of the znodes of a served ensemble.
+
 import type { TxnAdmissionCheck } from "../../driver/served/ensemble.ts"
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"

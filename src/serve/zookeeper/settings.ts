@@ -1,3 +1,5 @@
+// Parses the `zoo.cfg` settings of a served ensemble.
+
 import { formatSuggestion } from "../../support/nearest.ts"
 import { refuse } from "../usage.ts"
 import type { EnsembleOptions } from "./types.ts"

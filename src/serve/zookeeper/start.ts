@@ -1,3 +1,5 @@
+// Starts a served ZooKeeper ensemble, opens its ports, and returns the object with which a test controls it.
+
 import { checkOptions } from "../../support/validate.ts"
 import type { Address } from "../../wire/dial.ts"
 import { formatAddress } from "../../wire/url.ts"

@@ -1,3 +1,5 @@
+// Reads a served ensemble directly, without a client: its servers, its sessions and its znodes.
+
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { ZkServer } from "../../model/zookeeper/state.ts"
 import { groupBy } from "../../support/collections.ts"

@@ -1,3 +1,6 @@
+// The messages that start the worker threads of a check. A model has functions and cannot be sent, so each message has
+// what a thread needs to build the same model itself.
+
 import type { MessagePort } from "node:worker_threads"
 import type { RunJob, SharedMemory } from "../../../engine/index.ts"
 import type { AllowedLosses } from "../../../formats/spec/allowed-losses.ts"

@@ -1,3 +1,6 @@
+// Starts the worker threads of random runs, and collects their results. The main thread makes runs too, and polls the
+// workers' ports between its own runs.
+
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads"
 import type { RunCrew, RunTally } from "../../../engine/index.ts"
 import type { JobPool } from "../../../search/dispatch.ts"

@@ -1,3 +1,5 @@
+// The failure table and the requirements of a ZooKeeper ensemble without Kafka.
+
 import { type ClusterLayout, racksOf, votersOf } from "../../../deployment/layout.ts"
 import { upTo } from "../../../model/up-to.ts"
 import {
@@ -14,7 +16,7 @@ import type { FailureRow } from "../rows.ts"
 import { byHarm } from "../runs/outcome.ts"
 import { runServerEvents } from "./run.ts"
 
-/** The worst case of a failure. What only Kafka has is false or null. */
+/** The worst case of a failure. The columns that only Kafka has, such as `groups`, are false or null. */
 export function computeEnsembleRow(layout: ClusterLayout, { says, cases }: ClusterFailure): FailureRow {
   const { outcome, story } = cases({ layout, replicas: [], down: layout.servers.filter(({ isDown }) => isDown) })
     .map((serverEvents) => runServerEvents(layout, serverEvents))

@@ -1,3 +1,6 @@
+// Runs one sequence of server events on the model of a ZooKeeper ensemble, and probes whether it still serves reads and
+// writes, and still has a write from before the events.
+
 import { type ClusterLayout, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import { runFairly } from "../../../engine/healing.ts"
 import { type EnabledStep, initialState, type Model, type Step } from "../../../engine/index.ts"

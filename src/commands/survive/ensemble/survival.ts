@@ -1,3 +1,5 @@
+// The whole analysis of a ZooKeeper ensemble without Kafka: its failure table, its verdicts and its advice.
+
 import { noReplicas } from "../../../deployment/cluster.ts"
 import type { InterpretedCluster } from "../../../deployment/interpret/interpret.ts"
 import { findEnsembleBugs } from "../../../deployment/known-bugs.ts"
@@ -12,7 +14,7 @@ import type { Survival, SurvivalQuery } from "../survival.ts"
 import { decideRequirement } from "../verdict.ts"
 import { computeEnsembleRow, listEnsembleFailures } from "./rows.ts"
 
-/** Runs the model of a ZooKeeper ensemble without Kafka through failures. */
+/** The result has the same form as that of a Kafka cluster, with empty lists for topics. */
 export function analyzeEnsemble(ensemble: InterpretedCluster, { events, requires }: SurvivalQuery): Survival {
   const { layout } = ensemble
   const failures = listEnsembleFailures(layout)

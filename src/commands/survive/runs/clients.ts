@@ -1,3 +1,5 @@
+// The client requests that probe a model after a failure: a write, a read, and the creation of a topic.
+
 import { applyEvent } from "../../../driver/apply.ts"
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"

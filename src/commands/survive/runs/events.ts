@@ -1,3 +1,6 @@
+// Applies an event to the model of one partition, and lets it settle. `effects` has the steps for each kind of event.
+// Brokers have the model's numbers here, and `run.ts` translates the real ids.
+
 import { applyEvent, crash, type QuorumChange, restartBrokers, withCuts, withQuorum } from "../../../driver/apply.ts"
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { settle, settleWithClients } from "../../../driver/settle.ts"
@@ -80,7 +83,7 @@ const effects = {
   comeBackLate: (driver, driverState, event) =>
     comeBack(driver, driverState, event, [...driverState.lagging, ...event.brokers]),
 
-  /** Brokers have no address of some ZooKeeper servers. */
+  /** Cuts brokers off from the ZooKeeper servers that their `zookeeper.connect` does not list. */
   forget(driver, driverState, { brokers, servers }) {
     const links = brokers.flatMap((broker) => servers.map((server) => [brokerProcess(broker), serverProcess(server)]))
     const cut = [...links, ...links.map((link) => link.toReversed())].reduce(
@@ -112,7 +115,7 @@ const effects = {
     return written.isAcknowledged ? written.driverState : undefined
   },
 
-  /** A record for consumers, if acks=all writes never work. */
+  /** Writes a record with acks=1, so that reads can be probed in a cluster in which acks=all never succeeds. */
   writeUnguaranteed(driver, driverState) {
     const written = writeToLeader(driver, driverState)
     return written && settle(driver, written)
@@ -123,7 +126,7 @@ const effects = {
     return written && { ...written, early: [...written.early, written.state.counters.records] }
   },
 
-  /** All brokers stop in one moment, before their disks have the last record. Kafka leaves it to the system when to write. */
+  /** All brokers stop at once, before their disks have the last record, because Kafka leaves flushing to the OS. */
   losePower(driver, driverState, { brokers, emptied }) {
     const off = restartBrokers(driver, crash(driver, driverState, brokers), emptied, "withoutDisk")
     return settle(driver, restartBrokers(driver, off, brokers, "withoutTail"))

@@ -1,3 +1,5 @@
+// Builds the small model in which `survive` runs everything: one partition, and one broker for each of its replicas.
+
 import { type ClusterSummary, modelSizeMax } from "../../../deployment/cluster.ts"
 import { type ClusterDriver, newDriver } from "../../../driver/driver.ts"
 import { withReleaseRules } from "../../../driver/release.ts"

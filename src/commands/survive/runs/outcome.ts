@@ -1,3 +1,6 @@
+// Probes what still works after a failure, by sending real requests to the settled model: a write, a read, and a topic
+// creation. If the write fails, it also heals the cluster to see whether the acknowledged records come back.
+
 import { modelSizeMax, type ReplicationSettings } from "../../../deployment/cluster.ts"
 import { brokersOf, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import { restartBrokers, withQuorum } from "../../../driver/apply.ts"

@@ -1,3 +1,5 @@
+// Finds out where the records of the model's partition are, and whether an acknowledged one is lost.
+
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { type BrokerId, type CommittedPartition, type DataPlane, replicaName } from "../../../model/broker/index.ts"
 import { isUp } from "../../../model/broker/liveness.ts"

@@ -1,3 +1,6 @@
+// Connects a real cluster with the model of one of its partitions. It translates events of real servers into events of
+// the model, and tracks what the model lacks: the servers without a replica, and the single KRaft controllers.
+
 import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
@@ -15,7 +18,16 @@ export interface ServerEvent {
   readonly losesDisk?: true
 }
 
-/** One partition of a real cluster after some events. The model's brokers 1, 2, … have its replicas. */
+/**
+ * One partition of a real cluster after some events. Every cell of the table, every verdict and every timeline is read
+ * from such runs.
+ *
+ * Invariants:
+ * 1. A run is immutable. `applyServerEvent` returns a new one, so runs can share their beginnings.
+ * 2. The model's broker `n` is the real broker `replicas[n - 1]`. Other brokers are not in the model.
+ * 3. `down` and `cutOff` list real servers, also those outside the model. With KRaft, they decide whether there is a
+ *    quorum.
+ */
 export interface PartitionRun {
   readonly layout: ClusterLayout
   readonly replicas: readonly LayoutServer[]
@@ -98,7 +110,7 @@ export function startCurrentRun(
   return { ...run, driverState, down }
 }
 
-/** Where the voters that run have a quorum: among the processes that clients reach, or among those that are cut off. */
+/** Where the running voters have a quorum: `outside` a cut, where the clients are, `inside` it, or nowhere. */
 export function locateQuorum({ layout, down, cutOff }: Pick<PartitionRun, "layout" | "down" | "cutOff">): Side {
   const running = votersOf(layout).filter((voter) => !down.includes(voter))
   const has = (isCutOff: boolean): boolean =>

@@ -1,3 +1,6 @@
+// Builds the entries of a timeline. The model numbers a partition's brokers from 1, so everything that is shown is
+// renumbered to the real ids. Diagrams and traces are costly, so an entry computes them only on request.
+
 import type { ClusterDriver, DriverState, StepHistory } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
 import type { ActionKind, EnabledStep, Model, Step, Summary } from "../../../engine/index.ts"

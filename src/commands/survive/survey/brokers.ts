@@ -1,3 +1,6 @@
+// Reads the brokers of a running cluster, with their racks and their settings. It connects only to the addresses in the
+// URL, unless `allowAdvertised` is set.
+
 import { type ConfiguredTopic, cleanerDefaults, type ObservedProcess } from "../../../deployment/files/setting.ts"
 import { replicaIds } from "../../../deployment/interpret/parts.ts"
 import { groupBy } from "../../../support/collections.ts"

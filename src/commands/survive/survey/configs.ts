@@ -1,3 +1,5 @@
+// Reads the settings of topics or brokers from a running cluster, with DescribeConfigs.
+
 import type { InputLocation, InputSetting } from "../../../deployment/files/setting.ts"
 import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
@@ -6,7 +8,9 @@ import { explainErrorCode, read } from "./session.ts"
 
 export type DescribedConfig = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
 
-/** The numbers of Kafka's `ConfigSource`. Those between the two are the brokers'. */
+/**
+ * Values of Kafka's `ConfigSource`: set on the topic, or Kafka's default. The values between them are broker settings.
+ */
 export const sources = { topic: 1, kafka: 5 } as const
 
 const batchSize = 1000

@@ -1,3 +1,5 @@
+// Reads the KRaft voters of a running cluster with DescribeQuorum, and notes what it cannot find out.
+
 import type { ObservedProcess } from "../../../deployment/files/setting.ts"
 import { keepsUp, type VoterProgress } from "../../../deployment/files/tools/quorum.ts"
 import type { QuorumMetadata } from "../../../wire/kafka/messages.ts"

@@ -1,3 +1,5 @@
+// Infers the release of a running cluster, because no Kafka request returns it.
+
 import type { InputSetting } from "../../../deployment/files/setting.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { type DescribedConfig, sources } from "./configs.ts"
@@ -22,7 +24,7 @@ const firstLevels = {
   "4.4": 31,
 }
 
-/** The release whose rules apply. No request names it, but the newest formats that a broker knows do. */
+/** The release whose rules apply, by the highest `metadata.version` that the broker supports. */
 export function detectRelease(session: SurveySession, configs: readonly DescribedConfig[]): InputSetting | undefined {
   const { connection, place } = session
   const level = connection.offered.supportedFeatures.find(({ name }) => name === "metadata.version")?.maxVersion ?? 0
@@ -33,7 +35,7 @@ export function detectRelease(session: SurveySession, configs: readonly Describe
     )
     return undefined
   }
-  // An upgrade does not turn them on.
+  // Eligible leader replicas are the default from 4.1 on, but an upgraded cluster does not turn them on.
   const lacksEligible =
     compareVersions(release, "4.1") >= 0 && connection.levelOf("eligible.leader.replicas.version") === 0
   if (lacksEligible) session.note(`this is Kafka ${release} without eligible leader replicas, so it is modelled as 4.0`)

@@ -1,3 +1,5 @@
+// Reads the topics of a running cluster: their partitions, their settings and their eligible leader replicas.
+
 import {
   type ConfiguredTopic,
   type InputSetting,

@@ -6,7 +6,9 @@ const backoff = { first: 20, max: 300 }
 
 class DeadlineExceededError extends Error {}
 
-/** Bounds one stage of the phase, whatever the server does. */
+/**
+ * Limits the time of one stage of the concurrent phase, whatever the server does, and says what it still waited for.
+ */
 export class PhaseDeadline {
   readonly #isOver: () => boolean
   /** The last error of each thing that the stage waits for. */

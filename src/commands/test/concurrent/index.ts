@@ -1,3 +1,6 @@
+// The second phase of a test. Several clients work at once, during the user's faults if there are any. The history
+// checker of `quorate judge` then checks what they saw.
+
 import { closeSync, existsSync, openSync, rmSync } from "node:fs"
 import { QuorateError } from "../../../support/errors.ts"
 import { HistoryRecorder } from "../../../wire/recorder/history.ts"
@@ -16,7 +19,7 @@ const checkTimeouts = 6
 
 export type PhaseResults = Pick<TestReport, "features" | "divergences" | "stoppedBy">
 
-/** The second phase of a test: several clients work at once, and the checker reads their history. */
+/** Decides whether the phase runs and with which features, and adds its results to those of the first phase. */
 export class ConcurrentTest {
   readonly notes: string[] = []
   requests = 0

@@ -1,3 +1,5 @@
+// Pairs the requests and responses of a recorded history, to count what the concurrent clients have done.
+
 import { cached } from "../../../support/collections.ts"
 
 /** The fields that each line of a history has. */

@@ -1,3 +1,6 @@
+// The stages of the concurrent phase: prepare, let the clients work, inject each fault and wait for recovery, and read
+// everything back. Each stage has a deadline, so a server that hangs cannot hang the test.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import type { QuorateError } from "../../../support/errors.ts"
 import { formatAsSeconds } from "../../../wire/connection-error.ts"

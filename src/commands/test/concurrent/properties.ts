@@ -1,3 +1,5 @@
+// Presents the properties of the history checker as rules of the test, so that both phases share one report.
+
 import { defineRules, guarantee, type StrictRule } from "../../../oracle/strict/core/rule.ts"
 import type { RecordedLine, RecordedOperation } from "./operations.ts"
 

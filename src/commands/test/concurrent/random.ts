@@ -1,3 +1,5 @@
+// Helpers that generate the steps of the concurrent clients from a seed.
+
 import * as fc from "fast-check"
 
 /** Generates one of some values, each as often as its weight says. */

@@ -1,3 +1,6 @@
+// Passes the history of the concurrent phase to the checker, and turns its result into a row of the report. A history
+// with too few acknowledged writes or reads does not count as checked.
+
 import { judgeHistory } from "../../../oracle/history/judge-history.ts"
 import { historyOf } from "../../../oracle/history/read/history.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../../oracle/history/report.ts"

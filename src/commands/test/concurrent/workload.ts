@@ -1,3 +1,5 @@
+// The interface that the concurrent clients of Kafka and of ZooKeeper implement.
+
 import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import type { LeaderAddress } from "../options.ts"
 import type { PhaseDeadline } from "./deadline.ts"

@@ -1,3 +1,5 @@
+// Writes divergences to a file for `--save`, and reads them back as cases to replay.
+
 import { stringify } from "yaml"
 import * as z from "zod"
 import { readText } from "../../../support/file.ts"

@@ -1,3 +1,5 @@
+// Validates the ids and the calls in files of saved cases and of known divergences.
+
 import * as z from "zod"
 import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
 import { type CommandCall, collectCommands, type StrictCommand } from "../../../oracle/strict/core/feature.ts"

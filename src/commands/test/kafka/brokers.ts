@@ -1,3 +1,6 @@
+// What all runs of a Kafka test share: the brokers' addresses, the constraints of the cluster, and the names of the
+// topics and groups that must still be removed.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"

@@ -1,3 +1,5 @@
+// Connects to a Kafka cluster, and presents it to the test as a `TestedServer`.
+
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import { DecodeError } from "../../../wire/decode-error.ts"

@@ -1,3 +1,5 @@
+// Finds the brokers of a cluster, and refuses to test one that has other people's topics, unless the user allows that.
+
 import { printable } from "../../../oracle/strict/core/text.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { asConnectionError } from "../../../wire/connection-error.ts"

@@ -30,7 +30,11 @@ const shortestLifetime = 2000
 
 const keyTypes = { group: 0, transaction: 1 } as const
 
-/** The connections of one run, and the names that it may write to. */
+/**
+ * One run's access to a Kafka cluster. It has the run's own topic and names, chooses the API version of each request,
+ * finds coordinators, and turns errors that come from quotas, ACLs or settings into `BlockedError`. `close` removes
+ * what the run has created.
+ */
 export class KafkaRunLink {
   readonly brokers: TestedBrokers
   readonly topic: string
@@ -42,7 +46,7 @@ export class KafkaRunLink {
   readonly began = Date.now() - 5000
   /** The topic may hold a batch that old versions of Fetch cannot carry. */
   hasZstd = false
-  /** The `age` of the current call. */
+  /** How many versions below the newest the requests of the current call use. It wraps around at the oldest. */
   age = 0
   /** The API and the version of the last request. */
   via: string | undefined

@@ -1,3 +1,5 @@
+// Removes the transactions, groups and topics that a test has created: after each run, and once more at the end.
+
 import { DecodeError } from "../../../wire/decode-error.ts"
 import { only } from "../../../wire/kafka/messages.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../server.ts"

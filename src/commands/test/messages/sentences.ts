@@ -1,3 +1,5 @@
+// The sentences of a test's report, shared by its different formats.
+
 import type { StrictRule } from "../../../oracle/strict/core/rule.ts"
 import { formatCount, formatList, formatNumber } from "../../../support/text.ts"
 import type { TestOptions } from "../options.ts"

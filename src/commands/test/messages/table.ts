@@ -1,3 +1,5 @@
+// Formats the tables of a test's report: one row for each feature, and optionally one for each rule.
+
 import { alignColumns, widest } from "../../../support/columns.ts"
 import { formatNumber } from "../../../support/text.ts"
 import type { FeatureResult, RuleResult } from "../report.ts"

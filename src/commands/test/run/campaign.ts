@@ -1,3 +1,6 @@
+// The first phase of a test. It generates runs for each feature in turn, runs several at once, and shrinks one
+// divergence of each rule while the other runs continue.
+
 import { generateCalls } from "../../../oracle/strict/core/cases.ts"
 import { collectCommands, type StrictCommand, type StrictFeature } from "../../../oracle/strict/core/feature.ts"
 import { protocolRules } from "../../../oracle/strict/core/protocol.ts"
@@ -22,7 +25,7 @@ export interface CampaignOptions {
 /** Milliseconds after the budget for which findings are still shrunk. */
 const grace = 12_000
 
-/** Runs random calls against a server, a few runs at once, and shrinks one finding of each id. */
+/** The state of the first phase: its counts, and the smallest divergence so far for each id. */
 export class TestCampaign {
   readonly tally = new TestStatistics()
   readonly findings = new Map<string, ExaminedDivergence>()
@@ -115,7 +118,10 @@ export class TestCampaign {
     for (const finding of findings) if (finding !== unanswered || this.suspects.length < 2) this.#keep(finding)
   }
 
-  /** While a finding waits, a shorter one takes its place. A read that may lag does not, because later runs retry it only briefly. */
+  /**
+   * Stores a finding. While it waits to be shrunk, a shorter one with the same id replaces it, except for a read that
+   * may lag: later runs retry such a read only briefly, so their finding is less certain.
+   */
   #keep(finding: RawDivergence): void {
     const { id, calls, mayLag } = finding
     const known = this.findings.get(id)

@@ -1,3 +1,5 @@
+// Shrinks a divergence against the live server, and repeats the result to see how reliably it shows.
+
 import { type CommandCall, collectCommands } from "../../../oracle/strict/core/feature.ts"
 import type { Divergence } from "../report.ts"
 import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./run-case.ts"
@@ -20,7 +22,7 @@ export interface ExamineLimits {
 
 export type ExaminedDivergence = RawDivergence & Pick<Divergence, "repeats"> & { readonly isShrunk?: boolean }
 
-/** Shrinks a finding against the server, and runs the result again to see how often it shows. */
+/** Returns the original finding if a shrunk read that may lag never fails again with the full timeout. */
 export async function examine(
   target: TestTarget,
   found: RawDivergence,

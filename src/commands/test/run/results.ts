@@ -1,3 +1,5 @@
+// Turns the counts and divergences of the first phase into the rows, the notes and the verdict of the report.
+
 import type { StrictFeature } from "../../../oracle/strict/core/feature.ts"
 import { formatCount } from "../../../support/text.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"

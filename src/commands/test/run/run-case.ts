@@ -1,3 +1,9 @@
+// Executes one run. Each call asks the strict model for its requests and for the responses that it allows. The runner
+// sends each request, checks the response, and hands it back to the model.
+//
+// A read that may lag is retried until its timeout. The run ends early once the server's state is unknown, as after a
+// write with a wrong or missing response.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import {
   checkResponse,

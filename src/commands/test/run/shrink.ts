@@ -1,3 +1,5 @@
+// Shrinks the calls of a divergence. Each attempt is a new run against the live server, so none is tried twice.
+
 import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
 import type { CommandCall, CommandGenerator } from "../../../oracle/strict/core/feature.ts"
 import { dropChunks } from "../../../support/drop-chunks.ts"

@@ -64,7 +64,7 @@ export class TestStatistics {
       .map(([via]) => via)
   }
 
-  /** The commands that end most runs in which they stand. They would hide all that comes after them. */
+  /** The commands that end most of the runs that have them. Later runs skip them, because they would hide the rest. */
   get spoilers(): readonly string[] {
     return [...this.#commands]
       .filter(([, { all, bad }]) => bad >= failuresToAvoid.command && 2 * bad > all)

@@ -1,3 +1,5 @@
+// Recognises the ZooKeeper settings and ACLs that limit what the test can check, such as local sessions.
+
 import { asConnectionError } from "../../../wire/connection-error.ts"
 import { requests, type ZooKeeperWireRequest } from "../../../wire/zookeeper/requests.ts"
 import { closeSession, type EnsembleDialer } from "./dialer.ts"

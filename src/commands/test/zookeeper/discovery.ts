@@ -1,3 +1,5 @@
+// Checks that a ZooKeeper ensemble is reachable and safe to test, and probes which requests it supports.
+
 import { printable } from "../../../oracle/strict/core/text.ts"
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { QuorateError } from "../../../support/errors.ts"

@@ -1,3 +1,5 @@
+// Connects to a ZooKeeper ensemble, and presents it to the test as a `TestedServer`.
+
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"

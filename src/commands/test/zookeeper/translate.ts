@@ -1,3 +1,5 @@
+// Converts paths, operations and responses between the model and the wire. The model's `/` is the run's own root node.
+
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { StrictTreeOperation } from "../../../oracle/strict/zookeeper/operations.ts"
 import type { ZooKeeperWireOperation as WireOperation } from "../../../wire/zookeeper/operations.ts"

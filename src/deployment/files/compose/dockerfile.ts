@@ -1,3 +1,5 @@
+// Reads the Dockerfile of a Compose service with `build`, to find its base image, variables, command and copied files.
+
 import { posix } from "node:path"
 import { findKafkaHome } from "../../../formats/spec/images.ts"
 import { type InterpolatedText, interpolate } from "../../../support/interpolation.ts"

@@ -1,3 +1,6 @@
+// Merges Compose files by Compose's rules. Nothing is copied: a service is a list of "layers", one for each place that
+// defines it, and each lookup goes through them. So every value keeps its file, line and variables.
+
 import { type InterpolatedText, interpolate, type VariableScope } from "../../../support/interpolation.ts"
 import type { InputLocation } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

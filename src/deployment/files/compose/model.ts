@@ -1,3 +1,5 @@
+// Collects the services of a Compose project from its files, following `include` and `extends`.
+
 import { dirname, join, resolve } from "node:path"
 import { cached } from "../../../support/collections.ts"
 import type { VariableScope } from "../../../support/interpolation.ts"

@@ -1,3 +1,5 @@
+// Reads the volumes, configs and secrets of a Compose service, to find the file behind a path in its container.
+
 import { posix } from "node:path"
 import type { Container } from "../containers/container.ts"
 import { pathLengthMax } from "../containers/container-reader.ts"

@@ -1,3 +1,5 @@
+// The entry of the Compose reader: finds the brokers and ZooKeeper servers that a project would start.
+
 import { basename, join } from "node:path"
 import { detectCompatibleProduct } from "../../../formats/spec/images.ts"
 import { cached } from "../../../support/collections.ts"

@@ -1,3 +1,5 @@
+// Turns one merged Compose service into a `Container`, and reads the Kafka or ZooKeeper server that it runs.
+
 import { parseImage } from "../../../formats/spec/images.ts"
 import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
 import { splitWords } from "../containers/shell.ts"

@@ -1,3 +1,6 @@
+// Gives the readers of images and commands access to one container's variables and mounted files. It records which of
+// them were used, so that a variable without effect or a missing file can be reported.
+
 import { posix } from "node:path"
 import { type ContainerImage, findImageRelease, guessRelease, parseImage } from "../../../formats/spec/images.ts"
 import type { InputGap } from "../setting.ts"

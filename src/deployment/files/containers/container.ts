@@ -1,3 +1,9 @@
+// Works out the settings that a container's Kafka or ZooKeeper server starts with, for Compose and Kubernetes alike.
+//
+// Nothing is run. It finds how the command starts the server, and then applies either the rules of the image's own
+// script, or the file and overrides of a direct start. Whatever it cannot follow becomes a note, which can leave a
+// verdict undecided.
+
 import { newInputError } from "../input-error.ts"
 import {
   type ConfiguredTopic,

@@ -1,3 +1,6 @@
+// Analyses the control flow of a start script without running it: which commands may be skipped, and which variables
+// they set or export.
+
 import { posix } from "node:path"
 import type { ShellCommand } from "./start.ts"
 

@@ -1,3 +1,6 @@
+// Reads the settings of a server whose container calls Kafka's or ZooKeeper's start script directly, and not through
+// the image's entry point.
+
 import { posix } from "node:path"
 import { sampleDataDir } from "../setting.ts"
 import type { ContainerReader } from "./container-reader.ts"

@@ -1,3 +1,6 @@
+// Follows the commands that write a configuration file before a server starts, such as `sed -i` or `echo >>`, to find
+// the lines that the server will read.
+
 import { posix } from "node:path"
 import { type InputLocation, locationOf } from "../setting.ts"
 import type { ContainerReader } from "./container-reader.ts"

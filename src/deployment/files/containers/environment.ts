@@ -1,3 +1,5 @@
+// Translates the environment variables of a container into settings, as `KAFKA_BROKER_RACK` becomes `broker.rack`.
+
 import { propertyName } from "../../../support/java-properties.ts"
 import type { InputLocation, InputSetting } from "../setting.ts"
 

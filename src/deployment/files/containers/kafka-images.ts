@@ -1,3 +1,6 @@
+// How the start script of each known Kafka image builds `server.properties` from variables, mounted files and defaults.
+// Each function names the script that it follows.
+
 import type { ImageFamily } from "../../../formats/spec/images.ts"
 import { type ContainerReader, isServerFile } from "./container-reader.ts"
 import type { DraftSetting } from "./environment.ts"

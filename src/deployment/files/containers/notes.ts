@@ -1,3 +1,5 @@
+// The notes about a container whose settings may differ from what was read, or whose variables have no effect.
+
 import type { ContainerImage } from "../../../formats/spec/images.ts"
 import { type ConfiguredProcess, isRelevant, isTopicDefault } from "../setting.ts"
 import type { ContainerReader } from "./container-reader.ts"

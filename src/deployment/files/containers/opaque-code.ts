@@ -1,3 +1,6 @@
+// Finds shell code that may change a server's settings in a way that is not followed. The settings that were read may
+// then be wrong.
+
 import { posix } from "node:path"
 import { truncateLine } from "../../../support/text.ts"
 import type { ContainerReader } from "./container-reader.ts"

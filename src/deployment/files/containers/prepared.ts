@@ -1,3 +1,5 @@
+// Follows a configuration file that a Kubernetes init container writes for the server's container.
+
 import { type Container, ContainerReader } from "./container-reader.ts"
 import { FileEdits } from "./edits.ts"
 import { listUnknownCommands } from "./known-programs.ts"

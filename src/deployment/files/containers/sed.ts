@@ -1,3 +1,5 @@
+// Parses the simple `sed` scripts with which start commands edit a configuration file.
+
 /** One simple command of `sed`: `s/pattern/text/` or `/pattern/d`. */
 export interface SedReplacement {
   readonly pattern: RegExp

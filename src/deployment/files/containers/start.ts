@@ -1,3 +1,6 @@
+// Finds how a container starts its server: through the image's script, through Kafka's or ZooKeeper's own script, or
+// through a program that cannot be read. It looks into `sh -c` and mounted scripts, and runs nothing.
+
 import { posix } from "node:path"
 import type { ContainerReader } from "./container-reader.ts"
 import {

@@ -1,3 +1,5 @@
+// How the start script of each known ZooKeeper image builds `zoo.cfg` from variables and mounted files.
+
 import { posix } from "node:path"
 import type { ImageFamily } from "../../../formats/spec/images.ts"
 import type { ContainerReader } from "./container-reader.ts"

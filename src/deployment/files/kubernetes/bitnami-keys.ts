@@ -1,3 +1,5 @@
+// Recognises the values of Bitnami's Kafka chart by their keys, because a values file does not name its chart.
+
 import type { YamlPart } from "../yaml-part.ts"
 import { valueAt } from "./helm-values.ts"
 

@@ -1,3 +1,5 @@
+// Finds the release of Bitnami's Kafka chart in a `Chart.yaml`, and the Kafka version that it installs.
+
 import { basename, dirname, join } from "node:path"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../support/errors.ts"

@@ -1,3 +1,6 @@
+// Links the ZooKeeper servers among Kubernetes resources to the Kafka clusters that connect to them, and reads server
+// files from ConfigMaps that no workload accounts for.
+
 import { type ConfiguredProcess, type InputNote, type InputSetting, isRelevant, locationOf } from "../setting.ts"
 import type { ResourceInventory } from "./inventory.ts"
 import { parseSettings, resolveSettings } from "./parts.ts"

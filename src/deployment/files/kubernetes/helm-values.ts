@@ -1,3 +1,5 @@
+// Merges and looks up the values of a Helm chart, for the readers of Bitnami's charts.
+
 import type { InputGap } from "../setting.ts"
 import { type InputLocation, type InputNote, type InputSetting, locationOf } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"

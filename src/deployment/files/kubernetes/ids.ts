@@ -1,3 +1,5 @@
+// Infers the broker ids or ZooKeeper ids of a StatefulSet's pods from the script or variable that computes them.
+
 import { posix } from "node:path"
 import { type Container, readContainer } from "../containers/container.ts"
 import { listUnexported } from "../containers/control-flow.ts"

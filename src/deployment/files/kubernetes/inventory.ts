@@ -1,3 +1,6 @@
+// An index of all Kubernetes resources in the input. The readers look up references in it, and add the servers that
+// they find to it.
+
 import { cached } from "../../../support/collections.ts"
 import { newInputError } from "../input-error.ts"
 import type { InputGap } from "../setting.ts"

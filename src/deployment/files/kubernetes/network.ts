@@ -1,3 +1,5 @@
+// Works out the DNS names under which the pods of a workload can be reached through its Services.
+
 import { type ConfiguredProcess, type InputNote, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"

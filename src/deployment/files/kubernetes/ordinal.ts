@@ -1,3 +1,6 @@
+// Evaluates the usual shell idioms with which a StatefulSet's pod derives its server id from its ordinal, the number at
+// the end of its name.
+
 import {
   findUncertainCommands,
   listAssignments,

@@ -1,3 +1,5 @@
+// Reads numbers, booleans and settings from the YAML of Kubernetes resources and Helm values.
+
 import { parseJavaProperties } from "../../../support/java-properties.ts"
 import { describeUnknownValue } from "../containers/environment.ts"
 import { newInputError } from "../input-error.ts"

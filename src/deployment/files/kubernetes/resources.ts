@@ -1,3 +1,6 @@
+// The entry of the Kubernetes reader. It collects the resources that can matter, and passes them to the readers of
+// operators and of plain workloads.
+
 import { newInputError } from "../input-error.ts"
 import { type ClusterInput, type InputNote, locationOf, type UnusedInput } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"

@@ -1,3 +1,5 @@
+// Reads the Kafka or ZooKeeper server in one container of a Kubernetes workload, for all of its pods.
+
 import { type ContainerServer, readContainer } from "../containers/container.ts"
 import { newInputError } from "../input-error.ts"
 import { gapOfEdit, type InputNote, isRelevant, locationOf } from "../setting.ts"

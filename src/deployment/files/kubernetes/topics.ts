@@ -1,3 +1,5 @@
+// Reads `KafkaTopic` resources, and assigns each to its cluster.
+
 import { groupBy } from "../../../support/collections.ts"
 import { type ConfiguredTopic, type InputLocation, type InputNote, locationOf, topicFieldsFrom } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

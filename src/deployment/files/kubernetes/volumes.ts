@@ -1,3 +1,5 @@
+// Resolves the volumes of a pod: which file a container sees at a path, and whether its data outlives the pod.
+
 import { posix } from "node:path"
 import { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"

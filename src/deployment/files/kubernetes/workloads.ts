@@ -1,3 +1,5 @@
+// Reads Kafka and ZooKeeper servers from Kubernetes workloads that no operator manages, such as StatefulSets.
+
 import { type ContainerImage, listImageVolumes, parseImage } from "../../../formats/spec/images.ts"
 import { type ConfiguredProcess, type ConfiguredTopic, type InputLocation, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

@@ -1,3 +1,5 @@
+// Finds the availability zone of each pod, which counts as its rack, from its node or from its scheduling constraints.
+
 import { groupBy } from "../../../support/collections.ts"
 import { type ConfiguredProcess, type InputLocation, type InputSetting, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"

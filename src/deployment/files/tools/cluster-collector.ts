@@ -1,3 +1,5 @@
+// Collects what the outputs of Kafka's tools say about one running cluster. Each tool's reader adds its facts here.
+
 import type {
   ClusterInput,
   InputGap,

@@ -1,3 +1,6 @@
+// The entry of the readers for saved tool output. It offers each line to the reader of each tool, so one file may mix
+// the output of several commands with prompts and remarks.
+
 import { type ClusterInput, isRelevant } from "../setting.ts"
 import { readBrokerList } from "./broker-list.ts"
 import { ClusterCollector, partialListingNote } from "./cluster-collector.ts"

@@ -1,3 +1,5 @@
+// Collects topics and partitions from the outputs of tools, and notes where a listing is incomplete.
+
 import { newInputError } from "../input-error.ts"
 import {
   type ConfiguredTopic,

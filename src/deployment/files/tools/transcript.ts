@@ -1,3 +1,6 @@
+// Reads text that was copied from a terminal or a chat, and undoes what copying adds: colours, margins and wrapped
+// lines.
+
 import { stripVTControlCharacters } from "node:util"
 import { newInputError } from "../input-error.ts"
 import type { InputLocation } from "../setting.ts"

@@ -1,3 +1,5 @@
+// Finds the voters that cannot join their quorum because of a configuration error, such as a wrong id, host or port.
+
 import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { LayoutServer } from "../../layout.ts"
 import type { Interpretation } from "../interpretation.ts"

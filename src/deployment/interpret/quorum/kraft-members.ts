@@ -1,3 +1,5 @@
+// Finds the configuration errors with which a KRaft process does not start, or cannot find its quorum.
+
 import { joinTruncated } from "../../../support/nearest.ts"
 import { type ConfiguredProcess, locationOf } from "../../files/setting.ts"
 import { controllersOf, parseAddress, votersIn } from "../addresses.ts"

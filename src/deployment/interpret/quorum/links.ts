@@ -1,3 +1,5 @@
+// Checks whether the address that one quorum member has for another really leads to that member.
+
 import { joinTruncated } from "../../../support/nearest.ts"
 import type { Interpretation } from "../interpretation.ts"
 import {

@@ -1,3 +1,5 @@
+// The types that the checks of ZooKeeper and KRaft quorums share: a member, its list of voters, and an error.
+
 import type { ConfiguredProcess, InputLocation } from "../../files/setting.ts"
 
 /** One entry in a list of voters. */

@@ -1,3 +1,5 @@
+// Finds the configuration errors with which a ZooKeeper server does not start, or serves no clients.
+
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import { truncateLine } from "../../../support/text.ts"

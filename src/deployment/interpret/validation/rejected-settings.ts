@@ -1,3 +1,5 @@
+// Finds the settings with which a server refuses to start, so that such a cluster gets no ✓.
+
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { truncateLine } from "../../../support/text.ts"
 import { placeholder } from "../../files/server-files.ts"

@@ -1,3 +1,5 @@
+// Counts how many responses of a Kafka history each property applied to, so that the report shows what a pass covers.
+
 import type { KafkaHistoryProperty } from "../../../../oracle/history/kafka/properties.ts"
 import { type RecordedLine, type RecordedOperation, succeeded } from "../operations.ts"
 

@@ -1,3 +1,5 @@
+// The properties of Kafka's history checker, as rules of the concurrent phase.
+
 import { properties } from "../../../../oracle/history/kafka/properties.ts"
 import type { StrictRule } from "../../../../oracle/strict/core/rule.ts"
 import { firstSentence, type LiveProperties } from "../properties.ts"

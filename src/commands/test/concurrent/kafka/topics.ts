@@ -1,3 +1,6 @@
+// Creates the topics of the concurrent phase, reads their settings for the checker, and checks their recovery after a
+// fault.
+
 import type { RecordedOutcome } from "../../../../wire/recorder/history.ts"
 import { splitPartitionName, type TopicPartitionName } from "../../../../wire/recorder/kafka/calls/call.ts"
 import {

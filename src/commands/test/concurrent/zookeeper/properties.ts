@@ -1,3 +1,5 @@
+// The properties of ZooKeeper's history checker, as rules of the concurrent phase.
+
 import { propertiesInOrder } from "../../../../oracle/history/zookeeper/proof/properties.ts"
 import type { StrictRule } from "../../../../oracle/strict/core/rule.ts"
 import { type RecordedLine, type RecordedOperation, succeeded } from "../operations.ts"

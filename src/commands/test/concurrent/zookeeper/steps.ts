@@ -1,3 +1,5 @@
+// Generates the steps of a concurrent ZooKeeper client, and turns each into a request.
+
 import * as fc from "fast-check"
 import type { WriteOperation, ZooKeeperWireOperation } from "../../../../wire/zookeeper/operations.ts"
 import { weighted } from "../random.ts"

@@ -1,3 +1,6 @@
+// The constraints of a cluster: the settings, quotas and ACLs that limit what the test may do there. A request that
+// they block is reported as skipped, and not as a divergence.
+
 import { below, DescribedConfigs } from "./settings.ts"
 
 /** How the test asks for a topic. */

@@ -1,3 +1,5 @@
+// Probes whether this user can use groups and transactions, and which timeouts the coordinators accept.
+
 import { BlockedError } from "../../server.ts"
 import type { KafkaCalls } from "../calls.ts"
 import { protocolType } from "../groups/member.ts"

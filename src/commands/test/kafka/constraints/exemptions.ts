@@ -1,3 +1,6 @@
+// Recognises a response that violates a rule only because of the cluster's settings. Kafka itself would respond that
+// way, so it is no divergence.
+
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import { longestTimeout } from "../../../../oracle/strict/kafka/producers/transactions.ts"
 import type { BlockedError, RuleViolation } from "../../server.ts"

@@ -1,3 +1,5 @@
+// Finds the constraints of a cluster before the first run: the settings, quotas and ACLs that limit the test.
+
 import { DecodeError } from "../../../../wire/decode-error.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"

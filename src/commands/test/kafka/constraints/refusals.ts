@@ -1,3 +1,5 @@
+// Recognises the errors in a response that come from a missing ACL or from a setting, and names that cause.
+
 import { printable } from "../../../../oracle/strict/core/text.ts"
 import { errorName } from "../../../../wire/kafka/errors.ts"
 import type { Api } from "../../../../wire/kafka/messages.ts"

@@ -1,3 +1,6 @@
+// Finds out how the test can create topics on this cluster: a partition count and a replication factor that its policy
+// accepts, and the settings on which the model relies.
+
 import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"
 import { ownPrefix } from "../../options.ts"
 import { BlockedError } from "../../server.ts"

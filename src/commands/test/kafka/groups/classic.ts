@@ -1,3 +1,5 @@
+// Translates the model's requests about classic consumer groups into Kafka's protocol.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { ClassicOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import { only } from "../../../../wire/kafka/messages.ts"

@@ -1,3 +1,5 @@
+// Translates the model's requests about KIP-848 consumer groups into Kafka's protocol.
+
 import { randomBytes } from "node:crypto"
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { ConsumerAssignment, ConsumerOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"

@@ -1,3 +1,5 @@
+// Maps the groups and members of the model to the real ids of one run, and remembers how to remove them.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { RequestingMember } from "../../../../oracle/strict/kafka/operations/offsets.ts"
 import type { KafkaRunLink } from "../link.ts"

@@ -1,3 +1,6 @@
+// Runs a rebalance of a classic group. JoinGroup blocks until all members have joined, so one request of the model
+// becomes concurrent requests of several members.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import {
   type ClassicOperations,

@@ -1,3 +1,5 @@
+// Sends the Heartbeat, SyncGroup and LeaveGroup requests of a classic group's members.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { ClassicOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import type { RequestingMember } from "../../../../oracle/strict/kafka/operations/offsets.ts"

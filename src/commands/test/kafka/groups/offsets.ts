@@ -1,3 +1,5 @@
+// Translates the model's requests about committed offsets and coordinators into Kafka's protocol.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import type { OffsetOperations } from "../../../../oracle/strict/kafka/operations/offsets.ts"

@@ -1,3 +1,5 @@
+// Translates the model's fetches into Fetch requests, and their responses back.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type {
   StrictFetchPosition,

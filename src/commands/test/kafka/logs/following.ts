@@ -1,3 +1,5 @@
+// Translates the model's long-polling fetches and fetch sessions into Kafka's protocol.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { StrictFetchResponse } from "../../../../oracle/strict/kafka/operations/logs.ts"

@@ -1,3 +1,5 @@
+// Translates the model's Metadata and ApiVersions requests into Kafka's protocol.
+
 import { isDeepStrictEqual } from "node:util"
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"

@@ -1,3 +1,5 @@
+// Translates the model's ListOffsets and DeleteRecords requests into Kafka's protocol.
+
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink } from "../link.ts"

@@ -1,3 +1,5 @@
+// Translates the model's writes into Produce requests, in a version that can carry their batch format.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { StrictBatch, StrictProduceRequest } from "../../../../oracle/strict/kafka/operations/logs.ts"
 import { type KafkaRequests, type KafkaResponses, only } from "../../../../wire/kafka/messages.ts"

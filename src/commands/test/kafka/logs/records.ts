@@ -1,3 +1,5 @@
+// Converts between the records of the model, which are short texts with relative times, and records on the wire.
+
 import type {
   StrictFetchRequest,
   StrictFetchResponse,

@@ -1,3 +1,5 @@
+// Sends the parts of a request to the leaders of their partitions, and finds each partition in the responses.
+
 import { DecodeError } from "../../../../wire/decode-error.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { type Api, namedVersions } from "../../../../wire/kafka/messages.ts"

@@ -1,3 +1,5 @@
+// Translates the model's requests that create, expand and delete topics into Kafka's protocol.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
 import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"

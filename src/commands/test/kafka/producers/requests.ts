@@ -1,3 +1,5 @@
+// Translates the model's requests of idempotent and transactional producers into Kafka's protocol.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type {
   ProducerOperations,

@@ -1,3 +1,5 @@
+// Starts the concurrent Kafka clients: plain and idempotent producers, transactions, and consumers.
+
 import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
 import type { ProbedGroup } from "../../../../../wire/recorder/kafka/consumer.ts"
 import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"

@@ -1,3 +1,6 @@
+// The final reads of the concurrent phase. They show the checker what each partition and each group has in the end, so
+// that it can tell a lost record from one that nobody has read.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import type { RecordTuple } from "../../../../../wire/kafka/records.ts"
 import type { RecordedOutcome } from "../../../../../wire/recorder/history.ts"

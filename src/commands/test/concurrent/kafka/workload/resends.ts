@@ -1,3 +1,5 @@
+// A concurrent client that tests idempotence by sending the same batches more than once.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
 import type { CallOptions } from "../../../../../wire/kafka/connection.ts"

@@ -1,3 +1,5 @@
+// What all concurrent Kafka clients share: their assignment, and the loop that runs their steps.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
 import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"

@@ -1,4 +1,5 @@
-// What `check`, `replay` and the library need to start from a cluster's files. The commands load this file only for such input.
+// What `check`, `replay` and the library need to start from a cluster's files. The commands load this file only for
+// such input.
 
 export { resolveClusterKey } from "./to-model/cluster-key.ts"
 export { type ClusterSearch, planClusterSearches } from "./to-model/search.ts"

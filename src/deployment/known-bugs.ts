@@ -8,7 +8,10 @@ import { type CatalogueBug, listBugsInRelease, toCatalogueBug } from "../formats
 import { packageRoot } from "../support/package-root.ts"
 import type { InterpretedCluster } from "./interpret/interpret.ts"
 
-/** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an ensemble's ZooKeeper version. */
+/**
+ * The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an
+ * ensemble's ZooKeeper version.
+ */
 export interface ReleaseBugs {
   readonly release: string
   readonly defects: readonly Pick<CatalogueBug, "id" | "says" | "isPredicted" | "evidence">[]

@@ -82,7 +82,9 @@ export const votersOf = ({ servers }: Pick<ClusterLayout, "servers">): readonly 
 export const isEnsemble = ({ servers }: Pick<ClusterLayout, "servers">): boolean =>
   servers.every(({ kind }) => kind === "zookeeper")
 
-/** The kind of process that clients connect to. Disk failures, rack failures and rolling restarts apply to this kind. */
+/**
+ * The kind of process that clients connect to. Disk failures, rack failures and rolling restarts apply to this kind.
+ */
 export const mainKindOf = (layout: Pick<ClusterLayout, "servers">): LayoutServer["kind"] =>
   isEnsemble(layout) ? "zookeeper" : "broker"
 

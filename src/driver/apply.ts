@@ -58,7 +58,9 @@ export function crash(
   return now
 }
 
-/** How a broker comes back: with all that was on its disk, with an empty disk, or without the last record of each log. */
+/**
+ * How a broker comes back: with all that was on its disk, with an empty disk, or without the last record of each log.
+ */
 const restartActions = {
   whole: "RestartBroker",
   withoutDisk: "RestartBrokerWithoutDisk",

@@ -25,7 +25,9 @@ export interface SettleOptions<S = DataPlane> {
 /** More steps than any cluster that can be described needs to come to rest. */
 const settlingStepsMax = 20_000
 
-/** A consumer that gets nothing asks one broker after another forever. Where it gets something, that takes a few steps. */
+/**
+ * A consumer that gets nothing asks one broker after another forever. Where it gets something, that takes a few steps.
+ */
 const readingStepsMax = 100
 
 /** What only an active controller does. Without a quorum there is none. */

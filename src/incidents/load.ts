@@ -1,5 +1,5 @@
-// Turns an incident, which lists only faults and requests, into an ordinary trace: with every protocol step, with the budgets that its
-// events spend, and with a property. So everything that takes a trace takes an incident.
+// Turns an incident, which lists only faults and requests, into an ordinary trace: with every protocol step, with the
+// budgets that its events spend, and with a property. So everything that takes a trace takes an incident.
 
 import { trackerIfLarge } from "../engine/incremental/step-tracker.ts"
 import { isNotice, type Property, type Where } from "../engine/index.ts"

@@ -24,7 +24,10 @@ export interface ReleaseJars {
   readonly classpath: string
 }
 
-/** The jars of a release, from Maven Central. They are downloaded if one is missing or has another size, and `say` gets a line before that. */
+/**
+ * The jars of a release, from Maven Central. They are downloaded if one is missing or has another size, and `say` gets
+ * a line before that.
+ */
 export async function ensureJars(
   release: ServerRelease,
   say = (line: string): void => {
@@ -45,7 +48,10 @@ export async function ensureJars(
   return { folder, classpath: [join(folder, "*"), recipe].join(delimiter) }
 }
 
-/** An installed package may be read-only, and an update replaces it. So only a checkout keeps the jars in its own folder. */
+/**
+ * An installed package may be read-only, and an update replaces it. So only a checkout keeps the jars in its own
+ * folder.
+ */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env, root = packageRoot): string {
   const isCheckout = existsSync(join(root, "src/real-servers"))
   return isCheckout && !env.QUORATE_CACHE ? join(root, "node_modules/.cache/quorate") : userCacheFolder(env)

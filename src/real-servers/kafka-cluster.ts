@@ -137,8 +137,8 @@ export class RealKafkaCluster {
   }
 
   /**
-   * With ZooKeeper: ends the term of the controller, as a lost session does, and waits for the next one. It may be the same
-   * broker, but it has forgotten what it had not sent yet.
+   * With ZooKeeper: ends the term of the controller, as a lost session does, and waits for the next one. It may be the
+   * same broker, but it has forgotten what it had not sent yet.
    */
   async replaceController(): Promise<void> {
     const session = new ZooKeeperWireSession(5000, { onWatch: () => {}, onDisconnect: () => {} })

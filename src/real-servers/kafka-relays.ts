@@ -14,7 +14,10 @@ const firstLineWithAdvertisedControllers = 309
 /** In a request, the client id follows the size, API key, version, correlation id and its own length. */
 const clientIdOffset = 14
 
-/** Starts the relays of one server, and returns its settings with all connections to other servers routed through relays. */
+/**
+ * Starts the relays of one server, and returns its settings with all connections to other servers routed through
+ * relays.
+ */
 export async function routeThroughRelays(
   server: number,
   settings: ServerProperties,
@@ -72,8 +75,8 @@ async function relayZooKeeper(
 }
 
 /**
- * All servers dial the same advertised address, so only the client id tells who calls. Its first number is the caller's id:
- * `2`, `raft-client-2`, `broker-2-fetcher-0`.
+ * All servers dial the same advertised address, so only the client id tells who calls. Its first number is the caller's
+ * id: `2`, `raft-client-2`, `broker-2-fetcher-0`.
  */
 function identifyCaller(connection: RelayConnection, to: number, links: ServerLinks): RelayInterceptor {
   let head = Buffer.alloc(0)

@@ -13,7 +13,10 @@ export function parseReleaseLine(release: string): number {
   return Number(major) * 100 + Number(minor)
 }
 
-/** The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no ZooKeeper. */
+/**
+ * The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no
+ * ZooKeeper.
+ */
 export function listSupportedModes(release: string): readonly KafkaMode[] {
   const line = parseReleaseLine(release)
   const modes: KafkaMode[] = []

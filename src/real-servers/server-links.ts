@@ -13,8 +13,8 @@ interface Route {
 const nameLink = (one: LinkedServer, other: LinkedServer): string => [one, other].sort().join("-")
 
 /**
- * The network between real servers. A cut link is silent, so servers notice it only by their timeouts. Healing delivers the
- * bytes that wait, unless one side has given up their connection. Clients are not affected.
+ * The network between real servers. A cut link is silent, so servers notice it only by their timeouts. Healing delivers
+ * the bytes that wait, unless one side has given up their connection. Clients are not affected.
  */
 export class ServerLinks {
   readonly #routes = new Map<RelayConnection, Route>()
@@ -37,7 +37,10 @@ export class ServerLinks {
     return this.#cut.has(nameLink(one, other))
   }
 
-  /** For Kafka: holds only the requests and responses of a follower's replica fetchers. The metadata log is not affected. */
+  /**
+   * For Kafka: holds only the requests and responses of a follower's replica fetchers. The metadata log is not
+   * affected.
+   */
   holdFetches(follower: number, leader: number): void {
     this.#held.add(`${follower}>${leader}`)
     this.#update()

@@ -159,7 +159,10 @@ export class ServerProcesses {
     return this.#closed
   }
 
-  /** Starts servers with some work. If it fails, all of them end, and the error has the last lines that each one printed. */
+  /**
+   * Starts servers with some work. If it fails, all of them end, and the error has the last lines that each one
+   * printed.
+   */
   async starting(work: () => Promise<void>): Promise<void> {
     try {
       await work()

@@ -4,15 +4,18 @@ import type { RealZooKeeperServer } from "./zookeeper-server.ts"
 
 const host = "127.0.0.1"
 /**
- * A new leader opens its peer port late. Since 3.6, a follower dials it five times, 100 ms apart (Learner.connectToLeader).
- * It does not retry a connection that a relay has accepted, so the relay retries for as long.
+ * A new leader opens its peer port late. Since 3.6, a follower dials it five times, 100 ms apart
+ * (Learner.connectToLeader). It does not retry a connection that a relay has accepted, so the relay retries for as
+ * long.
  */
 const peerRetryMs = 400
 /** An election connection starts with a protocol version and the caller's id. The length of its address follows. */
 const addressLengthOffset = 16
 const electionProtocolVersion = -65536n
 
-/** Starts relays from each server to each other one. Returns, by server id, the ensemble as that server must dial it. */
+/**
+ * Starts relays from each server to each other one. Returns, by server id, the ensemble as that server must dial it.
+ */
 export async function startEnsembleRelays(
   servers: readonly RealZooKeeperServer[],
   processes: ServerProcesses,
@@ -46,7 +49,10 @@ export async function startEnsembleRelays(
   return views
 }
 
-/** The server with the higher id hangs up and calls back at the address in the first message, which would bypass the relay. */
+/**
+ * The server with the higher id hangs up and calls back at the address in the first message, which would bypass the
+ * relay.
+ */
 function replaceCallbackAddress(bytes: Buffer, relayPort = 0): Buffer {
   const start = addressLengthOffset + 4
   // Only the first message starts with the version. ZooKeeper sends it in one write.

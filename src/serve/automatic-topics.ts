@@ -21,7 +21,9 @@ export function autoCreate(server: ClusterServer, name: string): ApiError | null
   return refused
 }
 
-/** Creates a coordinator's topic unless it exists, and lets the coordinator load. Returns whether the topic exists then. */
+/**
+ * Creates a coordinator's topic unless it exists, and lets the coordinator load. Returns whether the topic exists then.
+ */
 export function ensureInternalTopic(server: ClusterServer, kind: keyof typeof coordinatorLogs): boolean {
   const name = topicOf(coordinatorLogs[kind])
   if (topicsAt(server).byName.has(name)) return true
@@ -43,7 +45,10 @@ export function expectedCoordinator(server: ClusterServer, kind: keyof typeof co
 type Layout = Pick<TopicToCreate, "settings"> &
   Readonly<Record<"partitions" | "replicationFactor" | "startIndex", number>>
 
-/** Placement counts only active brokers. The start follows that, so that the loss of another broker does not change the leader. */
+/**
+ * Placement counts only active brokers. The start follows that, so that the loss of another broker does not change the
+ * leader.
+ */
 function chooseLayout({ plan, driver }: ClusterServer, name: string): Layout {
   const layout = name === topicOf(offsetsLog) ? offsetsTopic(plan.settings) : transactionsTopic(plan.settings)
   const active = activeBrokers(driver.kraft.kafka, driver.metadata)

@@ -33,8 +33,8 @@ export class BoundPorts {
   }
 
   /**
-   * Binds one port for each node, and adds the addresses that clients use to `addresses`. A node that is down keeps its port, so
-   * that nothing else can take it.
+   * Binds one port for each node, and adds the addresses that clients use to `addresses`. A node that is down keeps its
+   * port, so that nothing else can take it.
    */
   async bindEach(
     ids: readonly number[],

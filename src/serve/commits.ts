@@ -10,7 +10,10 @@ type Request = Pick<
   "memberId" | "groupInstanceId" | "generationIdOrMemberEpoch" | "topics"
 >
 
-/** Reads either kind of offset commit, and lets `send` hand it to the model. Unknown partitions never reach the coordinator. */
+/**
+ * Reads either kind of offset commit, and lets `send` hand it to the model. Unknown partitions never reach the
+ * coordinator.
+ */
 export async function commitWith(
   context: BrokerRequestContext,
   { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation, topics }: Request,

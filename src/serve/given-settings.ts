@@ -13,7 +13,10 @@ export interface GivenBrokerSetting {
   /** The name in Kafka's spelling. */
   readonly name: string
   readonly value: string
-  /** A `variable` is meant for a container's scripts, such as `KAFKA_HEAP_OPTS`. A typo counts as a `rule`, and is rejected there. */
+  /**
+   * A `variable` is meant for a container's scripts, such as `KAFKA_HEAP_OPTS`. A typo counts as a `rule`, and is
+   * rejected there.
+   */
   readonly kind: "setting" | "variable" | "rule"
 }
 
@@ -34,7 +37,10 @@ export const listWrittenNames = (given: readonly GivenBrokerSetting[]): readonly
   ...new Set(given.map(({ written }) => written)),
 ]
 
-/** One note for all settings without effect. The table of settings says which can matter. It has no values, because they can be passwords. */
+/**
+ * One note for all settings without effect. The table of settings says which can matter. It has no values, because they
+ * can be passwords.
+ */
 export function describeIgnored(ignored: readonly GivenBrokerSetting[]): string {
   const names = listWrittenNames(ignored)
   const mattering = listWrittenNames(ignored.filter(({ kind, name }) => kind === "setting" && !isHarmless(name)))

@@ -52,7 +52,9 @@ export const hasOldCoordinator = ({ server }: BrokerRequestContext): boolean =>
 /** A KIP-848 group names a member as Kafka names a topic: 16 bytes in Base64. */
 export const newConsumerId = (): string => randomBytes(16).toString("base64url")
 
-/** Without ACLs, everybody may read, delete and describe a group, and since 4.0 also describe and alter its settings. */
+/**
+ * Without ACLs, everybody may read, delete and describe a group, and since 4.0 also describe and alter its settings.
+ */
 export const groupOperations = (context: BrokerRequestContext): number =>
   hasOldCoordinator(context) ? 0b1_0100_1000 : 0b1101_0100_1000
 

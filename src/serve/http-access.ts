@@ -11,7 +11,9 @@ const hasUsers = (users: Users): boolean => Object.keys(users ?? {}).length > 0
 /** `timingSafeEqual` needs inputs of the same length. */
 const hash = (secret: string | Buffer): Buffer => createHash("sha256").update(secret).digest()
 
-/** If a cluster has users, a request from another host needs the name and password of one, as HTTP Basic authentication. */
+/**
+ * If a cluster has users, a request from another host needs the name and password of one, as HTTP Basic authentication.
+ */
 export function isAuthorized(
   { remoteAddress, localAddress }: Pick<Socket, "remoteAddress" | "localAddress">,
   authorization: string | undefined,

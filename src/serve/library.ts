@@ -67,7 +67,9 @@ export interface ServedCluster extends Faults, Omit<ServedListener, "close"> {
   status(options?: { readonly internal?: boolean }): ClusterStatus
   /** The broker id of the partition's leader. Throws if there is no running leader. */
   leaderOf(topic: string, partition: number): number
-  /** The broker id of a coordinator. Like a client's lookup, it creates the internal topic. Throws if none is running. */
+  /**
+   * The broker id of a coordinator. Like a client's lookup, it creates the internal topic. Throws if none is running.
+   */
   coordinatorOf(of: "groups" | "transactions"): number
   /** Writes a record once with `acks=all`, and returns its offset. It retries through faults, by default for 30 s. */
   produce(topic: string, record: NewRecord, timeoutMs?: number): Promise<number>

@@ -10,7 +10,8 @@ import {
 } from "./api.ts"
 import { hasOldCoordinator } from "./groups.ts"
 
-// The topics and partitions of a request about offsets, as its response lists them. `hasIds`: its version names topics by id.
+// The topics and partitions of a request about offsets, as its response lists them. `hasIds`: its version names topics
+// by id.
 
 interface RequestedTopic extends TopicReference {
   readonly partitions: readonly { readonly partitionIndex: number }[]
@@ -34,7 +35,10 @@ export function topicsToFetch<Topic extends RequestedTopic>(
   return hasOldCoordinator(context) ? mergeByTopic(all, lastOfEach).filter(({ entries }) => entries.length > 0) : all
 }
 
-/** For commits and OffsetDelete. The broker responds for unknown partitions itself, and adds the coordinator's response by topic. */
+/**
+ * For commits and OffsetDelete. The broker responds for unknown partitions itself, and adds the coordinator's response
+ * by topic.
+ */
 export function topicsToChange<Topic extends RequestedTopic>(
   context: BrokerRequestContext,
   topics: readonly Topic[],

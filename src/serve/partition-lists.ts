@@ -10,7 +10,10 @@ import {
 
 type Named = Partial<Readonly<Record<"name" | "topic" | "topicId", string>>>
 
-/** Kafka puts the partitions of a request into a map. So the last entry for a partition counts, and a topic without any is left out. */
+/**
+ * Kafka puts the partitions of a request into a map. So the last entry for a partition counts, and a topic without any
+ * is left out.
+ */
 export function distinctPartitions<Topic extends Named, Entry>(
   topics: readonly Topic[],
   entriesOf: (topic: Topic) => readonly Entry[],

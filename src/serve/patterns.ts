@@ -8,7 +8,10 @@ const keptMax = 100
 
 const compiled = new Map<string, RE2JS | null>()
 
-/** Kafka uses RE2 too, which takes linear time. Few groups need it, so it is loaded only here. Null for an invalid pattern. */
+/**
+ * Kafka uses RE2 too, which takes linear time. Few groups need it, so it is loaded only here. Null for an invalid
+ * pattern.
+ */
 export function compilePattern(regex: string): RE2JS | null {
   if (regex.length > patternLengthMax) return null
   if (compiled.size > keptMax) compiled.clear()

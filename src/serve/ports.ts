@@ -127,7 +127,8 @@ export class BrokerPorts {
     const response = await new BrokerExchange(received, context, connection, this.watchers).run(handle)
     if (response === "close") socket.destroy()
     if (!socket.writable || typeof response === "string") return
-    // Responses that are ready together leave in one write. A fault at a later request must not take the earlier ones back.
+    // Responses that are ready together leave in one write. A fault at a later request must not take the earlier ones
+    // back.
     if (frames.size > 0 && this.watchers.size === 0) {
       socket.cork()
       process.nextTick(() => socket.uncork())

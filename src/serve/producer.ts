@@ -13,7 +13,10 @@ import { refuse } from "./usage.ts"
 const retriable = /^(NETWORK|NOT_LEADER|NOT_ENOUGH|REQUEST_TIMED_OUT|UNKNOWN_TOPIC|UNKNOWN_PRODUCER|OUT_OF_ORDER)/
 const backoffMs = 50
 
-/** An idempotent producer inside the server. Triggers do not see it, and a network partition of clients does not stop it. */
+/**
+ * An idempotent producer inside the server. Triggers do not see it, and a network partition of clients does not stop
+ * it.
+ */
 export class InternalProducer {
   readonly #server: ClusterServer
   readonly #stamps = new Map<PartitionName, { readonly id: bigint; readonly epoch: number; sequence: number }>()

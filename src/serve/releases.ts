@@ -75,7 +75,10 @@ const kept: ByApi = {
   DescribeLogDirs: 1,
 }
 
-/** The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The range may be empty. */
+/**
+ * The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The
+ * range may be empty.
+ */
 export function createVersionFilter(
   plan: Pick<ServerPlan, "rules" | "version">,
 ): (served: ServedApi) => ServedApi["versions"] {
@@ -114,7 +117,9 @@ interface Feature {
   readonly level: number
 }
 
-/** The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them. */
+/**
+ * The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them.
+ */
 export function listFeatures(plan: Pick<ServerPlan, "rules" | "version">): readonly Feature[] {
   const release = releaseOf(plan)
   const newest = metadataVersions[release] ?? 0

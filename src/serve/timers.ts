@@ -96,8 +96,8 @@ export function fireTimers(server: ClusterServer, isDue: (timer: ServerTimer) =>
 }
 
 /**
- * Keeps the time for all timeouts. It counts ticks, so a process that stands still, as in a debugger, does not expire the sessions of
- * its own clients.
+ * Keeps the time for all timeouts. It counts ticks, so a process that stands still, as in a debugger, does not expire
+ * the sessions of its own clients.
  */
 export function startTimers(server: ClusterServer, now = 0): void {
   const { clock, timerStarts, driver } = server

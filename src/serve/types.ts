@@ -118,16 +118,29 @@ export interface ClusterOptions extends ListenerOptions {
   readonly topics?: Readonly<Record<string, number | TopicOptions>> | undefined
   /** The Kafka release to behave like, such as "3.9". Default: the newest. */
   readonly kafka?: string | undefined
-  /** Broker settings, such as `num.partitions` or `KAFKA_NUM_PARTITIONS`, and model rules, such as `kafka.truncation`. */
+  /**
+   * Broker settings, such as `num.partitions` or `KAFKA_NUM_PARTITIONS`, and model rules, such as `kafka.truncation`.
+   */
   readonly set?: Readonly<Record<string, string | number | boolean>> | undefined
-  /** Broker settings as text: a Compose file, lines of its `environment`, or a server.properties. `set` takes precedence. */
+  /**
+   * Broker settings as text: a Compose file, lines of its `environment`, or a server.properties. `set` takes
+   * precedence.
+   */
   readonly settings?: string | undefined
   /** The port of the HTTP API. 0 picks a free port. Default: off. */
   readonly http?: number | undefined
-  /** The listen address of the HTTP API. Default: `host`. With `users`, requests from other hosts need Basic authentication. */
+  /**
+   * The listen address of the HTTP API. Default: `host`. With `users`, requests from other hosts need Basic
+   * authentication.
+   */
   readonly httpHost?: string | undefined
-  /** The memory limit for records, in bytes. The live state of groups and transactions has no limit. Default: 512 MiB. */
+  /**
+   * The memory limit for records, in bytes. The live state of groups and transactions has no limit. Default: 512 MiB.
+   */
   readonly memory?: number | undefined
-  /** Called with a message when settings have no effect, an `at` command fires, a limit is reached, or the cluster closes a connection. */
+  /**
+   * Called with a message when settings have no effect, an `at` command fires, a limit is reached, or the cluster
+   * closes a connection.
+   */
   readonly log?: ((line: string) => void) | undefined
 }

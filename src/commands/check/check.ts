@@ -103,8 +103,8 @@ export function check(
 }
 
 /**
- * A replaced rule often stalls the cluster long before it loses a record, and the loss matters more. So after a stall, some random runs are
- * made without the liveness properties. An exhaustive search checks safety first anyway.
+ * A replaced rule often stalls the cluster long before it loses a record, and the loss matters more. So after a stall,
+ * some random runs are made without the liveness properties. An exhaustive search checks safety first anyway.
  */
 function runSafetyFirst(scenario: Scenario, context: CheckContext): EngineResult & Pick<CheckResult, "stalled"> {
   const { settings, request, watch } = context

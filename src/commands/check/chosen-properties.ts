@@ -36,11 +36,17 @@ export function selectProperties(
   return selectByNames(system, config, [...knownDefects, ...unexcusedDefects], entries)
 }
 
-/** The names that the user has asked for. The property of a trace is not among them, because its fix may rule out its situation. */
+/**
+ * The names that the user has asked for. The property of a trace is not among them, because its fix may rule out its
+ * situation.
+ */
 export const listNamedProperties = (scenario: Scenario, { properties, trace }: CheckOptions): readonly string[] =>
   properties ?? (trace === undefined ? scenario.propertyNames : null) ?? []
 
-/** The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own list. */
+/**
+ * The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own
+ * list.
+ */
 export function resolvePropertyNames(scenario: Scenario, entries: readonly string[]): readonly string[] {
   const { allProperties, propertyNames, system, config, variations } = scenario
   const names = entries.map((one) => exceptionIn(one) ?? one).filter((name) => name !== "all")

@@ -29,8 +29,8 @@ export function decideGoalVerdict({ verdict }: Pick<Report, "verdict">, isStoppe
 }
 
 /**
- * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that the scenario
- * rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
+ * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that
+ * the scenario rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
  */
 export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report {
   if (report.engine !== "exhaustive" || report.verdict !== "unreached" || report.bounds.length > 0) return report
@@ -48,8 +48,8 @@ export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report
 const statesMax = 20_000
 
 /**
- * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those that it
- * has not seen, in a short search of a model that does.
+ * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those
+ * that it has not seen, in a short search of a model that does.
  */
 export function withUnseenNotices(scenario: Scenario, properties: readonly Property<object>[], report: Report): Report {
   const { system, config } = scenario

@@ -13,8 +13,8 @@ export interface CheckHost {
   /** Whether the user asked to stop (Ctrl-C). */
   readonly isInterrupted: () => boolean
   /**
-   * Bytes that the process uses, and how many it may use: at most `most`, if that is given. Collects garbage first where less than
-   * `needed` is left.
+   * Bytes that the process uses, and how many it may use: at most `most`, if that is given. Collects garbage first
+   * where less than `needed` is left.
    */
   readonly memory: (most?: number, needed?: number) => { readonly used: number; readonly limit: number }
   /** Saves a search in a file; absent if there are no files. */

@@ -54,7 +54,10 @@ interface SearchRequest {
   readonly verify?: boolean | undefined
 }
 
-/** The settings of a run: those of the command line, then those of the scenario. Options of the other engine are rejected. */
+/**
+ * The settings of a run: those of the command line, then those of the scenario. Options of the other engine are
+ * rejected.
+ */
 export function resolveRunSettings(scenario: Scenario, request: CheckOptions): RunSettings {
   const { run, known, shard, checkpoint } = request
   const { symmetry, all, verify } = request.search

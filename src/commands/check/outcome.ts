@@ -20,7 +20,10 @@ export interface CheckContext {
   readonly watch: CheckWatch
   /** Asked before a violation of random runs is shrunk: whether the caller has found a more important one. */
   readonly isSuperseded?: (violation: Violation) => boolean
-  /** For `merge`: the results of all shards in their order, which take the place of the runs. Each strategy reads one list. */
+  /**
+   * For `merge`: the results of all shards in their order, which take the place of the runs. Each strategy reads one
+   * list.
+   */
   readonly shards: { readonly tallies: Iterable<RunTally>; readonly results: Iterable<JobResult> } | undefined
 }
 
@@ -37,7 +40,10 @@ export interface EngineResult {
   readonly met?: readonly MetDefect[]
   /** By property of the user: a known bug that violates it. */
   readonly ownViolations?: Readonly<Record<string, string>>
-  /** The named properties whose situation has not occurred. Only for a proof and for an incident, whose reports have no count of it. */
+  /**
+   * The named properties whose situation has not occurred. Only for a proof and for an incident, whose reports have no
+   * count of it.
+   */
   readonly unexercised?: readonly string[]
   /** Set by the strategy `mixed`. */
   readonly searched?: SearchResult
@@ -98,7 +104,10 @@ export interface CheckResult extends EngineResult {
   readonly contradicted: readonly string[]
   /** A liveness property that was violated first, if the report has a violation of safety instead. */
   readonly stalled?: string | undefined
-  /** If the violation is a known bug that the scenario does not list: the check with all of them listed, which found no other. */
+  /**
+   * If the violation is a known bug that the scenario does not list: the check with all of them listed, which found no
+   * other.
+   */
   readonly afterKnownBug?: CheckResult
   /** For an incident: what would have prevented a loss, and the known bugs behind a loss or a stall. */
   readonly advice?: TimingAdvice | undefined

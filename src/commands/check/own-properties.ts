@@ -14,7 +14,10 @@ export function listOwnProperties(scenario: Scenario, { properties, goal }: Chec
   return own.map(({ name }) => name).filter((name) => selected.some((one) => one.name === name))
 }
 
-/** By property of the user: a known bug that violates it. A bug's trace may end at another property, and violate the user's on the way. */
+/**
+ * By property of the user: a known bug that violates it. A bug's trace may end at another property, and violate the
+ * user's on the way.
+ */
 export function findOwnKnownViolations(
   { met = [], ownViolations, searched }: EngineResult,
   own: readonly string[],

@@ -26,7 +26,10 @@ export function findIdleRules(
   return replacedRules(system).filter((name) => !effective.includes(name))
 }
 
-/** Whether the steps of a violation are harmless under the original rules. Some properties run a model, so they are built again too. */
+/**
+ * Whether the steps of a violation are harmless under the original rules. Some properties run a model, so they are
+ * built again too.
+ */
 export function needsReplacedRules({ scenario, properties }: EngineResult, violation: Violation): boolean {
   const { config, allowedLosses } = scenario
   const original = withoutRules(scenario.system)
@@ -36,8 +39,8 @@ export function needsReplacedRules({ scenario, properties }: EngineResult, viola
 }
 
 /**
- * The losses by design that a complete search has reached, and that the original rules do not reach in the same scenario. The changed
- * rules cause them, so no exemption applies.
+ * The losses by design that a complete search has reached, and that the original rules do not reach in the same
+ * scenario. The changed rules cause them, so no exemption applies.
  */
 export function findNewLosses(
   { scenario, properties, report }: EngineResult,

@@ -86,7 +86,10 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
   }
 }
 
-/** What clients see comes first, and above all in the timing that ends worst. A known bug that they do not see fails no check. */
+/**
+ * What clients see comes first, and above all in the timing that ends worst. A known bug that they do not see fails no
+ * check.
+ */
 function chooseViolation({ findings, worst }: TimingResults, exemptsKnown: boolean): Finding | undefined {
   const ofWorst = findings.find(({ violation }) => violation.property === worst?.violation?.property)
   if (worst?.violation !== undefined && ofWorst !== undefined)

@@ -17,7 +17,10 @@ import { QuorateError } from "../../support/errors.ts"
 
 const usageError = (message: string): QuorateError => new QuorateError("USAGE", `--shrink: ${message}`)
 
-/** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
+/**
+ * Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they
+ * are.
+ */
 export function shrinkTrace(
   { file, system, config, model, property, data }: Trace,
   shouldStop: () => boolean,

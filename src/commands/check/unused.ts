@@ -14,7 +14,10 @@ import type { UnusedCheckInput } from "../../search/report.ts"
 import { sumSpentBudgets } from "../../search/tally.ts"
 import type { EngineResult } from "./outcome.ts"
 
-/** The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */
+/**
+ * The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and
+ * repeats an exhaustive search of at most so many states.
+ */
 const limits = { runs: 240, states: 50_000 } as const
 
 export const hasVisitedAll = ({ report }: EngineResult): boolean =>

@@ -96,7 +96,9 @@ function findUnusedValues(scenario: Scenario, request: CheckOptions, found: Find
   ]
 }
 
-/** The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run. */
+/**
+ * The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run.
+ */
 function findSettingsIdleEverywhere(scenario: Scenario, searched: EngineResult["searched"]): readonly Doubt[] {
   const { system, config } = scenario
   let idle = findIdleSettings(system, config)

@@ -44,8 +44,8 @@ export interface SurvivalAdvice {
 const kindOf = ({ topics }: ClusterLayout): TopicClass => classifyTopics(topics)[0] as TopicClass
 
 /**
- * The smallest change that repairs the first weakness of one kind of topic: a loss of records, or the first failure of the table
- * after which something stops. Each change is tried in the model, from the smallest on. Null if none helps.
+ * The smallest change that repairs the first weakness of one kind of topic: a loss of records, or the first failure of
+ * the table after which something stops. Each change is tried in the model, from the smallest on. Null if none helps.
  */
 export function findAdvice(whole: ClusterLayout, kind: TopicClass, events: number): SurvivalAdvice | null {
   const layout = { ...whole, topics: kind.topics }

@@ -19,7 +19,9 @@ const causes = ["nothing", "broker", "rack"] as const
 /** One failure that harms a topic. */
 export interface TopicRisk {
   readonly cause: (typeof causes)[number]
-  /** `broker 3`, `rack a` or `nothing`. It is `a broker` or `a rack` if the input does not show the replica assignment. */
+  /**
+   * `broker 3`, `rack a` or `nothing`. It is `a broker` or `a rack` if the input does not show the replica assignment.
+   */
   readonly fails: string
   readonly harm: TopicImpact
   /** The affected partitions. Empty if the input does not list partitions. */

@@ -21,8 +21,8 @@ export interface LayoutChange {
 }
 
 /**
- * The changes of a cluster whose topics all have the same settings. Settings come first, then more replicas, then more processes. A
- * single replica is never enough, so `min.insync.replicas` stays above 1.
+ * The changes of a cluster whose topics all have the same settings. Settings come first, then more replicas, then more
+ * processes. A single replica is never enough, so `min.insync.replicas` stays above 1.
  */
 export function proposeChanges(layout: ClusterLayout, settings: ReplicationSettings): readonly LayoutChange[] {
   const { uncleanElection, minInsyncReplicas, replicationFactor } = settings
@@ -121,7 +121,10 @@ function proposeInternalChanges(layout: ClusterLayout): readonly LayoutChange[] 
   })
 }
 
-/** New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has fewest of them. */
+/**
+ * New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has
+ * fewest of them.
+ */
 function createServers(layout: ClusterLayout, kind: LayoutServer["kind"], count: number): readonly LayoutServer[] {
   const last = layout.servers.reduce((most, { id }) => Math.max(most, id), 0)
   const all = layout.servers.filter((one) => one.kind === kind)

@@ -84,7 +84,9 @@ export const failServers = (servers: readonly LayoutServer[]): ClusterFailure =>
   named: servers,
 })
 
-/** What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them. */
+/**
+ * What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them.
+ */
 export type RackFault = "fail" | "cutOff"
 
 const rackServerEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ServerEvent => ({
@@ -214,8 +216,9 @@ function groupIntoPools(
 }
 
 /**
- * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead. It does most
- * harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried too.
+ * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead.
+ * It does most harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried
+ * too.
  */
 function chooseServers(
   scope: FailureScope,
@@ -234,8 +237,8 @@ function chooseServers(
 }
 
 /**
- * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives its first
- * ones. If there are too few items, it takes all.
+ * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives
+ * its first ones. If there are too few items, it takes all.
  */
 function selectFromPools<T>(pools: readonly (readonly T[])[], count: number): readonly (readonly T[])[] {
   const [pool, ...others] = pools

@@ -95,8 +95,8 @@ export function placementOf(
 }
 
 /**
- * Sorts the partitions of some topics into groups, so that the model runs once for each group. A failure that names some servers
- * needs separate groups for them.
+ * Sorts the partitions of some topics into groups, so that the model runs once for each group. A failure that names
+ * some servers needs separate groups for them.
  */
 export function groupPartitions(
   layout: ClusterLayout,

@@ -41,7 +41,10 @@ const things = [
 /** A requirement that is written correctly, and names something that this cluster does not have. */
 export class NotInClusterError extends QuorateError {}
 
-/** What fails in a requirement such as `any broker`, `2 brokers`, `broker 3`, `rack a` or `a broker and a ZooKeeper server`. */
+/**
+ * What fails in a requirement such as `any broker`, `2 brokers`, `broker 3`, `rack a` or
+ * `a broker and a ZooKeeper server`.
+ */
 export function parseFailure(layout: ClusterLayout, requires: string): ClusterFailure {
   const lacking = (message: string): Error => new NotInClusterError("USAGE", `--require ${requires}: ${message}`)
   // In "brokers 1 and 2", the number belongs to the list.

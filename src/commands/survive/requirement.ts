@@ -13,8 +13,8 @@ const violationKinds = ["records", "writes", "groups", "transactions"] as const
 export type RequirementViolationKind = (typeof violationKinds)[number]
 
 /**
- * The verdict on one requirement. It is met if acks=all writes and consumer groups keep working, and no acknowledged record is
- * lost. Transactions count if the cluster uses them.
+ * The verdict on one requirement. It is met if acks=all writes and consumer groups keep working, and no acknowledged
+ * record is lost. Transactions count if the cluster uses them.
  */
 export interface RequirementVerdict {
   readonly requires: string

@@ -9,7 +9,9 @@ import { acknowledgedRecords, findLostRecord, storedPartition } from "./runs/rec
 import { applyServerEvent, locateQuorum, modelIds, type PartitionRun, type ServerEvent } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
-/** The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does. */
+/**
+ * The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does.
+ */
 export interface LossTimelines {
   readonly withDisks?: readonly SurvivalEvent[]
   readonly withoutDisk?: readonly SurvivalEvent[]
@@ -26,9 +28,9 @@ export const hasLost = ({ driver, driverState, hasLostMetadata }: PartitionRun):
   findLostRecord(driver, driverState) !== undefined || (hasLostMetadata && acknowledgedRecords(driverState).length > 0)
 
 /**
- * Tries every order of one event, then every order of two, and so on, with at most one write and one failed disk. So no shorter
- * order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted. A test compares the
- * results with those that it gets without `takesShortcuts`.
+ * Tries every order of one event, then every order of two, and so on, with at most one write and one failed disk. So no
+ * shorter order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted.
+ * A test compares the results with those that it gets without `takesShortcuts`.
  */
 export function findShortestLosses(
   start: PartitionRun,
@@ -74,8 +76,8 @@ export function findShortestLosses(
 }
 
 /**
- * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every record.
- * So each of them must fail, and without unclean elections a broker must then come back.
+ * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every
+ * record. So each of them must fail, and without unclean elections a broker must then come back.
  */
 function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEvent): number {
   const { driver, driverState, placement } = run
@@ -102,7 +104,10 @@ function dropSymmetric(run: PartitionRun, serverEvents: readonly ServerEvent[]):
   )
 }
 
-/** Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not followed. */
+/**
+ * Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not
+ * followed.
+ */
 function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: ServerEvent, left: number): boolean {
   if (does === "write") return !hasWritten && left > 0
   if (acknowledgedRecords(run.driverState).length > 0) return !(losesDisk && hasLostDisk)
@@ -122,7 +127,10 @@ function computeStateKey({ run, hasWritten, hasLostDisk }: Node, isSymmetric: bo
   return `${hasWritten} ${hasLostDisk} ${driverState.hasQuorum} ${acknowledgedRecords(driverState)} ${replicaKeys}`
 }
 
-/** The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by their rank. */
+/**
+ * The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by
+ * their rank.
+ */
 function computeReplicaKeys({
   driver,
   driverState: { state, lagging },

@@ -37,11 +37,15 @@ export interface Survival {
   readonly events: number
   readonly otherTopics: readonly OtherTopics[]
   readonly atRisk: readonly TopicAtRisk[]
-  /** How long a broker may stay down before it must lose its replicas of compacted topics. The shortest limit is first. */
+  /**
+   * How long a broker may stay down before it must lose its replicas of compacted topics. The shortest limit is first.
+   */
   readonly downtimeLimits: readonly DowntimeLimit[]
   /** A verdict for each entry of the `require` option. */
   readonly requirements: readonly RequirementVerdict[]
-  /** The smallest change that repairs the failed verdicts, or that survives more if none failed. Null if none was found. */
+  /**
+   * The smallest change that repairs the failed verdicts, or that survives more if none failed. Null if none was found.
+   */
   readonly advice: SurvivalAdvice | null
   /** Null if the release is not known. */
   readonly releaseDefects: ReleaseBugs | null

@@ -27,13 +27,17 @@ export interface ClusterReport extends Plain<Survival> {
   readonly settings: InputSummary
 }
 
-/** The report for the first cluster in the input, with the rest in `otherClusters`. `quorate survive --json` prints this. */
+/**
+ * The report for the first cluster in the input, with the rest in `otherClusters`. `quorate survive --json` prints
+ * this.
+ */
 export interface SurviveReport extends ClusterReport {
   readonly otherClusters: readonly ClusterReport[]
 }
 
 /**
- * Reports which failures make a cluster unavailable, and which lose acknowledged records. Throws a `QuorateError` for invalid input.
+ * Reports which failures make a cluster unavailable, and which lose acknowledged records. Throws a `QuorateError` for
+ * invalid input.
  *
  * @example
  * const report = survive({ files: ["docker-compose.yml"], require: ["any broker"] })

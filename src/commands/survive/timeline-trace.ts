@@ -8,7 +8,10 @@ import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import type { RetracedRun, SurvivalEvent } from "./runs/timeline-event.ts"
 
-/** What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the trace. */
+/**
+ * What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the
+ * trace.
+ */
 const endings = {
   records: [
     "acknowledged-records-survive",
@@ -21,7 +24,9 @@ const endings = {
 
 export type TimelineEnding = keyof typeof endings
 
-/** A timeline as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does. */
+/**
+ * A timeline as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does.
+ */
 export function timelineToTrace(timeline: readonly SurvivalEvent[], ending: TimelineEnding): TraceData | undefined {
   const run = timeline.at(-1)?.retrace()
   if (run === undefined) return undefined

@@ -4,8 +4,9 @@ import type { TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
 
 /**
- * Sends random requests to a live server, compares each response with a strict model, and shrinks each divergence. `url` is
- * `kafka://HOST:PORT` or `zookeeper://HOST:PORT`. A request can crash a faulty server, so never test one that is in production.
+ * Sends random requests to a live server, compares each response with a strict model, and shrinks each divergence.
+ * `url` is `kafka://HOST:PORT` or `zookeeper://HOST:PORT`. A request can crash a faulty server, so never test one that
+ * is in production.
  *
  * @example
  * const report = await testServer("kafka://localhost:9092", { features: ["transactions"] })

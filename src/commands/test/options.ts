@@ -36,7 +36,10 @@ export interface FaultRound {
   readonly leader?: LeaderAddress
 }
 
-/** Restarts or pauses a server, and undoes that before it returns. The signal fires if it takes over 12 times the `timeout`. */
+/**
+ * Restarts or pauses a server, and undoes that before it returns. The signal fires if it takes over 12 times the
+ * `timeout`.
+ */
 export type ServerFaultInjector = (at: FaultRound, signal: AbortSignal) => Promise<void>
 
 export interface TestOptions {
@@ -52,7 +55,10 @@ export interface TestOptions {
   readonly timeout?: number | undefined
   /** The number of parallel runs. Each has its own topics or nodes. */
   readonly parallel?: number | undefined
-  /** For TLS and SASL: the path of a `client.properties`, or its settings. Variables such as `KAFKA_SASL_PASSWORD` add to them. */
+  /**
+   * For TLS and SASL: the path of a `client.properties`, or its settings. Variables such as `KAFKA_SASL_PASSWORD` add
+   * to them.
+   */
   readonly clientProperties?: string | Readonly<Record<string, string>> | undefined
   /** Connect to the addresses that the brokers advertise too, and not only to those in the URL. */
   readonly allowAdvertised?: boolean | undefined

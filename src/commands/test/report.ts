@@ -57,8 +57,8 @@ export interface TestReport {
   /** Describes the server, such as "3 brokers". */
   readonly server: string
   /**
-   * `violated`: a guarantee is violated, and not known. `undecided`: the test was stopped, or its history could not be checked.
-   * `unreached`: a feature that the server offers was not checked.
+   * `violated`: a guarantee is violated, and not known. `undecided`: the test was stopped, or its history could not be
+   * checked. `unreached`: a feature that the server offers was not checked.
    */
   readonly verdict: "passed" | "violated" | "undecided" | "unreached"
   readonly stoppedBy?: "budget" | "interrupt" | "server"

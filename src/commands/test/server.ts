@@ -20,7 +20,10 @@ export class MissingResponseError extends Error {
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOfferedError extends Error {}
 
-/** A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the server. */
+/**
+ * A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the
+ * server.
+ */
 export class BlockedError extends Error {
   /** The request has changed nothing, so the run can go on with its next command. */
   readonly isHarmless: boolean
@@ -42,7 +45,9 @@ export interface RuleViolation {
   readonly mayLag: boolean
 }
 
-/** Backoff in milliseconds while a server is not ready. It starts low because a short lag should not slow a run down. */
+/**
+ * Backoff in milliseconds while a server is not ready. It starts low because a short lag should not slow a run down.
+ */
 export const retryBackoff = { first: 5, max: 200 }
 
 /** The test ends before a request has its response, so there is nothing to check. */
@@ -81,7 +86,10 @@ export interface TestedServer<Offer = unknown> {
   concurrentBlockers?(feature: string): string | undefined
   /** How the test has adapted to the server. */
   notes?(): readonly string[]
-  /** Once `isOver`, a client that waits for the server may throw `TestStoppedError`. It avoids the API versions in `without`. */
+  /**
+   * Once `isOver`, a client that waits for the server may throw `TestStoppedError`. It avoids the API versions in
+   * `without`.
+   */
   newClient(isOver: () => boolean, without: readonly string[]): TestRunClient
   /** The clients of the second phase. */
   createWorkload(assignment: WorkloadContext): ConcurrentWorkload

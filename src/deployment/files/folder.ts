@@ -6,7 +6,10 @@ import { describeFileError } from "../../support/file.ts"
 const depthMax = 6
 const entriesMost = 20_000
 
-/** A file or folder below a folder. `stat` is absent if it cannot be read: a broken link, a pipe, a folder that is too deep. */
+/**
+ * A file or folder below a folder. `stat` is absent if it cannot be read: a broken link, a pipe, a folder that is too
+ * deep.
+ */
 export interface FolderEntry {
   readonly path: string
   readonly stat?: BigIntStats
@@ -15,7 +18,10 @@ export interface FolderEntry {
 /** The same for all paths of one file. Some file systems do not number their files. */
 export const identityOf = (path: string, { dev, ino }: BigIntStats): string => (ino === 0n ? path : `${dev} ${ino}`)
 
-/** The files below a folder, the shallowest first. Hidden folders and `node_modules` are skipped, and no folder is entered twice. */
+/**
+ * The files below a folder, the shallowest first. Hidden folders and `node_modules` are skipped, and no folder is
+ * entered twice.
+ */
 export function listFiles(root: string): readonly FolderEntry[] {
   const found: FolderEntry[] = []
   const entered = new Set([identityOf(root, statSync(root, { bigint: true }))])

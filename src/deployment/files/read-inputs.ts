@@ -20,8 +20,8 @@ export interface InputOptions {
 }
 
 /**
- * Reads the files, folders and pipes of an operator, and `-`. Their content shows what they are, and nothing in them is run.
- * A named file from which nothing is taken is rejected. In a folder such a file is only `unused`.
+ * Reads the files, folders and pipes of an operator, and `-`. Their content shows what they are, and nothing in them is
+ * run. A named file from which nothing is taken is rejected. In a folder such a file is only `unused`.
  */
 export function readInputs(
   paths: readonly string[],
@@ -52,7 +52,10 @@ export function readInputs(
 const isOutput = ({ text }: InputSource): boolean =>
   text !== undefined && !/^#! ?\//.test(text) && isToolOutput(text) && !/^(?:services|apiVersion):/m.test(text)
 
-/** Beside a Compose project, the files that it does not use describe no further server, unless they are named properties. */
+/**
+ * Beside a Compose project, the files that it does not use describe no further server, unless they are named
+ * properties.
+ */
 function readServers(
   sources: readonly InputSource[],
   hasCompose: boolean,

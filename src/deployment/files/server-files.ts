@@ -8,7 +8,9 @@ import { type DraftSetting, propertyOf } from "./containers/environment.ts"
 import { newInputError } from "./input-error.ts"
 import { type ClusterInput, type ConfiguredProcess, type InputNote, type InputSetting, isRelevant } from "./setting.ts"
 
-/** The file of one server: `server.properties`, `controller.properties`, `zoo.cfg`, or a list of `KAFKA_*` variables. */
+/**
+ * The file of one server: `server.properties`, `controller.properties`, `zoo.cfg`, or a list of `KAFKA_*` variables.
+ */
 export interface ServerFile {
   readonly process: ConfiguredProcess
   readonly hasVariables: boolean
@@ -61,7 +63,10 @@ export function readServerFile(text: string, file: string): ServerFile | undefin
   return { process: { kind, name: file, count: 1, isAlone: true, file, line: 1, settings: given }, hasVariables }
 }
 
-/** The last line would win, but two ids, each with its roles or its ZooKeeper, are the files of two servers, as `cat` joins them. */
+/**
+ * The last line would win, but two ids, each with its roles or its ZooKeeper, are the files of two servers, as `cat`
+ * joins them.
+ */
 function refuseJoined(entries: readonly PropertiesEntry[], file: string): void {
   const differing = (name: RegExp): PropertiesEntry | undefined => {
     const [first, ...others] = entries.filter(({ text }) => name.test(text))
@@ -119,8 +124,9 @@ function detectServerKind(settings: readonly InputSetting[]): ConfiguredProcess[
 }
 
 /**
- * The servers that some files describe. A `zoo.cfg` with `dynamicConfigFile` and the file that it names describe one server
- * (apache/zookeeper, the guide to dynamic reconfiguration, example 1). ZooKeeper keeps earlier versions of that file beside it.
+ * The servers that some files describe. A `zoo.cfg` with `dynamicConfigFile` and the file that it names describe one
+ * server (apache/zookeeper, the guide to dynamic reconfiguration, example 1). ZooKeeper keeps earlier versions of that
+ * file beside it.
  */
 export function describeServers(files: readonly ServerFile[]): ClusterInput {
   const all = files.map(({ process }) => process)

@@ -37,13 +37,16 @@ export interface ConfiguredProcess extends InputLocation {
   /** Whether the file is about this process only, so that there may be others. */
   readonly isAlone?: true
   /**
-   * Each name occurs once, with the value that the process gets. A cluster's id is `cluster.id`, and a server's is `myid`.
-   * `zone` says where it runs, if Kafka does not get that as `broker.rack`.
+   * Each name occurs once, with the value that the process gets. A cluster's id is `cluster.id`, and a server's is
+   * `myid`. `zone` says where it runs, if Kafka does not get that as `broker.rack`.
    */
   readonly settings: readonly InputSetting[]
   /** The release that it runs, if the file says so. */
   readonly version?: InputSetting
-  /** The name of its cluster, if the file says so. Otherwise the addresses in the settings show which processes belong together. */
+  /**
+   * The name of its cluster, if the file says so. Otherwise the addresses in the settings show which processes belong
+   * together.
+   */
   readonly cluster?: string
   /**
    * The host names of a container, without ports. A longer name that has one of them as a label also counts, as in
@@ -77,7 +80,10 @@ export interface ContainerNetwork {
 /** A process of a running cluster, as a tool shows it. */
 export interface ObservedProcess extends InputLocation {
   readonly id: number
-  /** A `controller` votes in the KRaft quorum. An `observer` follows that quorum: a broker, or a controller that does not vote. */
+  /**
+   * A `controller` votes in the KRaft quorum. An `observer` follows that quorum: a broker, or a controller that does
+   * not vote.
+   */
   readonly role: "broker" | "controller" | "observer"
   /** Absent if the output does not show whether it runs. */
   readonly isUp?: boolean
@@ -168,7 +174,9 @@ export interface InputNote extends InputLocation {
 
 /** A part of the input that was not used. */
 export interface UnusedInput extends InputLocation {
-  /** A noun in the singular, such as `service`, `resource` or `file`. Parts with the same noun are printed as one list. */
+  /**
+   * A noun in the singular, such as `service`, `resource` or `file`. Parts with the same noun are printed as one list.
+   */
   readonly kind: string
   readonly name: string
 }

@@ -12,7 +12,10 @@ import { decodeInput } from "./text.ts"
 const megabytesMost = 128
 const pieceBytes = 2 ** 16
 const standardInput = "standard input"
-/** In a folder, these are not opened. Manuals, code, logs and backups often quote settings and outputs that are not in use. */
+/**
+ * In a folder, these are not opened. Manuals, code, logs and backups often quote settings and outputs that are not in
+ * use.
+ */
 const skippedNames =
   /\.(md|markdown|rst|adoc|html?|xml|svg|css|[cm]?[jt]sx?|java|scala|kt|go|py|rb|rs|cs|ipynb|sh|bat|ps1|lock|ba?k|backup|save|orig|old|rpmnew|rpmsave|dpkg-\w+|log(\.[\d-]+)?)$|[._-](sample|example)\b|~$|^readme/i
 

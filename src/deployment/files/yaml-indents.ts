@@ -5,8 +5,9 @@ const head =
   /( *)((?:- +){0,64})((?:"[^"\n]{0,500}"|'[^'\n]{0,500}'|[^\s"'[{#|>](?:[^\n#]|(?<! )#){0,500}?) {0,50}:(?:[ \t]+|(?=\n)))?(?:[&!]\S+[ \t]*){0,2}/y
 
 /**
- * Indents the later lines of quoted values and of `[…]` and `{…}`. YAML wants them deeper than their key, but the parsers of Go and
- * Python do not, so Compose, kubectl and Helm accept such files. Undefined if nothing changes, or if the text grows beyond `longest`.
+ * Indents the later lines of quoted values and of `[…]` and `{…}`. YAML wants them deeper than their key, but the
+ * parsers of Go and Python do not, so Compose, kubectl and Helm accept such files. Undefined if nothing changes, or if
+ * the text grows beyond `longest`.
  */
 export function fixIndentation({ text, offsetOf }: YamlPiece, longest: number): YamlPiece | undefined {
   const parts: string[] = []

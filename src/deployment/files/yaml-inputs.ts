@@ -73,7 +73,10 @@ export function readYaml(sources: readonly InputSource[], profiles: readonly str
 
 const isMoreValues = ({ file, foundIn }: InputSource): boolean => foundIn === undefined && /values/.test(basename(file))
 
-/** A broken file is left to the end, because it may turn out not to be an input. It fails at once if it is meant for Kafka. */
+/**
+ * A broken file is left to the end, because it may turn out not to be an input. It fails at once if it is meant for
+ * Kafka.
+ */
 function* parseDocuments(source: InputSource, { errors }: InputReadState): Generator<YamlPart> {
   const { text = "", file } = source
   let isTemplate = true
@@ -89,7 +92,10 @@ function* parseDocuments(source: InputSource, { errors }: InputReadState): Gener
   }
 }
 
-/** The named files belong together. Without any, each folder gives one file, since the others are usually variants of it. */
+/**
+ * The named files belong together. Without any, each folder gives one file, since the others are usually variants of
+ * it.
+ */
 function groupDocuments(
   documents: readonly Document[],
   defaults: readonly string[],

@@ -57,13 +57,19 @@ export class YamlPart {
     return typeof items === "function" ? [...items()] : items
   }
 
-  /** The same items. The `items` of a large document are parsed on the way, so that they need not fit in memory together. */
+  /**
+   * The same items. The `items` of a large document are parsed on the way, so that they need not fit in memory
+   * together.
+   */
   eachItem(): Iterable<YamlPart> {
     const { items = [] } = this.#content
     return typeof items === "function" ? items() : items
   }
 
-  /** The keys of a mapping with their values. A key of its own wins over a merged one, and of two equal keys the last wins. */
+  /**
+   * The keys of a mapping with their values. A key of its own wins over a merged one, and of two equal keys the last
+   * wins.
+   */
   get entries(): ReadonlyMap<string, YamlPart> {
     return this.#content.entries ?? noEntries
   }

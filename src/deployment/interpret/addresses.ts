@@ -54,7 +54,10 @@ export const peersOf = (server: HasSettings): readonly PeerAddress[] =>
 export const isOwn = ({ hosts }: ConfiguredProcess, { host }: PeerAddress): boolean =>
   host === "localhost" && hosts !== undefined && !hosts.includes("localhost")
 
-/** The ports of a ZooKeeper server: that for clients, and that in its own line of the list, which may end with the former. */
+/**
+ * The ports of a ZooKeeper server: that for clients, and that in its own line of the list, which may end with the
+ * former.
+ */
 function portsOf(server: ConfiguredProcess): readonly string[] {
   const line = settingOf(server, `server.${settingOf(server, "myid")?.value}`)?.value ?? ""
   const ofClients = /;(?:[^;]*:)?(\d+)$/.exec(line.slice(-300))?.[1] ?? settingOf(server, "clientPort")?.value ?? "2181"
@@ -62,8 +65,8 @@ function portsOf(server: ConfiguredProcess): readonly string[] {
 }
 
 /**
- * Finds the processes that an address leads to. An exact name wins. Otherwise the first label that names any process counts, as in
- * `zk-0.zk-headless.svc`. At `localhost`, the port shows which ZooKeeper server is meant.
+ * Finds the processes that an address leads to. An exact name wins. Otherwise the first label that names any process
+ * counts, as in `zk-0.zk-headless.svc`. At `localhost`, the port shows which ZooKeeper server is meant.
  */
 export function createResolver(
   processes: readonly ConfiguredProcess[],

@@ -48,8 +48,9 @@ function groupEnsembles(servers: readonly ConfiguredProcess[]): Sets {
 }
 
 /**
- * Sorts processes into clusters. A name that a file gives to a cluster decides. Otherwise processes belong together if they use the
- * same controllers, or the same path in the same ensemble. Equal values of `cluster.id` are often copied, so they count last.
+ * Sorts processes into clusters. A name that a file gives to a cluster decides. Otherwise processes belong together if
+ * they use the same controllers, or the same path in the same ensemble. Equal values of `cluster.id` are often copied,
+ * so they count last.
  */
 export function groupClusters(processes: readonly ConfiguredProcess[]): readonly ClusterProcesses[] {
   const kafka = processes.filter(({ kind }) => kind === "broker")
@@ -90,7 +91,9 @@ export function groupClusters(processes: readonly ConfiguredProcess[]): readonly
     : withSpare(clusters, ensembles)
 }
 
-/** An ensemble that no address leads to belongs to the clusters that lack one, as `zoo.cfg` does to `server.properties`. */
+/**
+ * An ensemble that no address leads to belongs to the clusters that lack one, as `zoo.cfg` does to `server.properties`.
+ */
 function withSpare(clusters: readonly ClusterProcesses[], ensembles: Sets): readonly ClusterProcesses[] {
   const spare = ensembles.filter((ensemble) => !clusters.some((cluster) => cluster.ensembles.includes(ensemble)))
   const lacksOne = ({ kafka, ensembles: own }: ClusterProcesses): boolean =>

@@ -41,7 +41,10 @@ function readValue(
   return value
 }
 
-/** The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst one counts. */
+/**
+ * The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst
+ * one counts.
+ */
 export function computeDowntimeLimits(
   layout: ClusterLayout,
   listed: ReadonlyMap<string, ConfiguredTopic>,

@@ -22,8 +22,8 @@ function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDef
 }
 
 /**
- * The controller fills in the replicas of a topic that an admin client creates (`ReplicationControlManager.createTopic`).
- * So a ✓ must also hold for its value, which this returns in the worst case.
+ * The controller fills in the replicas of a topic that an admin client creates
+ * (`ReplicationControlManager.createTopic`). So a ✓ must also hold for its value, which this returns in the worst case.
  */
 export function pickControllerReplication(
   nodes: readonly KafkaNode[],
@@ -36,7 +36,10 @@ export function pickControllerReplication(
   return interpretation.pickExtreme(["topic creation"], { worst: found.value })
 }
 
-/** From this release on, a broker without its own value leaves automatically created topics to the controller's (KAFKA-19655). */
+/**
+ * From this release on, a broker without its own value leaves automatically created topics to the controller's
+ * (KAFKA-19655).
+ */
 const controllerDefaultSince = "4.3"
 
 /** Names a replication factor that only the controllers have, because the table is for the brokers' default. */
@@ -63,9 +66,9 @@ export function noteUnusedReplication(
 }
 
 /**
- * The processes whose `min.insync.replicas` counts. In a cluster that is formatted with eligible leader replicas, as from Kafka 4.1
- * on, the first controller stores its own value as the dynamic default of all brokers. That wins over their files, as
- * `kafka-configs --describe --all` shows on Kafka 4.4.0.
+ * The processes whose `min.insync.replicas` counts. In a cluster that is formatted with eligible leader replicas, as
+ * from Kafka 4.1 on, the first controller stores its own value as the dynamic default of all brokers. That wins over
+ * their files, as `kafka-configs --describe --all` shows on Kafka 4.4.0.
  */
 export function findMinIsrSources(
   nodes: readonly KafkaNode[],

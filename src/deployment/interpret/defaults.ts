@@ -75,7 +75,10 @@ export function resolveDefault<T>(
   return worst.value
 }
 
-/** The best or the worst value, if that is asked for and a gap leaves the setting open. What a running cluster shows is certain. */
+/**
+ * The best or the worst value, if that is asked for and a gap leaves the setting open. What a running cluster shows is
+ * certain.
+ */
 export function pickExtremeDefault<T>(
   { name, range }: BrokerDefault<T>,
   processes: readonly HasSettings[],

@@ -17,7 +17,10 @@ const kafkaOptions = ["replicationFactor", "minInsyncReplicas", "uncleanElection
 const asksForKafka = (overrides: ClusterOverrides): boolean =>
   kafkaOptions.some((name) => overrides[name] !== undefined)
 
-/** Whether to judge ZooKeeper without Kafka: neither the input nor an option mentions Kafka, or `--brokers 0` leaves it out. */
+/**
+ * Whether to judge ZooKeeper without Kafka: neither the input nor an option mentions Kafka, or `--brokers 0` leaves it
+ * out.
+ */
 export function isEnsembleAlone(
   { kafka, topics, observed, defaults, ensembles }: ClusterParts,
   overrides: ClusterOverrides,

@@ -29,7 +29,10 @@ export const plainEnsemble = (servers: number): EnsembleLayout => ({
   servers: upTo(servers).map((id) => ({ kind: "zookeeper", id, seat: id })),
 })
 
-/** The ensemble that files describe: by the servers in its own configuration, its processes, or the brokers' addresses of it. */
+/**
+ * The ensemble that files describe: by the servers in its own configuration, its processes, or the brokers' addresses
+ * of it.
+ */
 export function inferEnsemble(
   parts: ClusterParts,
   brokers: readonly HasSettings[],
@@ -114,7 +117,10 @@ function noteOpenVoters(own: readonly ConfiguredProcess[], interpretation: Inter
     interpretation.note(oracle, "a quorum with an oracle is not modelled. The table is for a majority", "voters")
 }
 
-/** Notes a release and a configuration with ZOOKEEPER-2164. It depends on the order of restarts, so it is true only in the worst case. */
+/**
+ * Notes a release and a configuration with ZOOKEEPER-2164. It depends on the order of restarts, so it is true only in
+ * the worst case.
+ */
 function hitsWildcardBug(own: readonly ConfiguredProcess[], interpretation: Interpretation): boolean | undefined {
   const bug = "ZOOKEEPER-2164"
   for (const process of own) {

@@ -53,8 +53,8 @@ export interface InputUncertainty {
 }
 
 /**
- * Puts together what files and options say, for each cluster in them. What is left open gets a default, and the reading says so.
- * Notes about the input as a whole go with the first cluster.
+ * Puts together what files and options say, for each cluster in them. What is left open gets a default, and the reading
+ * says so. Notes about the input as a whole go with the first cluster.
  */
 export function interpretInputs(
   described: readonly ClusterInput[],

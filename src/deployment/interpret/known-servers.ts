@@ -27,7 +27,10 @@ function serverAt(address: PeerAddress, own: readonly ConfiguredProcess[]): numb
     .find((id) => id !== undefined)
 }
 
-/** The seats that `zookeeper.connect` leaves out. A client goes round the given addresses only (ZooKeeper's `StaticHostProvider`). */
+/**
+ * The seats that `zookeeper.connect` leaves out. A client goes round the given addresses only (ZooKeeper's
+ * `StaticHostProvider`).
+ */
 export function findUnlistedVoters(
   broker: HasSettings,
   own: readonly ConfiguredProcess[],

@@ -47,7 +47,10 @@ export function findFreeIds(taken: Iterable<number>, count: number, from = 1): r
     .slice(0, count)
 }
 
-/** The settings that apply to every process: those of a resource without processes, and those of a file beside its containers. */
+/**
+ * The settings that apply to every process: those of a resource without processes, and those of a file beside its
+ * containers.
+ */
 export function sharedProcesses({ kafka }: ClusterParts): readonly ConfiguredProcess[] {
   const listed = kafka.filter(({ isAlone, count }) => !isAlone && count > 0)
   const hasListed = (one: ConfiguredProcess): boolean =>
@@ -125,8 +128,8 @@ function noteUnknown(
 }
 
 /**
- * Gives each process its id. If a file does not say it, the process gets an id that a tool has shown or that a list of voters has.
- * Of two processes with the same id, only one can run.
+ * Gives each process its id. If a file does not say it, the process gets an id that a tool has shown or that a list of
+ * voters has. Of two processes with the same id, only one can run.
  */
 function assignIds(
   processes: readonly ConfiguredProcess[],

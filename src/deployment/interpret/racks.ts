@@ -7,8 +7,9 @@ import type { ClusterOverrides } from "./cluster-overrides.ts"
 import type { Interpretation } from "./interpretation.ts"
 
 /**
- * Gives each server its rack, or none of them. Servers without a rack of their own go to the brokers' racks in turn. A broker that
- * is down needs none: tools do not show it, and it cannot fail again. `setting` is one of those that name a rack.
+ * Gives each server its rack, or none of them. Servers without a rack of their own go to the brokers' racks in turn. A
+ * broker that is down needs none: tools do not show it, and it cannot fail again. `setting` is one of those that name a
+ * rack.
  */
 export function assignRacks(
   servers: readonly LayoutServer[],

@@ -160,8 +160,8 @@ function withBrokerCount(
 }
 
 /**
- * Lists of replicas show only the brokers that have a replica. Unless `__consumer_offsets` is among them, there are taken to be enough
- * brokers for its three replicas.
+ * Lists of replicas show only the brokers that have a replica. Unless `__consumer_offsets` is among them, there are
+ * taken to be enough brokers for its three replicas.
  */
 function leastBrokers(
   shown: number,
@@ -184,8 +184,8 @@ function leastBrokers(
 }
 
 /**
- * The processes that are down now. Tools rarely say so. They leave such a broker out of their lists, and it leaves every ISR that
- * has a leader.
+ * The processes that are down now. Tools rarely say so. They leave such a broker out of their lists, and it leaves
+ * every ISR that has a leader.
  */
 function findDownServers(
   nodes: readonly KafkaNode[],

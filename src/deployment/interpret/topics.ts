@@ -45,8 +45,8 @@ export interface TopicContext extends ClusterServers {
 }
 
 /**
- * The topics of a cluster with their settings: those of an option, of the topic, of the brokers, or of Kafka. Kafka's are in
- * `ReplicationConfigs`, `ServerLogConfigs`, `GroupCoordinatorConfig` and `TransactionLogConfig`.
+ * The topics of a cluster with their settings: those of an option, of the topic, of the brokers, or of Kafka. Kafka's
+ * are in `ReplicationConfigs`, `ServerLogConfigs`, `GroupCoordinatorConfig` and `TransactionLogConfig`.
  */
 export function buildTopics(
   context: TopicContext,
@@ -220,7 +220,10 @@ function noteOptions(
 
 const namesOf = (topics: readonly ClusterTopic[]): string => joinTruncated(labelsOf(topics), 3)
 
-/** Leaves out the topics with more replicas than the model has. If Kafka's own are among them, or all others, nothing can be said. */
+/**
+ * Leaves out the topics with more replicas than the model has. If Kafka's own are among them, or all others, nothing
+ * can be said.
+ */
 function dropOversized(
   all: readonly ClusterTopic[],
   internal: readonly ClusterTopic[],

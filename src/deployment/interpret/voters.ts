@@ -8,7 +8,10 @@ import { findFreeIds, type KafkaNode, nodeLike } from "./nodes.ts"
 import type { ClusterParts } from "./parts.ts"
 import { type HasSettings, settingOf } from "./values.ts"
 
-/** Whether the input shows controllers, or brokers that need them. `process.roles=broker` alone does not: Strimzi has it with ZooKeeper. */
+/**
+ * Whether the input shows controllers, or brokers that need them. `process.roles=broker` alone does not: Strimzi has it
+ * with ZooKeeper.
+ */
 export const showsKraft = (nodes: readonly KafkaNode[], { observed, kraft }: ClusterParts): boolean =>
   kraft !== undefined ||
   observed.some(({ role }) => role !== "broker") ||
@@ -21,8 +24,8 @@ export const showsKraft = (nodes: readonly KafkaNode[], { observed, kraft }: Clu
 export const hasRoles = (process: HasSettings): boolean => settingOf(process, "process.roles") !== undefined
 
 /**
- * The processes of a cluster with KRaft, in which exactly the voters are controllers. The quorum itself knows best who votes, and
- * then the static list. `controller.quorum.bootstrap.servers` says only where to ask.
+ * The processes of a cluster with KRaft, in which exactly the voters are controllers. The quorum itself knows best who
+ * votes, and then the static list. `controller.quorum.bootstrap.servers` says only where to ask.
  */
 export function withVoters(
   nodes: readonly KafkaNode[],
@@ -42,7 +45,8 @@ export function withVoters(
     )
   const stopped = stoppedVoters(nodes, parts).filter((id) => ids.includes(id))
   const missing = ids.filter((id) => !stopped.includes(id) && !nodes.some((node) => node.id === id))
-  // The voters that the input lacks are like the others. If it shows only the quorum, and that has few observers, they are brokers too.
+  // The voters that the input lacks are like the others. If it shows only the quorum, and that has few observers, they
+  // are brokers too.
   const known = nodes.filter(({ id }) => ids.includes(id))
   const isOnlyQuorum =
     parts.observed.every(({ role }) => role !== "broker") && parts.topics.length + parts.kafka.length === 0

@@ -24,7 +24,10 @@ interface KeyOptions {
   readonly folder?: string
 }
 
-/** A scenario, an incident or a setup, with `model` and `config` in place of its key `cluster`. Other documents stay as they are. */
+/**
+ * A scenario, an incident or a setup, with `model` and `config` in place of its key `cluster`. Other documents stay as
+ * they are.
+ */
 export function resolveClusterKey(document: SpecDocument, options: KeyOptions = {}): ClusterDocument {
   if (!namesCluster(document)) return document
   const { overrides = [], folder = dirname(document.file) } = options
@@ -78,7 +81,10 @@ function withRackMembers(events: readonly EventWords[], own: Readonly<Record<str
   })
 }
 
-/** The internal topics make a timeline much longer. So an incident has them only if its events use them, or may stop them. */
+/**
+ * The internal topics make a timeline much longer. So an incident has them only if its events use them, or may stop
+ * them.
+ */
 function reachesCoordinators(layout: ClusterLayout, events: readonly EventWords[] = []): boolean {
   if (
     hasEvent(events, /transaction|producer|-(input|record|marker|request)$|^read-committed|^rebalance|offset-commit/i)

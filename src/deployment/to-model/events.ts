@@ -4,8 +4,8 @@ import { isRecord } from "../../support/collections.ts"
 export type EventWords = readonly [name: string, ...args: string[]]
 
 /**
- * The words of the events in an incident file. The cluster must be known before the events can be parsed, so this accepts
- * anything, and leaves the errors to the reader of incidents.
+ * The words of the events in an incident file. The cluster must be known before the events can be parsed, so this
+ * accepts anything, and leaves the errors to the reader of incidents.
  */
 export function listEventWords(events: unknown): readonly EventWords[] {
   const all: [string, ...string[]][] = []

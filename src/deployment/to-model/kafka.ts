@@ -140,7 +140,10 @@ function readTopicDefaults(
   }
 }
 
-/** The model has one setting for all topics: that of a topic which the events name, or else the one that can lose records. */
+/**
+ * The model has one setting for all topics: that of a topic which the events name, or else the one that can lose
+ * records.
+ */
 function chooseElection(all: readonly NamedTopic[], events: ClusterUse["events"] = []) {
   const words = events.flat()
   const replicated = all.filter(({ replicationFactor }) => replicationFactor > 1)

@@ -1,7 +1,7 @@
 // Lets the `config` of a file, and `--set`, win over what was read from a cluster's files.
 //
-// 1. A setting has several spellings, and two of them with different values are an error. So a value that was read is dropped if the
-//    user has set the same key of the model under any name.
+// 1. A setting has several spellings, and two of them with different values are an error. So a value that was read is
+//    dropped if the user has set the same key of the model under any name.
 // 2. So is a value that depends on such a key, as the lists of replicas depend on the number of brokers.
 // 3. The user's keys keep their paths, so that an error names their line.
 
@@ -55,7 +55,10 @@ function dependsOn(changed: DataPath, path: DataPath): boolean {
   return dependencies.some(([key, dependent]) => key.test(changed.join(".")) && dependent.test(path.join(".")))
 }
 
-/** What was read, without the values of the `replaced` keys, and without those that depend on these or on the `changed` ones. */
+/**
+ * What was read, without the values of the `replaced` keys, and without those that depend on these or on the `changed`
+ * ones.
+ */
 export function dropReplaced(
   system: System,
   read: Settings,

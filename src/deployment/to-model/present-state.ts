@@ -1,5 +1,5 @@
-// A model starts with a healthy cluster, whose servers keep their disks. These doubts say where the real cluster differs, unless the
-// events of an incident bring the model to the same state.
+// A model starts with a healthy cluster, whose servers keep their disks. These doubts say where the real cluster
+// differs, unless the events of an incident bring the model to the same state.
 
 import { joinTruncated } from "../../support/nearest.ts"
 import { type ClusterLayout, isEnsemble, type LayoutServer, nameOf } from "../layout.ts"

@@ -61,7 +61,10 @@ const combinedFailures = [
   },
 ]
 
-/** The model's controllers are processes of their own. That matters once the brokers that fail would take the quorum with them. */
+/**
+ * The model's controllers are processes of their own. That matters once the brokers that fail would take the quorum
+ * with them.
+ */
 function describeCombined(layout: ClusterLayout, events: ClusterUse["events"]): Omit<ConfigPart, "config"> {
   const voters = votersOf(layout)
   const combined = voters.filter(({ kind }) => kind === "broker")

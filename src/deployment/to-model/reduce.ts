@@ -1,10 +1,10 @@
 // Chooses the brokers and partitions of a real cluster that the model gets.
 //
 // 1. A cluster within the limits is kept whole.
-// 2. Otherwise the partitions that the events name come first, and then one of each other kind. Two partitions are of one kind if they
-//    have the same settings, and their replicas differ only in brokers that no event names.
-// 3. The model numbers the partitions of a topic from 0. So a partition that is kept without those before it becomes a topic of its own,
-//    with the partition's name. An event that names the partition then still means it.
+// 2. Otherwise the partitions that the events name come first, and then one of each other kind. Two partitions are of
+//    one kind if they have the same settings, and their replicas differ only in brokers that no event names.
+// 3. The model numbers the partitions of a topic from 0. So a partition that is kept without those before it becomes a
+//    topic of its own, with the partition's name. An event that names the partition then still means it.
 
 import { topicPartitionsMax } from "../../model/sizes.ts"
 import { upTo } from "../../model/up-to.ts"

@@ -6,7 +6,10 @@ import type { Settings } from "./settings.ts"
 export interface ClusterUse {
   /** Those of an incident. In a search, anything may happen. */
   readonly events?: readonly EventWords[] | undefined
-  /** `coordinators` gives the internal topics their groups and transactions. As `topics`, only their replication is modelled. */
+  /**
+   * `coordinators` gives the internal topics their groups and transactions. As `topics`, only their replication is
+   * modelled.
+   */
   readonly internalTopics: "coordinators" | "topics" | "none"
   /** Whether the user names topics. If neither the user, the events nor the input do, the cluster gets one. */
   readonly hasOwnTopics: boolean

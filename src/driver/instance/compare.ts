@@ -22,7 +22,10 @@ export const listTopics = (recording: KafkaRecording): readonly string[] => [
   ...new Set(recording.rounds.flatMap(({ requests = {} }) => Object.keys(requests))),
 ]
 
-/** Runs the model along a recording, and compares after each round. Each topic has its own model, until its state first differs. */
+/**
+ * Runs the model along a recording, and compares after each round. Each topic has its own model, until its state first
+ * differs.
+ */
 export function compareRecording(
   recording: KafkaRecording,
   { topics: isWanted = () => true, ...rules }: CompareOptions = {},

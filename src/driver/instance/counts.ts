@@ -5,8 +5,8 @@ import { ofTopic } from "./changes.ts"
 import type { TopicRoundResult } from "./topics.ts"
 
 /**
- * How much a comparison has covered. An event is a request, or the event of a server for one topic that exists: the kill of a
- * broker counts once for each topic.
+ * How much a comparison has covered. An event is a request, or the event of a server for one topic that exists: the
+ * kill of a broker counts once for each topic.
  */
 export interface ComparisonCounts {
   readonly topics: number

@@ -16,7 +16,10 @@ export interface TopicObservation {
 /** How two sides differ. A difference in state hides one in the response, and that hides one in leader epochs. */
 export interface ObservationMismatch {
   readonly kind: "state" | "answer" | "epoch"
-  /** Fields of a partition, or `exists`, `partitions`, `controller`, `lockedOut`, `answer`. `event`: the model cannot follow. */
+  /**
+   * Fields of a partition, or `exists`, `partitions`, `controller`, `lockedOut`, `answer`. `event`: the model cannot
+   * follow.
+   */
   readonly fields: readonly string[]
 }
 
@@ -91,7 +94,10 @@ export function signatureOf({ kind, event, fields, real, model }: LockstepDiffer
   return `${kind} after ${event}${kind === "state" ? `: ${fields.join(", ")}` : ""}${answers}`
 }
 
-/** The events of servers and the requests for one topic, with what they showed of that topic. The last round always stays. */
+/**
+ * The events of servers and the requests for one topic, with what they showed of that topic. The last round always
+ * stays.
+ */
 export function extractTimeline(rounds: readonly RecordedRound[], topic: string): readonly RecordedRound[] {
   const only = <T>(byTopic: Readonly<Record<string, T>>): Readonly<Record<string, T>> =>
     Object.fromEntries(Object.entries(byTopic).filter(([name]) => name === topic))

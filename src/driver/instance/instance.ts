@@ -14,7 +14,9 @@ import { type ClusterShape, systemOf } from "./recording.ts"
 /** Every topic of a recording has a model of its own, and has this name there. */
 export const modelTopic = "orders"
 
-/** The model of a real cluster with one topic, which does not exist at first. All its processes have just been started. */
+/**
+ * The model of a real cluster with one topic, which does not exist at first. All its processes have just been started.
+ */
 export type TopicModel = KafkaModel
 
 /** The rules of the model. Default: the profile of the release that was recorded. */

@@ -37,7 +37,10 @@ export const brokerIdsOf = ({ brokers, brokerIds }: ClusterShape): readonly numb
 /** The model that has a mode of Kafka. */
 export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
 
-/** `stop` is a controlled shutdown. `start-empty` has a new disk. A `pause` outlasts the session, and ends with `resume`. */
+/**
+ * `stop` is a controlled shutdown. `start-empty` has a new disk. A `pause` outlasts the session, and ends with
+ * `resume`.
+ */
 export interface ServerEvent {
   readonly is: "kill" | "stop" | "start" | "start-empty" | "pause" | "resume" | "cut" | "heal"
   readonly role: "broker" | "quorum"
@@ -65,7 +68,9 @@ export type LockstepMove =
 
 /** A move, and the cluster once it has come to rest. */
 export type RecordedRound = LockstepMove & {
-  /** For each request: the name of Kafka's error, or `NONE`. A write to a partition without a leader has `NO_LEADER`. */
+  /**
+   * For each request: the name of Kafka's error, or `NONE`. A write to a partition without a leader has `NO_LEADER`.
+   */
   readonly answers?: { readonly [topic: string]: string }
   /** The partitions of each topic that exists. Absent while nobody can say, as without a quorum. */
   readonly topics?: { readonly [topic: string]: readonly PartitionView[] }

@@ -74,8 +74,8 @@ const startEmpty = (instance: TopicModel, driverState: DriverState, broker: Brok
     : undefined
 
 /**
- * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
- * high watermark of a log that it no longer uses.
+ * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it
+ * forget the high watermark of a log that it no longer uses.
  */
 export function withCheckpoints(
   instance: TopicModel,

@@ -101,7 +101,10 @@ export class ControlPlaneDriver {
     return hasMoved
   }
 
-  /** Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader. */
+  /**
+   * Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss
+   * their leader.
+   */
   #quorumRound(): boolean {
     const { voters, state } = this.#cluster
     if (!this.#mayElect && state.metadataLog.committed === newestVersion(state).offset) return false

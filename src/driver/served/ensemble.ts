@@ -36,7 +36,10 @@ import { runRounds } from "./rounds.ts"
 /** Whether a transaction fits within the ensemble's quota. If it returns true, the transaction is committed. */
 export type TxnAdmissionCheck = (before: DataTree, txn: ZkTxn) => boolean
 
-/** Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is at rest. */
+/**
+ * Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is
+ * at rest.
+ */
 export class EnsembleDriver {
   readonly ids: readonly number[]
   readonly state: ZooKeeperDraft

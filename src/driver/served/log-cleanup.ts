@@ -7,7 +7,9 @@ import type { ServedModel, ServedReplica } from "../../model/served/cluster.ts"
 import { applyCleaning, type CleaningResult } from "../../model/served/compacted-log.ts"
 import { invariant } from "../../support/errors.ts"
 
-/** The steps by which one replica drops old data. A server chooses them, because only it knows sizes, times and keys. */
+/**
+ * The steps by which one replica drops old data. A server chooses them, because only it knows sizes, times and keys.
+ */
 export class LogCleanup {
   readonly #cluster: ServedModel
   readonly #markUnsettled: (partition: PartitionName) => void

@@ -51,7 +51,9 @@ export class ReplicationDriver {
         for (const channels of fetches.values()) dropFetches(kraft.kafka, channels, broker)
   }
 
-  /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
+  /**
+   * After an append, only messages need to move. After any other change, brokers may also have to send a request again.
+   */
   settle(partition: PartitionName, isDisturbed: boolean): SettleOutcome {
     const { state, kraft, fetches } = this.#cluster
     const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])

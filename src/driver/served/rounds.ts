@@ -12,8 +12,8 @@ const roundsMax = 1024
 const roundsPerSample = 32
 
 /**
- * Repeats a round of steps until it takes none, or until `state` comes back to an earlier value, which proves a cycle. Anything else
- * ends at a bound, as an error. `backlog` raises the bound by the rounds that known work needs.
+ * Repeats a round of steps until it takes none, or until `state` comes back to an earlier value, which proves a cycle.
+ * Anything else ends at a bound, as an error. `backlog` raises the bound by the rounds that known work needs.
  */
 export function runRounds(round: () => boolean, state: () => unknown, backlog = 0): SettleOutcome {
   let seen: Set<string> | undefined

@@ -53,9 +53,9 @@ const roundsPerPartition = 4
 const bootedStates = new WeakMap<ServedRules, Map<string, string>>()
 
 /**
- * Drives a served cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
- * Unlike `ClusterDriver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
- * costs about the same in a large cluster.
+ * Drives a served cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one
+ * fair schedule. Unlike `ClusterDriver`, it changes one private state in place, and tries only the steps that an event
+ * can have made possible. So a request costs about the same in a large cluster.
  */
 export class ServedDriver extends ServedClusterView {
   readonly rules: ServedRules
@@ -159,7 +159,10 @@ export class ServedDriver extends ServedClusterView {
     tryStep(this.#cluster, "CheckpointHighWatermarks", { broker })
   }
 
-  /** The controller carries out what it has decided about an administrator's request. That needs a majority of the quorum. */
+  /**
+   * The controller carries out what it has decided about an administrator's request. That needs a majority of the
+   * quorum.
+   */
   administer(decision: ControllerDecision): ControllerError | "REQUEST_TIMED_OUT" | null {
     if (!this.kraft.isActive(this.#cluster.state)) return "REQUEST_TIMED_OUT"
     if (typeof decision === "string") return decision
@@ -175,7 +178,10 @@ export class ServedDriver extends ServedClusterView {
     return this.#writes.submit(broker, request)
   }
 
-  /** Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other partition is replicated. */
+  /**
+   * Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other
+   * partition is replicated.
+   */
   settle(only?: PartitionName): void {
     const { state, fetches } = this.#cluster
     const round = (): boolean => {

@@ -1,4 +1,5 @@
-// Finds the known bug behind a loss or a stalled request that violates no property, such as a reassignment that waits for a dead broker.
+// Finds the known bug behind a loss or a stalled request that violates no property, such as a reassignment that waits
+// for a dead broker.
 //
 // A bug is named only if its fix alone removes the harm, and every event has the same effect as without it.
 

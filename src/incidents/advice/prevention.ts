@@ -1,6 +1,7 @@
 // Which single setting would have prevented the loss of an incident, and at what price.
 //
-// Each answer is a replay of the same events with that setting. It says nothing about other faults, or timings that were not replayed.
+// Each answer is a replay of the same events with that setting. It says nothing about other faults, or timings that
+// were not replayed.
 
 import { toOverride } from "../../formats/spec/overrides.ts"
 import { topicOf } from "../../model/broker/index.ts"

@@ -1,4 +1,5 @@
-// The bugs of a release that the events of an incident may trigger, but that the model does not show. The rules list them under `hides`.
+// The bugs of a release that the events of an incident may trigger, but that the model does not show. The rules list
+// them under `hides`.
 
 import { affects, type CatalogueBug, readMentionedBugs } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"

@@ -1,4 +1,5 @@
-// Why the controller refuses an admin request. A reason ends with the error that Kafka's client gets: `(TOPIC_ALREADY_EXISTS)`.
+// Why the controller refuses an admin request. A reason ends with the error that Kafka's client gets:
+// `(TOPIC_ALREADY_EXISTS)`.
 //
 // 1. The model has refused the step already. So the last reason of an action is what remains of its guard.
 // 2. A reason has no error if Kafka accepts the request and changes nothing, or if only the model cannot take it.
@@ -50,7 +51,10 @@ export const controllerRequests: readonly string[] = [
   ...clusterActions,
 ]
 
-/** Whether a controller can change the metadata. Before Kafka 3.7 (KAFKA-15489), KRaft's leader stays without a majority. */
+/**
+ * Whether a controller can change the metadata. Before Kafka 3.7 (KAFKA-15489), KRaft's leader stays without a
+ * majority.
+ */
 export function hasController(state: KafkaClusterState): boolean {
   if (!isKraft(state)) return leaderServer(state) !== null && storedMetadata(state).controller != null
   const leader = state.controller.voter
@@ -59,7 +63,9 @@ export function hasController(state: KafkaClusterState): boolean {
   return voters.filter((voter) => areConnected(state, leader, voter)).length >= majorityOf(voters)
 }
 
-/** With ZooKeeper: whether a broker still has a topic in its metadata. Most topics leave it as their deletion begins. */
+/**
+ * With ZooKeeper: whether a broker still has a topic in its metadata. Most topics leave it as their deletion begins.
+ */
 export const listsTopic = ({ metadata }: ClusterState, broker: number, topic: string): boolean =>
   Object.keys(metadata[broker]?.partitions ?? {}).some((partition) => topicOf(partition) === topic)
 

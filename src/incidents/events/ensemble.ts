@@ -37,8 +37,8 @@ export function sendRequest(draft: Draft, action: string, choice: WantedChoice):
     throw new FailedRequest(`the request fails, because ${draft.whyNot(action, choice)}`)
   draft.runRequest({
     until: ({ zkClients }) => zkClients[String(choice.client)]?.pending.length === 0,
-    // A leader counts its followers only at each tick, so it still takes a request that comes right after their failure.
-    // Other clients learn nothing meanwhile.
+    // A leader counts its followers only at each tick, so it still takes a request that comes right after their
+    // failure. Other clients learn nothing meanwhile.
     waits: (step) => step.action === "LeaderStepsDown" || isOfOtherClient(step, choice.client),
   })
 }

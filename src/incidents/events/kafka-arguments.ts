@@ -1,4 +1,5 @@
-// Resolves the arguments of Kafka's events. A name that the configuration lacks is invalid. A role that nobody has now is impossible.
+// Resolves the arguments of Kafka's events. A name that the configuration lacks is invalid. A role that nobody has now
+// is impossible.
 
 import {
   isKraft,
@@ -56,7 +57,10 @@ export function resolveBroker(draft: KafkaDraft, word: string): number {
   return leader
 }
 
-/** A KRaft controller or, with ZooKeeper, a broker. The default is the active controller, and `observer` is one that does not vote. */
+/**
+ * A KRaft controller or, with ZooKeeper, a broker. The default is the active controller, and `observer` is one that
+ * does not vote.
+ */
 export function resolveController({ state }: KafkaDraft, word?: string): number {
   if (isKraft(state) && state.controller.voter === undefined)
     throw new InvalidEvent("expected kraft.grain raft or voters, because with log the controllers are one process")

@@ -22,14 +22,20 @@ const ofConsumer = ["Fetch", "ListOffsets", "OffsetsForLeaderEpoch"].flatMap((ap
 const findKnownLeader = ({ state }: KafkaDraft, { client = 1, partition }: WantedChoice): number | null | undefined =>
   state.clients[clientProcess(Number(client))]?.metadata?.partitions[String(partition)]?.leader
 
-/** Whether a producer has the response to each record that it has sent, and the metadata that the response has made it ask for. */
+/**
+ * Whether a producer has the response to each record that it has sent, and the metadata that the response has made it
+ * ask for.
+ */
 function isProducerIdle({ clients, clientChannels }: KafkaClusterState, client: unknown = 1): boolean {
   const { pipeline, stale } = clients[clientProcess(Number(client))] ?? {}
   const isInFlight = Object.values(clientChannels).some((channel) => channel.some(({ kind }) => kind === "Produce"))
   return !isInFlight && !stale && pipeline?.requests.length === 0 && pipeline.batches.length === 0
 }
 
-/** Like a real producer, it sends the record again if its metadata named a former leader. The model gives that record a new number. */
+/**
+ * Like a real producer, it sends the record again if its metadata named a former leader. The model gives that record a
+ * new number.
+ */
 export function write(draft: KafkaDraft, choice: WantedChoice): void {
   createIfMissing(draft, choice)
   const first = findKnownLeader(draft, choice)
@@ -43,7 +49,10 @@ export function write(draft: KafkaDraft, choice: WantedChoice): void {
   else if (obstacle !== undefined) draft.notes.push(`r${record} is not stored, because ${obstacle}`)
 }
 
-/** Only a file that sets auto.create.topics.enable has the budget for this. The client waits until the topic has a leader. */
+/**
+ * Only a file that sets auto.create.topics.enable has the budget for this. The client waits until the topic has a
+ * leader.
+ */
 function createIfMissing(draft: KafkaDraft, { client = 1, partition }: WantedChoice): void {
   if (!draft.tryStep("CreateMissingTopic", { client, topic: topicOf(String(partition)) })) return
   const isLed = (state: KafkaClusterState): boolean => {

@@ -1,4 +1,5 @@
-// The requests of a Kafka cluster's administrators. Each is remembered until the cluster has carried it out, so that none vanishes unseen.
+// The requests of a Kafka cluster's administrators. Each is remembered until the cluster has carried it out, so that
+// none vanishes unseen.
 
 import {
   isKraft,
@@ -53,7 +54,10 @@ function expectOfPartition(
   })
 }
 
-/** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper. The model has that only for the replacement of one replica. */
+/**
+ * Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper. The model has that only for the replacement of one
+ * replica.
+ */
 function requireAdminApi(draft: KafkaDraft): void {
   if (!draft.has("WriteReassignment")) return
   const reason = "with kafka.reassignsThroughZooKeeper, the model can only replace one replica"
@@ -64,7 +68,10 @@ function requireAdminApi(draft: KafkaDraft): void {
 const preferObstacle = ({ state }: KafkaDraft, action: string, choice: AdminChoice, reason: string): string =>
   findAdminObstacle(state, action, choice) ?? reason
 
-/** The partition of a reassignment. A missing controller or broker can be the error even if the partition is missing too. */
+/**
+ * The partition of a reassignment. A missing controller or broker can be the error even if the partition is missing
+ * too.
+ */
 function findReassigned(draft: KafkaDraft, word: string, replicas: readonly number[]): CommittedPartition {
   const partition = resolvePartition(draft, word)
   const obstacle = findAdminObstacle(draft.state, "ReassignPartition", { partition, replicas })

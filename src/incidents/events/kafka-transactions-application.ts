@@ -1,4 +1,5 @@
-// The events of `transactions.application`: instances that read one input partition in a group. Each has the number of its producer.
+// The events of `transactions.application`: instances that read one input partition in a group. Each has the number of
+// its producer.
 
 import { noBroker, replicaName } from "../../model/broker/index.ts"
 import { offsetsLog, type TxnLogEntries } from "../../model/transactions/entries.ts"

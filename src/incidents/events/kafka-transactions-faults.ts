@@ -1,7 +1,7 @@
 // The faults of transactions: timeouts at the coordinator, records that fail, and requests that arrive late.
 //
-// A duplicate or an abandoned record is harmless if it arrives at once. So it stays in the network until `deliver`, `heal` or the
-// end of the incident.
+// A duplicate or an abandoned record is harmless if it arrives at once. So it stays in the network until `deliver`,
+// `heal` or the end of the incident.
 
 import { noBroker } from "../../model/broker/index.ts"
 import { transactionLog } from "../../model/transactions/entries.ts"
@@ -42,7 +42,10 @@ function leaveLateRequest(draft: KafkaDraft, action: string, choice: WantedChoic
   draft.delayed = [...draft.delayed, ...added.map(stepsOf)]
 }
 
-/** An event about one transactional id at its coordinator. `explain` gets the state of that id, if the coordinator knows it. */
+/**
+ * An event about one transactional id at its coordinator. `explain` gets the state of that id, if the coordinator knows
+ * it.
+ */
 function coordinatorWord(
   name: string,
   { about, actions, spends }: Pick<KafkaWord, "about" | "actions" | "spends">,

@@ -1,4 +1,5 @@
-// What the events of transactions read of a cluster: whom an event means by default, and why a producer cannot do something.
+// What the events of transactions read of a cluster: whom an event means by default, and why a producer cannot do
+// something.
 
 import { type KafkaClusterState, replicaOf, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import { topicOf } from "../../model/broker/index.ts"
@@ -12,7 +13,10 @@ import { FailedRequest, ImpossibleEvent, InvalidEvent, parseId } from "./vocabul
 
 export type TransactionalCluster = KafkaClusterState & TransactionalState
 
-/** Whether a configuration is built for the events of transactions. Any other keeps the timing of the model's own applications. */
+/**
+ * Whether a configuration is built for the events of transactions. Any other keeps the timing of the model's own
+ * applications.
+ */
 export const hasTransactionEvents = (config: unknown): boolean =>
   partAt(config, ["transactions", "interactive"]) === true
 

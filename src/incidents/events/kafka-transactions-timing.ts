@@ -1,7 +1,8 @@
 // When the steps of transactions happen in a settled run.
 //
-// The model's producers keep no metadata, and its coordinators have no clock. So this file says what real ones would do in time: a
-// request reaches the present leader, and a timeout expires for a producer or a consumer that is gone, but never for one that runs.
+// The model's producers keep no metadata, and its coordinators have no clock. So this file says what real ones would do
+// in time: a request reaches the present leader, and a timeout expires for a producer or a consumer that is gone, but
+// never for one that runs.
 
 import type { Step } from "../../engine/index.ts"
 import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
@@ -47,7 +48,10 @@ function explainWait(state: TransactionalCluster, request: TxnRequest): string |
   return needed.map((partition) => explainOutage(state, partition)).find((reason) => reason !== undefined)
 }
 
-/** Whether a step brings a request to a deposed leader, although its successor is in office. Other timings do take such steps. */
+/**
+ * Whether a step brings a request to a deposed leader, although its successor is in office. Other timings do take such
+ * steps.
+ */
 export function isMisdirected(draft: KafkaDraft, step: Step): boolean {
   const partition = hasTransactionEvents(draft.config) ? findDestination(stateOf(draft), step) : undefined
   const leader = partition === undefined ? undefined : findActingLeader(draft.state, partition)

@@ -1,4 +1,5 @@
-// The calls of transactional producers, and a consumer with read_committed. A call that fails is a result of the incident, and does not end it.
+// The calls of transactional producers, and a consumer with read_committed. A call that fails is a result of the
+// incident, and does not end it.
 
 import { replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Model } from "../../engine/index.ts"
@@ -71,7 +72,9 @@ export function endTransaction(draft: KafkaDraft, producer: number, result: TxnR
   awaitResponse(draft, producer)
 }
 
-/** After a failed send, the application aborts on its own. That must not end an incident whose next event is the commit. */
+/**
+ * After a failed send, the application aborts on its own. That must not end an incident whose next event is the commit.
+ */
 function explainNotOpen(state: TransactionalState, producer: number, aim: TxnResult): ImpossibleEvent {
   const [number, last] = Object.entries(state.history.begun).findLast(([, one]) => one.producer === producer) ?? []
   if (last?.called === "abort")

@@ -1,4 +1,5 @@
-// The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the registrations of brokers.
+// The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the
+// registrations of brokers.
 
 import type { KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { KraftCluster } from "../../model/kraft/index.ts"

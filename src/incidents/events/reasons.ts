@@ -1,4 +1,5 @@
-// Says in Kafka's and ZooKeeper's terms why a fault or a request cannot happen. A reason is given only if it holds in the state.
+// Says in Kafka's and ZooKeeper's terms why a fault or a request cannot happen. A reason is given only if it holds in
+// the state.
 
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"

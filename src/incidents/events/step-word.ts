@@ -58,7 +58,9 @@ export interface StepEvent<S extends DrivenState> {
   readonly actions: readonly string[]
   readonly spends?: string
   readonly args?: readonly WordArgument<S>[]
-  /** For a fault of a stopped process: ends the process of this choice if it runs. `action` is the first step of that. */
+  /**
+   * For a fault of a stopped process: ends the process of this choice if it runs. `action` is the first step of that.
+   */
   readonly first?: {
     readonly action: string
     readonly spends: readonly string[]

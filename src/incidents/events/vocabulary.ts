@@ -23,7 +23,9 @@ export type WantedChoice = Readonly<Record<string, unknown>>
 
 /** An event as people write it. Where `serve` has a fault command of that name, both mean the same. */
 export interface EventWord<S extends DrivenState> {
-  /** The event's name, and its arguments in upper case: `move PARTITION [BROKER]`. The last one may repeat, with `…`. */
+  /**
+   * The event's name, and its arguments in upper case: `move PARTITION [BROKER]`. The last one may repeat, with `…`.
+   */
   readonly usage: string
   readonly about: string
   /** The faults, requests and repairs of the model that it stands for. */
@@ -140,7 +142,10 @@ export class NeedlessEvent extends ImpossibleEvent {}
 /** A request that a client cannot even send. That is a result of the incident, and does not end it. */
 export class FailedRequest extends ImpossibleEvent {}
 
-/** An event that is possible only with other settings. Unless the file forbids them, the incident begins again with them. */
+/**
+ * An event that is possible only with other settings. Unless the file forbids them, the incident begins again with
+ * them.
+ */
 export class UnmetNeed extends ImpossibleEvent {
   readonly needs: Settings
 

@@ -1,4 +1,5 @@
-// Names the defaults of an incident that differ from Kafka's, because an operator copies only the settings that a cluster has.
+// Names the defaults of an incident that differ from Kafka's, because an operator copies only the settings that a
+// cluster has.
 
 import { type Assumption, describeAssumptions, listAssumptions } from "../../formats/spec/given-settings.ts"
 import type { SettingFacts } from "../../formats/spec/system.ts"

@@ -1,4 +1,5 @@
-// The Kafka cluster of an incident: its brokers, its topics and their first leaders, as far as the file leaves them to the events.
+// The Kafka cluster of an incident: its brokers, its topics and their first leaders, as far as the file leaves them to
+// the events.
 
 import { normaliseDocument } from "../../formats/spec/normalise.ts"
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
@@ -19,8 +20,8 @@ import { listNamedTopics } from "./topics.ts"
 export type KafkaConfig = KraftClusterConfig["kafka"]
 
 /**
- * The file as a trace, with the keys that must be there before its settings are read: a default such as `min.insync.replicas`
- * applies to the topics that exist by then.
+ * The file as a trace, with the keys that must be there before its settings are read: a default such as
+ * `min.insync.replicas` applies to the topics that exist by then.
  */
 export function completeCluster(
   file: IncidentFile,

@@ -21,8 +21,8 @@ export interface WrittenConfig {
 export const hasKey = ({ config }: System, path: DataPath): boolean => shapesAt(shapeOf(config), path).length > 0
 
 /**
- * The coarsest level of detail in which all events can happen and the file's settings have an effect, unless the file names one.
- * `actions` are those of that level, if an event is written as a step.
+ * The coarsest level of detail in which all events can happen and the file's settings have an effect, unless the file
+ * names one. `actions` are those of that level, if an event is written as a step.
  */
 export function chooseGrain(
   { system, events, vocabulary, laterWords = [] }: IncidentFile,

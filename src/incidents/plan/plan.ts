@@ -1,6 +1,8 @@
-// Builds the model in which the events of an incident run. The file's settings outrank what the events need, and `--set` outranks both.
+// Builds the model in which the events of an incident run. The file's settings outrank what the events need, and
+// `--set` outranks both.
 //
-// The events need no budgets: the model gets more of each than they can spend. A trace of the run then gets those that it has spent.
+// The events need no budgets: the model gets more of each than they can spend. A trace of the run then gets those that
+// it has spent.
 
 import { type Action, budgetLeft, type Model } from "../../engine/index.ts"
 import { collectFacts, type GivenSettings } from "../../formats/spec/given-settings.ts"
@@ -215,7 +217,9 @@ function selectEvents({ document, events }: IncidentFile, model: Model<object>):
   return selected
 }
 
-/** Tries each event at the start, so that a wrong argument is refused at once, also after an event that is impossible. */
+/**
+ * Tries each event at the start, so that a wrong argument is refused at once, also after an event that is impossible.
+ */
 function checkArguments({ document }: IncidentFile, events: readonly WrittenEvent[], { after }: AppliedEvent): void {
   const distinct = new Map(events.toReversed().map((event) => [event.text, event]))
   const atOnce = { seed: 0, within: 0 }

@@ -1,4 +1,5 @@
-// The topics of an incident. A file without `kafka.topics` has those that it names, and as many partitions as its events need.
+// The topics of an incident. A file without `kafka.topics` has those that it names, and as many partitions as its
+// events need.
 
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import { indexOf, topicOf } from "../../model/broker/index.ts"
@@ -54,7 +55,10 @@ function listMentions(events: readonly WrittenEvent[], declared: readonly string
   })
 }
 
-/** The names that can only be topics. They decide how the others are read: after `create-topic logs-2`, `logs-2` is no partition. */
+/**
+ * The names that can only be topics. They decide how the others are read: after `create-topic logs-2`, `logs-2` is no
+ * partition.
+ */
 const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => [
   ...events.flatMap((event) =>
     event.step === undefined && event.word.usage.split(" ")[1] === "TOPIC" ? (event.args[0] ?? []) : [],

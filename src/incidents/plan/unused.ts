@@ -10,7 +10,10 @@ import { needsOf } from "../events/vocabulary.ts"
 import type { IncidentFile, WrittenEvent } from "../read/incident-file.ts"
 import type { WrittenConfig } from "./grain.ts"
 
-/** Settling takes the place of a trace's protocol steps. A read counts as a request, although the model takes it on its own. */
+/**
+ * Settling takes the place of a trace's protocol steps. A read counts as a request, although the model takes it on its
+ * own.
+ */
 export const isSettlingStep = ({ actions }: Model<object>, { step }: WrittenEvent): boolean =>
   step !== undefined &&
   step.action !== "Consume" &&
@@ -24,7 +27,10 @@ export function describeUnusedSteps({ events }: IncidentFile, model: Model<objec
     : [`Not used: ${formatCount(length, "protocol step")} of the file, because the cluster settles on its own.`]
 }
 
-/** `budgets` are those that the events can spend. A trace lists every setting, so only a file of events gets these notes. */
+/**
+ * `budgets` are those that the events can spend. A trace lists every setting, so only a file of events gets these
+ * notes.
+ */
 export function describeUnusedSettings(
   file: IncidentFile,
   { config, isChosen }: WrittenConfig,

@@ -23,7 +23,9 @@ const onlyServed = ["undo", "at", "lose", "delay", "error", "compact", "expire-m
 /** The names of topics and racks keep their case. Every other argument is a number or a keyword. */
 const topicPlaceholders = ["TOPIC", "PARTITION"]
 
-/** The events of a text. A comma separates two events, unless it stands in a list of numbers: `reassign orders 2,3,1`. */
+/**
+ * The events of a text. A comma separates two events, unless it stands in a list of numbers: `reassign orders 2,3,1`.
+ */
 export const splitEvents = (text: string): readonly string[] => text.split(/,(?!\s*\d)/).map((one) => one.trim())
 
 /** Splits `crash broker 3` into its word and its arguments. */
@@ -75,7 +77,10 @@ function readArguments(word: { readonly usage: string }, parts: readonly string[
   return args
 }
 
-/** The placeholders of a usage in the order of these arguments. A producer is a number and may be missing, and `…` repeats. */
+/**
+ * The placeholders of a usage in the order of these arguments. A producer is a number and may be missing, and `…`
+ * repeats.
+ */
 export function matchPlaceholders({ usage }: { readonly usage: string }, args: readonly string[]): readonly string[] {
   const all = usage.split(" ").slice(1)
   const lacksProducer = all[0] === "[PRODUCER]" && all.length > 1 && !/^\d+$/.test(args[0] ?? "")

@@ -1,5 +1,5 @@
-// The response to an admin request that the cluster has accepted. The model has no message for it, so it is read from the later states.
-// A request without a response has timed out, and may still take effect.
+// The response to an admin request that the cluster has accepted. The model has no message for it, so it is read from
+// the later states. A request without a response has timed out, and may still take effect.
 
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
@@ -12,7 +12,10 @@ import { type AdminChoice, controllerRequests, isExpansionBlocked, listsTopic } 
 /** The states from the one right after the request. */
 type Later<S> = readonly [S, ...S[]]
 
-/** The error of the first admin request among some steps that has one, or null. `states` begins with the one after the first step. */
+/**
+ * The error of the first admin request among some steps that has one, or null. `states` begins with the one after the
+ * first step.
+ */
 export function findAdminError(steps: readonly Step[], states: readonly KafkaClusterState[]): string | null {
   for (const [index, { action, choice }] of steps.entries()) {
     if (action !== "DeleteRecords" && !controllerRequests.includes(action)) continue

@@ -19,7 +19,8 @@ export interface EventOutcome {
   /**
    * - `acknowledged`: a write has its acknowledgement, or a client of ZooKeeper its response;
    * - `failed`: a write or an admin request has an error, or no response. It may still take effect;
-   * - `pending`: a request has no response so far, and a race keeps the cluster from settling. The response can come during a later event;
+   * - `pending`: a request has no response so far, and a race keeps the cluster from settling. The response can come
+   *   during a later event;
    * - `done`: an admin request has its response, or any other event has happened;
    * - `needless`: its aim was reached already;
    * - `impossible`: it cannot happen now, so the cluster is unchanged.
@@ -27,7 +28,10 @@ export interface EventOutcome {
   readonly outcome: "acknowledged" | "failed" | "pending" | "done" | "needless" | "impossible"
   /** As Kafka or ZooKeeper names it, such as `NOT_ENOUGH_REPLICAS` or `ConnectionLoss`. */
   readonly error: string | null
-  /** The numbers of the record that Kafka's producer has sent, or of those that its consumer has read for the first time. A record of the transaction t2 has the number -2. */
+  /**
+   * The numbers of the record that Kafka's producer has sent, or of those that its consumer has read for the first
+   * time. A record of the transaction t2 has the number -2.
+   */
   readonly records: readonly number[]
   /** Why it has not happened, and what else the state does not show. */
   readonly notes: readonly string[]
@@ -142,7 +146,10 @@ function findProduceError(
   return last === undefined ? "REQUEST_TIMED_OUT" : last.error
 }
 
-/** The client's request is its last one, so it has ended when none is pending. It has a response if it is still connected then. */
+/**
+ * The client's request is its last one, so it has ended when none is pending. It has a response if it is still
+ * connected then.
+ */
 function findZooKeeperError(states: readonly ZooKeeperState[], client: string): string | null {
   const end = states.findIndex((state, index) => !isPending(state, client) && isPending(states[index - 1], client))
   const [before, after] = [states[end - 1], states[end]]

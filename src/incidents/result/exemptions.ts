@@ -1,7 +1,8 @@
 // Violations that an incident expects, because Kafka behaves that way by design.
 //
 // 1. An exemption covers one property and one cause. Any other violation of that property still counts.
-// 2. A run records the exemptions that it has used. Its result names them, and does not count their properties as checked.
+// 2. A run records the exemptions that it has used. Its result names them, and does not count their properties as
+//    checked.
 
 import { stepExemptions } from "../../../properties/exemptions/controllers.ts"
 import type { Property, Step, Where } from "../../engine/index.ts"
@@ -56,7 +57,10 @@ const releaseExemptions: readonly (Exemption & { readonly choice: readonly [key:
   },
 ]
 
-/** The exemptions of an incident file. What its release does by design still violates a property that the user has `named`. */
+/**
+ * The exemptions of an incident file. What its release does by design still violates a property that the user has
+ * `named`.
+ */
 export const listExemptions = (config: unknown, named: readonly string[]): readonly Exemption[] => [
   ...voterDiskExemptions,
   ...releaseExemptions.filter(

@@ -30,7 +30,9 @@ export interface Findings {
    * The exempt properties that are about a kind of loss that the run had. They held only because they allow its cause.
    */
   readonly exemptFromLoss: readonly string[]
-  /** The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones. */
+  /**
+   * The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones.
+   */
   readonly exemptions: readonly Exemption[]
   /** The allowed outcomes that have occurred. */
   readonly notices: readonly Property<object>[]
@@ -70,7 +72,10 @@ export class RunJudge {
     this.#unseen = this.#unseen.filter((notice) => !reached.includes(notice))
   }
 
-  /** Liveness properties are checked only after the last event, as if all faults were repaired then, and only if no other is violated. */
+  /**
+   * Liveness properties are checked only after the last event, as if all faults were repaired then, and only if no
+   * other is violated.
+   */
   finish(end: Simulation, steps: readonly Step[], lost: readonly Loss[], isComplete: boolean): Findings {
     const ofSafety = this.#violated.map(({ length, ...violated }) =>
       createViolation(violated, steps.slice(0, length), { shortest: null }),

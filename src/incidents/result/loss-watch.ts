@@ -28,7 +28,10 @@ export interface RunLosses {
 export const isKafkaState = (state: object): state is KafkaClusterState => "replicas" in state
 export const isZooKeeperState = (state: object): state is ZooKeeperState => "zkClients" in state
 
-/** Sees the states of a run one by one. It keeps only the last, and for each partition the last in which it had a leader. */
+/**
+ * Sees the states of a run one by one. It keeps only the last, and for each partition the last in which it had a
+ * leader.
+ */
 export class LossWatch {
   readonly #transactions = new CommittedTransactions()
   readonly #records = new TransactionalRecords()
@@ -91,7 +94,10 @@ const changesLeadership = ({ replicas: before }: KafkaClusterState, { replicas: 
 const ledTopicId = (replica: Replica | null | undefined): number | null =>
   replica?.leadership ? replica.topicId : null
 
-/** While a KRaft quorum has no leader, its committed metadata stays as it was, even if no controller's disk has it any more. */
+/**
+ * While a KRaft quorum has no leader, its committed metadata stays as it was, even if no controller's disk has it any
+ * more.
+ */
 function hasTopic(state: KafkaClusterState, topic: string, id: number): boolean {
   if (storedMetadata(state).topics[topic]?.topicId !== id) return false
   if (!isKraft(state)) return true

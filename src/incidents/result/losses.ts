@@ -26,15 +26,23 @@ export interface Loss {
   /** Null for a transaction of ZooKeeper. */
   readonly partition: string | null
   readonly offset: number | null
-  /** The leader that lacks it, while another disk still has it. With `isOffline`, the last leader if that lacked it. Otherwise null. */
+  /**
+   * The leader that lacks it, while another disk still has it. With `isOffline`, the last leader if that lacked it.
+   * Otherwise null.
+   */
   readonly leader: number | null
   /** Set if a disk still has the record, but the metadata has lost its partition, so that nobody serves it. */
   readonly isUnserved?: true
-  /** Set if a disk still has the record and nobody leads. The last leader lacked it, or no replica that can be elected cleanly has it. */
+  /**
+   * Set if a disk still has the record and nobody leads. The last leader lacked it, or no replica that can be elected
+   * cleanly has it.
+   */
   readonly isOffline?: true
 }
 
-/** The broker that serves a partition. One that has just restarted does not lead yet, and another one may replace it. */
+/**
+ * The broker that serves a partition. One that has just restarted does not lead yet, and another one may replace it.
+ */
 export const findServingLeader = (state: KafkaClusterState, stored: CommittedPartition): number | null =>
   stored.leader !== null && replicaOf(state, stored, stored.leader)?.leadership != null ? stored.leader : null
 
@@ -45,8 +53,8 @@ export function listUnacknowledged({ history, counters }: KafkaClusterState): re
 }
 
 /**
- * In the order of their numbers. `committed` has the records of committed transactions, by partition. `lastLosses` gives the losses
- * of a partition when it last had a leader, because they do not end when that leader stops.
+ * In the order of their numbers. `committed` has the records of committed transactions, by partition. `lastLosses`
+ * gives the losses of a partition when it last had a leader, because they do not end when that leader stops.
  */
 export function listLostRecords(
   state: KafkaClusterState,
@@ -76,7 +84,10 @@ type Lack = Pick<Loss, "leader" | "isUnserved" | "isOffline">
 
 const nameRecord = ({ value }: Pick<ReadRecord, "value">): string => (value < 0 ? `t${-value}` : `r${value}`)
 
-/** Returns a function that says who lacks a record. Its result is undefined if the record is safe, or was deleted on purpose. */
+/**
+ * Returns a function that says who lacks a record. Its result is undefined if the record is safe, or was deleted on
+ * purpose.
+ */
 function newLackFinder(
   state: KafkaClusterState,
   partition: string,

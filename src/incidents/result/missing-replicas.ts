@@ -1,6 +1,8 @@
-// How many replicas the worst partition of a topic lacks while some brokers are away, if Kafka has placed that topic at random.
+// How many replicas the worst partition of a topic lacks while some brokers are away, if Kafka has placed that topic at
+// random.
 //
-// Invariant: in each placement that Kafka can choose with all brokers running, that number is from `certain` to `possible`.
+// Invariant: in each placement that Kafka can choose with all brokers running, that number is from `certain` to
+// `possible`.
 
 import { assignOverRacks, groupByRack } from "../../model/broker/decisions/rack-assignment.ts"
 import { assignReplicas, type BrokerId } from "../../model/broker/index.ts"
@@ -26,7 +28,8 @@ const countIn = (brokers: readonly BrokerId[], some: readonly BrokerId[]): numbe
 export function countMissingWithZooKeeper(layout: TopicLayout, away: readonly BrokerId[]): MissingReplicas {
   const { brokers, racks, partitions, replicationFactor } = layout
   const { length } = brokers
-  // The replicas of a partition depend only on its first broker and its shift, which repeats after a round over the others.
+  // The replicas of a partition depend only on its first broker and its shift, which repeats after a round over the
+  // others.
   const shifts = Math.max(1, length - 1)
   const all = [brokers, length * shifts, replicationFactor, { startIndex: 0, shift: 0, firstPartition: 0 }] as const
   const missing = (racks ? assignOverRacks(racks, ...all) : assignReplicas(...all)).map((one) => countIn(one, away))
@@ -42,8 +45,9 @@ export function countMissingWithZooKeeper(layout: TopicLayout, away: readonly Br
 }
 
 /**
- * KRaft shuffles the brokers after each round, so only this is known (StripedReplicaPlacer): the racks take turns for the first replicas,
- * and for the replicas of one partition, and within the first round the brokers of a rack take turns too.
+ * KRaft shuffles the brokers after each round, so only this is known (StripedReplicaPlacer): the racks take turns for
+ * the first replicas, and for the replicas of one partition, and within the first round the brokers of a rack take
+ * turns too.
  */
 export function countMissingWithKraft(layout: TopicLayout, away: readonly BrokerId[]): MissingReplicas {
   const { brokers, racks, partitions, replicationFactor } = layout

@@ -1,4 +1,5 @@
-// What does not work in the partitions and topics of a settled cluster. `laws.slow.test.ts` compares it with a further write.
+// What does not work in the partitions and topics of a settled cluster. `laws.slow.test.ts` compares it with a further
+// write.
 
 import {
   isKraft,
@@ -58,7 +59,10 @@ function explainOffline(state: KafkaClusterState, stored: CommittedPartition): s
   return isCutOff ? `no client reaches its leader, broker ${leader}` : undefined
 }
 
-/** A follower that cannot fetch leaves the ISR only after the next write, and only if the leader can get that change stored. */
+/**
+ * A follower that cannot fetch leaves the ISR only after the next write, and only if the leader can get that change
+ * stored.
+ */
 function judgeIsr(
   { state, holds, setup }: Simulation<KafkaClusterState>,
   stored: CommittedPartition,
@@ -118,7 +122,9 @@ export const listStaleLeaders = (state: KafkaClusterState): readonly Trouble[] =
       ),
   )
 
-/** After a loss, an older release can keep different records at one offset. The next election then loses one of them. */
+/**
+ * After a loss, an older release can keep different records at one offset. The next election then loses one of them.
+ */
 export const listDivergences = (state: KafkaClusterState): readonly Trouble[] =>
   storedPartitions(state).flatMap((stored) => {
     const logOf = (broker: number | null) => (broker === null ? [] : (replicaOf(state, stored, broker)?.log ?? []))

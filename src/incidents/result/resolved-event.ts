@@ -1,5 +1,5 @@
-// An event as data, so that an oracle need not split its text. Words such as `leader`, and arguments that are left out, are resolved
-// in the cluster that the event meets.
+// An event as data, so that an oracle need not split its text. Words such as `leader`, and arguments that are left out,
+// are resolved in the cluster that the event meets.
 
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { resolveServer } from "../events/ensemble-arguments.ts"
@@ -12,7 +12,10 @@ import { EventDraft } from "../run/event-draft.ts"
 import type { Simulation } from "../run/simulation.ts"
 import { isKafkaState } from "./loss-watch.ts"
 
-/** An event with its arguments. It has only the fields that its usage has, and none for a role that nobody has, such as a missing leader. */
+/**
+ * An event with its arguments. It has only the fields that its usage has, and none for a role that nobody has, such as
+ * a missing leader.
+ */
 export interface ResolvedEvent {
   /** Its first word, such as `crash`, also if it was written with an alias. */
   readonly name: string

@@ -1,7 +1,8 @@
-// Chooses the partitions that the timeline of an incident follows. A violation has its own. Otherwise a large cluster shows those
-// that the events name, because one crash changes most of the others too.
+// Chooses the partitions that the timeline of an incident follows. A violation has its own. Otherwise a large cluster
+// shows those that the events name, because one crash changes most of the others too.
 //
-// Invariants: only the description changes, and never a step or a verdict. The legend says which partitions are left out.
+// Invariants: only the description changes, and never a step or a verdict. The legend says which partitions are left
+// out.
 
 import type { Happening, Model, Story, Summary, Where } from "../../engine/index.ts"
 import { findShownPartitions } from "../../model/broker/descriptions/focus.ts"

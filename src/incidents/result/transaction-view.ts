@@ -28,8 +28,8 @@ const clientErrors: Readonly<Record<string, string>> = {
 }
 
 /**
- * Undefined for any other event. `events` are this one and the rest of its list, during which a response can still arrive. `obstacle`
- * is the error of a call that gets no response, if a note names one.
+ * Undefined for any other event. `events` are this one and the rest of its list, during which a response can still
+ * arrive. `obstacle` is the error of a call that gets no response, if a note names one.
  */
 export function viewTransactionEvent(events: readonly AppliedEvent[], obstacle: string | null): View | undefined {
   const [own] = events

@@ -149,7 +149,9 @@ const listFormerVoters = ({ quorum, metadataLog }: KraftCluster): readonly Troub
       says: "has a new disk, so it is no voter until an operator replaces its entry",
     }))
 
-/** The cluster may serve other clients. Only since Kafka 4.0 does a client go back to its bootstrap servers (KIP-1102). */
+/**
+ * The cluster may serve other clients. Only since Kafka 4.0 does a client go back to its bootstrap servers (KIP-1102).
+ */
 const listStuckClients = (state: KafkaClusterState, { metadataRecovery }: KafkaConfig): readonly Trouble[] =>
   Object.entries(state.clients).flatMap(([name, { metadata, pipeline }]): readonly Trouble[] => {
     const stuck = (says: string): readonly Trouble[] => [{ kind: "degraded", subject: formatProcess(name), says }]

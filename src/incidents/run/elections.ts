@@ -1,5 +1,6 @@
-// Notices elections that cannot end. Behind a partial network partition, servers elect a leader that not enough of them reach, give it
-// up, and elect it again. Each round has a new epoch or election round, so no state repeats. That is an outage, and no bug.
+// Notices elections that cannot end. Behind a partial network partition, servers elect a leader that not enough of them
+// reach, give it up, and elect it again. Each round has a new epoch or election round, so no state repeats. That is an
+// outage, and no bug.
 
 import { stepIdentity } from "../../engine/healing.ts"
 import type { EnabledStep } from "../../engine/index.ts"
@@ -27,7 +28,10 @@ export function findEndlessElection<S>(
   return rounds.length < roundsMax ? undefined : { step, secondRound: rounds[1] as number }
 }
 
-/** Whether half or more of the processes of KRaft's quorum are down. Without pre-votes, the others then stand again and again. */
+/**
+ * Whether half or more of the processes of KRaft's quorum are down. Without pre-votes, the others then stand again and
+ * again.
+ */
 export function lacksMajority(state: object): boolean {
   const controllers = Object.values((state as Partial<KraftCluster>).quorum ?? {})
   return controllers.length > 0 && 2 * controllers.filter(({ isUp }) => isUp).length <= controllers.length

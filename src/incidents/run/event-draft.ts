@@ -186,7 +186,9 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.requests = [...this.requests.filter(({ subject }) => subject !== request.subject), request]
   }
 
-  /** Lets time pass `within` an event, as between a crash and its restart, or `after` it. Within a list no time passes. */
+  /**
+   * Lets time pass `within` an event, as between a crash and its restart, or `after` it. Within a list no time passes.
+   */
   pause(where: "within" | "after"): void {
     if (where === "within" && this.#isInList) return
     const { groups } = this.vocabulary.timeouts
@@ -235,7 +237,10 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.isInterrupted = isInterrupted
   }
 
-  /** Lets an early event wait for a step. Returns false once the cluster has settled, so that more waiting changes nothing. */
+  /**
+   * Lets an early event wait for a step. Returns false once the cluster has settled, so that more waiting changes
+   * nothing.
+   */
   waitAMoment(): boolean {
     const scope = this.#scope({ also: this.vocabulary.timeouts.groups.flat() })
     const takeOne = (): boolean => takeRandomSteps(this, scope, this.#random(), 1)
@@ -257,7 +262,10 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     return this.#withoutCycles(() => takeRandomSteps(this, scope, this.#random(), count, mayTake))
   }
 
-  /** Runs the protocol. If an election turns out to be endless, its first round stays, and the rest of the protocol runs on without it. */
+  /**
+   * Runs the protocol. If an election turns out to be endless, its first round stays, and the rest of the protocol runs
+   * on without it.
+   */
   #withoutCycles<T>(run: () => T): T {
     const start = this.steps.length
     for (;;) {
@@ -319,7 +327,9 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     return this.model.actions.filter(({ name }) => names.includes(name))
   }
 
-  /** The steps whose choices have these values. A whole choice is looked up, because some actions have too many to list. */
+  /**
+   * The steps whose choices have these values. A whole choice is looked up, because some actions have too many to list.
+   */
   #match(action: string, wanted: WantedChoice): readonly EnabledStep<S>[] {
     const definition = this.#find(action)
     if (definition === undefined) return []

@@ -1,5 +1,5 @@
-// Runs the protocol between and within events. The model has no clock, so the order of steps stands for time: in a settled run every
-// message arrives before a timeout expires, and a short timeout expires before a long one.
+// Runs the protocol between and within events. The model has no clock, so the order of steps stands for time: in a
+// settled run every message arrives before a timeout expires, and a short timeout expires before a long one.
 
 import { runSchedule } from "../../engine/fair-schedule.ts"
 import { stepIdentity } from "../../engine/healing.ts"
@@ -49,8 +49,8 @@ export function deliverMessages<S extends object>(log: StepLog<S>, scope: Protoc
 const stormShare = 0.25
 
 /**
- * Delivers all messages, lets the shortest timeouts expire, and repeats that until nothing new happens. Each of `timeouts` lists
- * the steps of one group. Returns false if the cluster is still busy at the limit on steps.
+ * Delivers all messages, lets the shortest timeouts expire, and repeats that until nothing new happens. Each of
+ * `timeouts` lists the steps of one group. Returns false if the cluster is still busy at the limit on steps.
  */
 export function settle<S extends object>(
   log: StepLog<S>,
@@ -81,8 +81,8 @@ export function settle<S extends object>(
 const revisitsMax = 8
 
 /**
- * Takes up to `count` steps in a random order, and returns whether it took that many. Each action is equally likely, whatever its
- * number of choices. `mayTake` is asked about each step that is drawn.
+ * Takes up to `count` steps in a random order, and returns whether it took that many. Each action is equally likely,
+ * whatever its number of choices. `mayTake` is asked about each step that is drawn.
  */
 export function takeRandomSteps<S extends object>(
   log: StepLog<S>,

@@ -1,4 +1,5 @@
-// Runs the events of a plan in one timing, and checks properties on the way. Memory does not grow with the states of a long run.
+// Runs the events of a plan in one timing, and checks properties on the way. Memory does not grow with the states of a
+// long run.
 
 import type { Property, Step } from "../../engine/index.ts"
 import { shownStepsMax } from "../../formats/trace/timeline.ts"

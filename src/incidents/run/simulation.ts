@@ -4,7 +4,8 @@
 // 1. Every change of the state is a step of the model, so the steps of the results are an ordinary trace.
 // 2. An event happens, or its result says why not. An event that does not happen has taken no step.
 // 3. A race only changes the order of protocol steps, or postpones some. It adds no step that the model does not have.
-// 4. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its response.
+// 4. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its
+//    response.
 
 import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
 import {
@@ -93,7 +94,10 @@ export function settleSimulation<S extends DrivenState>(before: Simulation<S>): 
   return finish(before, draft, happened, 0)
 }
 
-/** Applies an event, and lets the cluster settle unless the next one is of the same list. A `pace` gives it another timing. */
+/**
+ * Applies an event, and lets the cluster settle unless the next one is of the same list. A `pace` gives it another
+ * timing.
+ */
 export function applyEvent<S extends DrivenState>(
   before: Simulation<S>,
   event: PlannedEvent,

@@ -1,4 +1,5 @@
-// Other timings of the same events. A timing is plain data, so it gives the same run again, and shrinks towards the settled run.
+// Other timings of the same events. A timing is plain data, so it gives the same run again, and shrinks towards the
+// settled run.
 
 import type { Chance } from "../../engine/index.ts"
 import { dropChunks } from "../../support/drop-chunks.ts"
@@ -6,7 +7,9 @@ import { dropChunks } from "../../support/drop-chunks.ts"
 /** How one event departs from the settled run. With any pace, its messages and timeouts come in a random order. */
 export interface Pace {
   readonly seed: number
-  /** The steps that pass within the event: for a client's request, or between a crash and its restart. By default all. */
+  /**
+   * The steps that pass within the event: for a client's request, or between a crash and its restart. By default all.
+   */
   readonly within?: number | undefined
   /** The steps that pass before the next event. By default all. */
   readonly after?: number | undefined
@@ -75,6 +78,9 @@ const simplifications: readonly ((pace: Pace) => Pace)[] = [
   (pace) => ({ ...pace, after: 0 }),
 ]
 
-/** How hard a pace is to understand. An event that comes at once is easier than one that comes after some steps, or a delay. */
+/**
+ * How hard a pace is to understand. An event that comes at once is easier than one that comes after some steps, or a
+ * delay.
+ */
 const rate = ({ within, after, delay }: Pace): number =>
   [within, after].reduce<number>((sum, steps) => sum + (steps === undefined ? 0 : steps === 0 ? 1 : 2), delay ? 3 : 0)

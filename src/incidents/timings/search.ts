@@ -1,8 +1,10 @@
 // Tries other timings of an incident, for `check FILE`.
 //
-// 1. Every timing runs every event of the file, in its order and with its lists. An event that stays impossible is counted.
+// 1. Every timing runs every event of the file, in its order and with its lists. An event that stays impossible is
+//    counted.
 // 2. Losses and outages are always those of the cluster as the file has it, with all its known bugs.
-// 3. No violation ends the search. If known bugs explain those of a timing, the timing runs again with their fixes, so that they hide no other.
+// 3. No violation ends the search. If known bugs explain those of a timing, the timing runs again with their fixes, so
+//    that they hide no other.
 
 import { trackerOf } from "../../engine/incremental/step-tracker.ts"
 import { type Chance, type Property, shrinkByDroppingSteps, type Violation } from "../../engine/index.ts"
@@ -61,7 +63,9 @@ export interface TimingResults {
   readonly findings: readonly Finding[]
   /** Those that some timing has used. */
   readonly exemptions: readonly Exemption[]
-  /** Replays the events with other settings. Call it after the verdict, because those runs also use the replaced rules. */
+  /**
+   * Replays the events with other settings. Call it after the verdict, because those runs also use the replaced rules.
+   */
   advise(): TimingAdvice
 }
 
@@ -73,7 +77,10 @@ export interface TimingAdvice {
 /** For each harm, a remedy must also work in so many of the timings that had it. */
 const harmfulTimingsMax = 6
 
-/** States that it may cost to remove needless steps, and the longest trace for which that is tried. Almost any fix derails a long trace. */
+/**
+ * States that it may cost to remove needless steps, and the longest trace for which that is tried. Almost any fix
+ * derails a long trace.
+ */
 const dropping = { statesMax: 2_000, stepsMax: 500 } as const
 
 export function searchTimings(settledTrace: IncidentTrace, options: TimingOptions): TimingResults {

@@ -25,7 +25,10 @@ const drainingWaitMs = 20
 /** A waiting fetch wakes up at this interval, to notice that its connection has closed. */
 const connectionCheckMs = 1000
 
-/** A broker may decline each fetch session, and this one does. It treats each sender as a consumer, and ignores `rackId`. */
+/**
+ * A broker may decline each fetch session, and this one does. It treats each sender as a consumer, and ignores
+ * `rackId`.
+ */
 export const serveFetch = defineApi("Fetch", [4, 18], async (request, context) => {
   if (request.sessionEpoch > 0 || request.sessionEpoch < -1)
     return { errorCode: toErrorCode("FETCH_SESSION_ID_NOT_FOUND") }

@@ -2,7 +2,10 @@ import { defineApi, findPartition, toErrorCode } from "../api.ts"
 import { commitWith } from "../commits.ts"
 import { callGroupCoordinator } from "../groups.ts"
 
-/** Ignores the retention time and the commit timestamp of versions 1 to 4, so `offsets.retention.minutes` always applies. */
+/**
+ * Ignores the retention time and the commit timestamp of versions 1 to 4, so `offsets.retention.minutes` always
+ * applies.
+ */
 export const serveOffsetCommit = defineApi("OffsetCommit", [0, 10], (request, context) => {
   const { groupId, topics } = request
   const needsZooKeeper =

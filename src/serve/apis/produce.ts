@@ -150,7 +150,10 @@ function storeBatch(
   return server.store.add(withTime(checked.bytes, time, constraints.times ? "create" : "append"), batch.count, time)
 }
 
-/** Hands a batch to the model, and returns its first offset. Each of its records has the number of the batch as its value. */
+/**
+ * Hands a batch to the model, and returns its first offset. Each of its records has the number of the batch as its
+ * value.
+ */
 type Append = (
   context: BrokerRequestContext,
   request: Produce,

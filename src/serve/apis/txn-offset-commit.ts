@@ -10,7 +10,8 @@ export const serveTxnOffsetCommit = defineApi("TxnOffsetCommit", [0, 6], (reques
   commitWith(context, request, context.version >= 6, async (given) => {
     const { groupId, generationIdOrMemberEpoch: generation } = request
     if (groupId === "") return "INVALID_GROUP_ID"
-    // The old coordinator creates the group before any check, and the new one even if all metadata is too large to store.
+    // The old coordinator creates the group before any check, and the new one even if all metadata is too large to
+    // store.
     const createGroup = (): void => {
       if (!groupAtBroker(context, groupId))
         void callGroupCoordinator(context, groupId, { ...given, generation: -1, offsets: {} })

@@ -12,7 +12,9 @@ import { modelId } from "../server.ts"
 
 type RequestedMarker = ApiRequest<"WriteTxnMarkers">["markers"][number]
 
-/** The brokers' own markers travel inside the model. This serves an operator who ends a hanging transaction (KIP-664). */
+/**
+ * The brokers' own markers travel inside the model. This serves an operator who ends a hanging transaction (KIP-664).
+ */
 export const serveWriteTxnMarkers = defineApi("WriteTxnMarkers", [0, 2], async (request, context) => {
   const markers = request.markers.map(async (asked) => {
     const topics = distinctPartitions(asked.topics, (topic) => topic.partitionIndexes, Number).map(

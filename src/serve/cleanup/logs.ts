@@ -106,7 +106,10 @@ export function deleteOldSegments(log: RunningLog): void {
   server.store.noteGarbage()
 }
 
-/** The timestamp of its last batch counts, and an open transaction keeps a producer (ProducerStateManager.isProducerExpired). */
+/**
+ * The timestamp of its last batch counts, and an open transaction keeps a producer
+ * (ProducerStateManager.isProducerExpired).
+ */
 export function expireProducers(log: RunningLog): void {
   const { server, replica, now } = log
   const idle = [...readActiveProducers(replica)].filter(([id, { lastOffset, currentTxnStartOffset }]) => {

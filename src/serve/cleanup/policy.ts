@@ -14,7 +14,9 @@ export interface LogCleanupPolicy {
   readonly retentionBytes: number
 }
 
-/** A delete horizon is the base of its batch's timestamps, so it must stay an exact number. This is over 30,000 years. */
+/**
+ * A delete horizon is the base of its batch's timestamps, so it must stay an exact number. This is over 30,000 years.
+ */
 const horizonMsMax = 2 ** 50
 
 export function readCleanupPolicy(settings: ServedSettings, topic: string): LogCleanupPolicy {

@@ -5,7 +5,10 @@ import { isData, largestTime, type WireBatch } from "../../wire/kafka/records/ba
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"
 import type { BatchStore } from "../store.ts"
 
-/** Translates between the bytes of one partition and the cleaner's batches. Replicas with the same result share the work and the memory. */
+/**
+ * Translates between the bytes of one partition and the cleaner's batches. Replicas with the same result share the work
+ * and the memory.
+ */
 export class BatchRewriter {
   readonly #store: BatchStore
   readonly #read = new Map<number, CleanableBatch>()

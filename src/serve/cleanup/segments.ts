@@ -32,7 +32,10 @@ export function takeWhile(
   return segments.slice(0, count < 0 ? undefined : count)
 }
 
-/** Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and cost a write nothing. */
+/**
+ * Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and
+ * cost a write nothing.
+ */
 export function computeSegments(
   store: BatchStore,
   replica: Replica,

@@ -9,7 +9,10 @@ import { type BrokerRequestContext, liveBrokers } from "../api.ts"
 import { topicsAt } from "../topic-index.ts"
 import { refuse } from "../usage.ts"
 
-/** The code of an error that a user has chosen. A number need not be one of Kafka's, since clients must cope with new ones. */
+/**
+ * The code of an error that a user has chosen. A number need not be one of Kafka's, since clients must cope with new
+ * ones.
+ */
 export function parseErrorCode(given: string | number): number {
   const name = errorNames.find((one) => one === `${given}`.toUpperCase())
   const code = name ? errorCode(name) : Number(given)

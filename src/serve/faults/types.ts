@@ -19,7 +19,9 @@ export interface Faults {
   isolateController(controller?: number): void
   /** Restarts a controller. A running controller crashes first. */
   restartController(controller: number): void
-  /** Moves leadership to another ISR member, which also becomes the preferred replica: 1,2,3 becomes 3,1,2 if `to` is 3. */
+  /**
+   * Moves leadership to another ISR member, which also becomes the preferred replica: 1,2,3 becomes 3,1,2 if `to` is 3.
+   */
   moveLeader(topic: string, partition: number, to?: number): void
   /** Moves the group or transaction coordinator to another broker. */
   moveCoordinator(of: "groups" | "transactions", to?: number): void
@@ -42,8 +44,9 @@ export interface Faults {
   /** The coordinator aborts an open transaction, as after its timeout. */
   expireTransaction(transactionalId: string): void
   /**
-   * Each running replica of a topic rolls its active segment, and applies its `cleanup.policy`: one pass of the log cleaner, retention, or
-   * both. A tombstone stays for `delete.retention.ms` after its first pass. If that is 0, a second call removes it.
+   * Each running replica of a topic rolls its active segment, and applies its `cleanup.policy`: one pass of the log
+   * cleaner, retention, or both. A tombstone stays for `delete.retention.ms` after its first pass. If that is 0, a
+   * second call removes it.
    */
   compact(topic: string): void
 }
@@ -102,11 +105,16 @@ export interface CaughtRequest {
   topicName(topic: MessageFields): string
   /** Whether the client is still connected. */
   isOpen(): boolean
-  /** Responds with an error, such as `NOT_LEADER_OR_FOLLOWER` or 6. After `received`, the request still takes effect. */
+  /**
+   * Responds with an error, such as `NOT_LEADER_OR_FOLLOWER` or 6. After `received`, the request still takes effect.
+   */
   fail(error: string | number): void
   /** Closes the connection. This loses the request at `received`, and the response at later moments. */
   lose(): void
-  /** Delays the request at `received`, and the response at later moments. A delayed request is handled even if its client has given up. */
+  /**
+   * Delays the request at `received`, and the response at later moments. A delayed request is handled even if its
+   * client has given up.
+   */
   delay(ms: number): void
   /** Like `delay`, until a promise resolves. */
   hold(until: Promise<unknown>): void

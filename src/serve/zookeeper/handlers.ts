@@ -75,7 +75,9 @@ export const respondTo = (call: DecodedZooKeeperCall, caller: Caller): ZooKeeper
 
 const singleWrites: readonly DecodedZooKeeperCall["op"][] = ["create", "delete", "setData", "setAcl"]
 
-/** Only the leader knows that a session has moved (`PrepRequestProcessor`). So a follower still serves all but writes. */
+/**
+ * Only the leader knows that a session has moved (`PrepRequestProcessor`). So a follower still serves all but writes.
+ */
 function checkSessionMoved(call: DecodedZooKeeperCall, { from, known }: Caller): ZooKeeperServerResponse | undefined {
   const { driver, sessions } = from.ensemble
   if (sessions.leases.get(known.session)?.owner === from) return undefined
@@ -173,7 +175,10 @@ function javaHash(text: string): number {
   return hash ^ (hash >>> 16)
 }
 
-/** ZooKeeper lists children in the order of a Java `HashSet`. A sorted list would hide the bug of a lock that forgets to sort. */
+/**
+ * ZooKeeper lists children in the order of a Java `HashSet`. A sorted list would hide the bug of a lock that forgets to
+ * sort.
+ */
 function sortInHashOrder(names: readonly string[], parent: ZnodePath, { nodes }: DataTree): readonly string[] {
   const buckets = Math.max(8, 2 ** Math.ceil(Math.log2(names.length / 0.75)))
   const created = (name: string): number => nodes[`${parent === "/" ? "" : parent}/${name}`]?.czxid ?? 0

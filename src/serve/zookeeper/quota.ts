@@ -5,7 +5,10 @@ import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"
 import type { ServerHost } from "../host.ts"
 
-/** The tree is copied when a server leaves the quorum, and `status` reads all of it. That suits locks and elections, and not a database. */
+/**
+ * The tree is copied when a server leaves the quorum, and `status` reads all of it. That suits locks and elections, and
+ * not a database.
+ */
 const nodesMax = 10_000
 
 /** About what a node, or an entry of its ACL, takes beside its text. */

@@ -50,7 +50,10 @@ export interface EnsembleFaults {
 
 /** The request that matched a trigger. */
 export interface ZooKeeperRequest {
-  /** `connect`, or the operation, such as `create`, `getChildren` or `ping`. Variants such as create2 have the plain name. */
+  /**
+   * `connect`, or the operation, such as `create`, `getChildren` or `ping`. Variants such as create2 have the plain
+   * name.
+   */
   readonly api: string
   /** The path in the request, or in the first operation of a multi. */
   readonly path: string | undefined
@@ -112,7 +115,10 @@ export interface ServedEnsemble extends EnsembleFaults, Omit<EnsembleListener, "
   at(trigger: Omit<Trigger, "error">, act: (request: ZooKeeperRequest) => void): { readonly hasFired: boolean }
   /** Like `at`, for every moment of every request, until the returned function is called. */
   watch(watcher: (request: ZooKeeperRequest, moment: Moment) => void): Undo
-  /** Runs the leader's periodic check now, which removes the container nodes that have lost their last child. It needs a quorum. */
+  /**
+   * Runs the leader's periodic check now, which removes the container nodes that have lost their last child. It needs a
+   * quorum.
+   */
   checkContainers(): void
   /** Calls `watcher` for each container that a check removes. `isEarly` is set for `checkContainers`. */
   watchContainers(watcher: (removal: { path: string; intervalMs: number; isEarly: boolean }) => void): Undo

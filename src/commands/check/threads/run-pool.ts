@@ -64,7 +64,9 @@ function startThreads(
   return channels.map(({ port1 }) => port1)
 }
 
-/** Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile. */
+/**
+ * Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile.
+ */
 const queuedMax = 2
 
 /** Each other thread receives the plan, and then its jobs through a channel of its own. */

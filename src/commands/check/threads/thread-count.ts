@@ -10,7 +10,10 @@ const period = 0.75
 /** Bytes that the limit on memory must have for each thread, at least. */
 const threadBytes = 512 * 1024 ** 2
 
-/** Decides how many threads make random runs: as many as `--workers` says, or all cores once the check proves to be long. */
+/**
+ * Decides how many threads make random runs: as many as `--workers` says, or all cores once the check proves to be
+ * long.
+ */
 export function newThreadCount(
   host: Pick<CheckHost, "now" | "memory" | "cores">,
   { search, budget = Number.POSITIVE_INFINITY, maxMemory }: Pick<CheckOptions, "search" | "budget" | "maxMemory">,

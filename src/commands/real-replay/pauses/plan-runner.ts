@@ -32,7 +32,9 @@ const stuckMs = 8000
 /** The timeout of a write during a pause. It is longer than any run, so the write stays open until Kafka responds. */
 const openMs = 3_600_000
 
-/** A pause that has used this share of the allowed lag may have been noticed, so a difference after it proves nothing. */
+/**
+ * A pause that has used this share of the allowed lag may have been noticed, so a difference after it proves nothing.
+ */
 const noticedLagShare = 0.9
 
 /** Owns the real cluster of one run, and the writes and controlled shutdowns that are still open. */

@@ -34,8 +34,8 @@ interface PartialPlan {
 }
 
 /**
- * The events of a trace in their order, with the fewest pauses among them that make the model show the violation to a client.
- * Undefined if the search finds none.
+ * The events of a trace in their order, with the fewest pauses among them that make the model show the violation to a
+ * client. Undefined if the search finds none.
  */
 export function searchPauses(
   releaseModel: ReleaseModel,
@@ -65,7 +65,9 @@ export function searchPauses(
   return undefined
 }
 
-/** The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later. */
+/**
+ * The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later.
+ */
 function keysOf({ dryRun, events, placed, kills }: PartialPlan): readonly [string, ...string[]] {
   const { paused, held } = pausesIn(dryRun)
   const state = toCanonicalJson([placed, kills, dryRun.driverState.state])

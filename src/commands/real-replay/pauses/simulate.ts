@@ -107,7 +107,9 @@ const hasRespondingBroker = (state: DataPlane, { paused }: PausedBrokers): boole
 const hasTimerFired = (trail: StepHistory | null, since: StepHistory | null): boolean =>
   trail !== null && trail !== since && (trail.steps.some(isTimer) || hasTimerFired(trail.before, since))
 
-/** Adds the pause and the timer to a planned move, and drops the logs that a client cannot read from its expected state. */
+/**
+ * Adds the pause and the timer to a planned move, and drops the logs that a client cannot read from its expected state.
+ */
 function addTiming(
   releaseModel: ReleaseModel,
   before: PlanProgress,
@@ -195,8 +197,8 @@ const isTimer = ({ action }: Step): boolean =>
   ].includes(action)
 
 /**
- * The steps that wait while brokers are paused. A paused broker sends nothing, and its open requests have ended. While one of them
- * is `held`, which means that it still has its session, the pause is too short for any timer.
+ * The steps that wait while brokers are paused. A paused broker sends nothing, and its open requests have ended. While
+ * one of them is `held`, which means that it still has its session, the pause is too short for any timer.
  */
 const waitsFor =
   (paused: readonly BrokerId[], held: readonly BrokerId[]) =>

@@ -41,7 +41,10 @@ export async function administer(admin: AdminTarget, requests: readonly Named[])
   return [...responses, ...(await electOneByOne(admin, all("elect-preferred", "elect-unclean")))]
 }
 
-/** An election can make the controller throw, which fails its whole batch. With KRaft, it also fails other open requests. */
+/**
+ * An election can make the controller throw, which fails its whole batch. With KRaft, it also fails other open
+ * requests.
+ */
 async function electOneByOne(admin: AdminTarget, elections: readonly Election[]): Promise<readonly TopicResponse[]> {
   const alone = (election: Election): Promise<readonly TopicResponse[]> => sendBatch(admin, elect, [election])
   if (usesZooKeeper(admin.kafka.plan)) return (await Promise.all(elections.map(alone))).flat()
@@ -71,7 +74,10 @@ async function sendBatch<One extends { readonly name: string }>(
   })
 }
 
-/** With ZooKeeper, some responses wait for leaders that may never come. `resolveEarlyTimeouts` makes up for the short wait. */
+/**
+ * With ZooKeeper, some responses wait for leaders that may never come. `resolveEarlyTimeouts` makes up for the short
+ * wait.
+ */
 const timeoutOf = ({ plan }: RealKafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
 
 const settingsOf = ({ minInsyncReplicas, uncleanElection }: Partial<AdminTopicSettings>): TopicSettings => ({

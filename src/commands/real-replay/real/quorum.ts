@@ -29,7 +29,9 @@ export interface RealQuorum {
   /** Cuts a server from the others of the quorum. */
   isolate(id: number): void
   heal(): void
-  /** Whether brokers can use this server: it claims to be the active controller, or to be part of a ZooKeeper majority. */
+  /**
+   * Whether brokers can use this server: it claims to be the active controller, or to be part of a ZooKeeper majority.
+   */
   isServing(id: number): Promise<boolean>
   /** The server that leads, once all of these follow it. */
   leaderOf(up: readonly number[]): Promise<number | undefined>

@@ -136,8 +136,8 @@ export class RealCluster {
   }
 
   /**
-   * Waits until nothing is `missing` from the cluster, or until it has stood still for `stuckMs`. Paused brokers are left out, and
-   * may keep their sessions. Their open fetches have ended when this returns.
+   * Waits until nothing is `missing` from the cluster, or until it has stood still for `stuckMs`. Paused brokers are
+   * left out, and may keep their sessions. Their open fetches have ended when this returns.
    */
   async until(missing: (observed: ObservedCluster) => readonly string[], stuckMs: number): Promise<ObservedCluster> {
     const detector = new SettleDetector({ stuckMs, giveUpMs: startupPolling.seconds * 1000 + stuckMs })

@@ -20,7 +20,10 @@ export interface ReplicationContext {
   readonly hasQuorum: boolean
   /** The high watermark in the checkpoint of a broker. */
   readonly saved: (broker: number) => number
-  /** A log of a deleted topic can have the same name and the same records. Its broker does not fetch, and leaves the ISR. */
+  /**
+   * A log of a deleted topic can have the same name and the same records. Its broker does not fetch, and leaves the
+   * ISR.
+   */
   readonly topicId: (broker: number) => string | undefined
 }
 
@@ -51,7 +54,10 @@ export async function findUnfinishedReplication(
   )
 }
 
-/** A follower that is cut off counts as down. But while it has all records, it stays in the ISR, and no work is left for it. */
+/**
+ * A follower that is cut off counts as down. But while it has all records, it stays in the ISR, and no work is left for
+ * it.
+ */
 function withinReach(view: PartitionView, cut: ActiveCut): PartitionView {
   const isCutOff = (broker: number): boolean =>
     isCutFromQuorum(cut, "broker", broker) || separatesBrokers(cut, broker, view.leader ?? broker)

@@ -59,8 +59,8 @@ export async function send(
 }
 
 /**
- * In a network partition, only the timeout ends a write whose leader cannot shrink its ISR, or shrinks it below the minimum.
- * The write outlasts the lag timer, so it would show a leader that commits on its own.
+ * In a network partition, only the timeout ends a write whose leader cannot shrink its ISR, or shrinks it below the
+ * minimum. The write outlasts the lag timer, so it would show a leader that commits on its own.
  */
 function chooseWriteTimeout({ statuses, kafka }: RealServers): number {
   if (!hasQuorum(statuses)) return timeoutWithoutQuorumMs

@@ -38,7 +38,9 @@ export class ServerMonitor {
     if (event.role === "broker") this.#events.push(event)
   }
 
-  /** Finds servers that ended by themselves. It also ends a broker that cannot register, as its own timer would later. */
+  /**
+   * Finds servers that ended by themselves. It also ends a broker that cannot register, as its own timer would later.
+   */
   async checkProcesses(): Promise<void> {
     const servers = this.#servers
     for (const id of servers.ended("quorum")) {
@@ -86,7 +88,9 @@ export class ServerMonitor {
     return logs.length === 0 ? [] : away.filter((id) => !logs.some((log) => isSessionOver(log, id)))
   }
 
-  /** Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out. */
+  /**
+   * Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out.
+   */
   endRound(topics: TopicViews): readonly number[] {
     const printed = this.#logs.ofAll("broker") + this.#logs.ofAll("quorum")
     const slow = this.#slowFollower(topics)

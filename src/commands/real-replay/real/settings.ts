@@ -13,7 +13,9 @@ export interface RealClusterOptions extends Pick<RealClusterPlan, "settings" | "
   readonly say?: (line: string) => void
 }
 
-/** A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another. */
+/**
+ * A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another.
+ */
 export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealClusterOptions): number {
   return sessionMs ?? (mode === "zookeeper" && quorum > 1 ? 12_000 : 5000)
 }
@@ -26,7 +28,9 @@ export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealC
 export const lagMsOf = ({ hasRelays }: ClusterShape, sessionMs: number): number =>
   hasRelays ? sessionMs : sessionMs + 15_000
 
-/** A leader looks for slow followers twice per `replica.lag.time.max.ms`, so it notices one up to half a period late. */
+/**
+ * A leader looks for slow followers twice per `replica.lag.time.max.ms`, so it notices one up to half a period late.
+ */
 export const lagDetectionFactor = 1.5
 
 /** With KRaft, a broker forwards a request again if the controller has not responded in this time. */

@@ -12,7 +12,9 @@ export interface SettleCandidate {
 }
 
 export interface SettleTimeouts {
-  /** How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it. */
+  /**
+   * How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it.
+   */
   readonly stuckMs: number
   readonly giveUpMs: number
 }
@@ -27,7 +29,10 @@ export interface SettleClock {
 const pauseMs = 150
 const flushesIfStuck = 5
 
-/** Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty their queues. */
+/**
+ * Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty
+ * their queues.
+ */
 export class SettleDetector {
   readonly #times: SettleTimeouts
   readonly #clock: SettleClock

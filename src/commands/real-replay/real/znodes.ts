@@ -24,7 +24,8 @@ export async function readZnodes(
 ): Promise<ControllerView | string> {
   await session.call({ f: "sync", path: "/" })
   const registered = sortIds((await readChildren(session, "/brokers/ids")).map(Number))
-  // A paused broker may keep its session. The metadata of the others shows when that has ended, so without any we wait here.
+  // A paused broker may keep its session. The metadata of the others shows when that has ended, so without any we wait
+  // here.
   const isSteady = up.length > 0 ? up.every((broker) => registered.includes(broker)) : registered.length === 0
   if (!isSteady) return `ZooKeeper has the brokers [${registered}], and [${up}] are up`
   const controller = (await readJson<{ readonly brokerid: number }>(session, "/controller"))?.brokerid

@@ -39,7 +39,10 @@ export const runInModel = (
 
 export const startDryRun = (releaseModel: ReleaseModel): DryRun => ({ ...planSetup(releaseModel), leftOut: [] })
 
-/** After the last event, all pauses end. The network heals and the servers start again, unless the property is about lasting faults. */
+/**
+ * After the last event, all pauses end. The network heals and the servers start again, unless the property is about
+ * lasting faults.
+ */
 export function finishDryRun(releaseModel: ReleaseModel, before: DryRun, real: readonly RecordedRound[] = []): DryRun {
   const faultsStay = releaseModel.properties.some((one) => one.kind === "afterHealing" && one.faultsStay === true)
   const resumed = runEvents(releaseModel, before, pausesIn(before).paused.map(resume), real)

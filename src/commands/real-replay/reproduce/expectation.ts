@@ -38,8 +38,9 @@ export interface TopicDeviation extends ObservationMismatch {
 }
 
 /**
- * Compares a real round with the expected one. Leader epochs are left out, because the real cluster reaches the start state by
- * other steps. So is the controller, which a race decides. Without a quorum, only the responses can be compared.
+ * Compares a real round with the expected one. Leader epochs are left out, because the real cluster reaches the start
+ * state by other steps. So is the controller, which a race decides. Without a quorum, only the responses can be
+ * compared.
  */
 export function findDeviations(real: ReproductionRound, expected: ReproductionRound): readonly TopicDeviation[] {
   const isDescribed = real.topics !== undefined && expected.topics !== undefined

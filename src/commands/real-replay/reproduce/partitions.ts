@@ -24,7 +24,10 @@ export const healCut = ({ role, id }: ServerEvent, step: number | null = null): 
   step,
 })
 
-/** Replaces each period in which links are cut by one network partition that includes them. `steps` are all steps of the trace. */
+/**
+ * Replaces each period in which links are cut by one network partition that includes them. `steps` are all steps of the
+ * trace.
+ */
 export function withPartitions(
   events: readonly ExternalEvent[],
   steps: readonly Step[],

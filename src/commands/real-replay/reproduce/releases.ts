@@ -19,7 +19,10 @@ export function profileOfRelease({ system }: Trace, release: string): Profile {
   return named.profile
 }
 
-/** The release that reproduces a trace: the one that the user wants, or that of the trace's profile, or else the nearest one. */
+/**
+ * The release that reproduces a trace: the one that the user wants, or that of the trace's profile, or else the nearest
+ * one.
+ */
 export function chooseRelease(trace: Trace, wanted: string | undefined): string {
   const mode = modeOf(trace)
   if (wanted !== undefined) {

@@ -213,8 +213,9 @@ function startEvent(
 }
 
 /**
- * The moves that bring a new cluster into the start state of the model. Kafka gives a new partition to its first replica. So each
- * topic is created with its leaders first, and the replicas are then put into their order, which changes no leader.
+ * The moves that bring a new cluster into the start state of the model. Kafka gives a new partition to its first
+ * replica. So each topic is created with its leaders first, and the replicas are then put into their order, which
+ * changes no leader.
  */
 function buildSetupMoves(
   { topics, partitions }: StoredMetadata,

@@ -11,7 +11,10 @@ export interface PlannedTrace {
   readonly plan: ReproductionPlan | ReproductionObstacle
 }
 
-/** The plan of a trace. If the shortest trace of a bug cannot run on real servers, `traces/real` may have a longer one of the same bug. */
+/**
+ * The plan of a trace. If the shortest trace of a bug cannot run on real servers, `traces/real` may have a longer one
+ * of the same bug.
+ */
 export function planOrSubstitute(given: Trace, release?: string): PlannedTrace {
   const plan = createPlan(given, release)
   const trace = isObstacle(plan) ? findSubstitute(given) : undefined

@@ -103,7 +103,10 @@ const heal = ({ servers }: ClusterLayout, run: Run): Run =>
     ...servers.filter(({ isDown }) => !isDown).map((one) => restart(one)),
   ])
 
-/** Takes the steps that are possible, and lets the ensemble settle. In the worst case, servers with empty disks vote first. */
+/**
+ * Takes the steps that are possible, and lets the ensemble settle. In the worst case, servers with empty disks vote
+ * first.
+ */
 function runAndSettle(before: Run, wanted: readonly Step[]): Run {
   const run = wanted.reduce(takeIfEnabled, before)
   const protocol = run.model.actions.filter(({ kind }) => kind === "protocol")

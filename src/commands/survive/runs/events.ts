@@ -136,8 +136,8 @@ const effects = {
 const known = new WeakMap<DriverState, Map<string, DriverState | undefined>>()
 
 /**
- * The cluster at rest after an event. Undefined if it cannot happen. Rows, timelines and partitions share many events, and each is
- * computed once.
+ * The cluster at rest after an event. Undefined if it cannot happen. Rows, timelines and partitions share many events,
+ * and each is computed once.
  */
 export function runEvent(
   driver: ClusterDriver,

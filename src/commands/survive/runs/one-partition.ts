@@ -11,7 +11,10 @@ import { cached } from "../../../support/collections.ts"
 export const partition = "orders-0"
 export const newTopic = "created"
 
-/** What a model is made of. Brokers without a replica change nothing for a partition, so the model has one broker for each replica. */
+/**
+ * What a model is made of. Brokers without a replica change nothing for a partition, so the model has one broker for
+ * each replica.
+ */
 export type PartitionModelConfig = Omit<ClusterSummary, "brokers" | "racks">
 
 /** More than any run here needs, so that no event is rejected because its budget is spent. */

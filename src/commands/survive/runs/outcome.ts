@@ -81,8 +81,9 @@ export type TopicCreationResult = "refused" | "unwritable" | "writable"
 const creations = new WeakMap<DriverState, TopicCreationResult>()
 
 /**
- * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the quorum. The new
- * topic gets the brokers that are left, so the model loses only the brokers for which there is no other.
+ * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the
+ * quorum. The new topic gets the brokers that are left, so the model loses only the brokers for which there is no
+ * other.
  */
 export function probeTopicCreation(run: PartitionRun, settings: ReplicationSettings): TopicCreationResult {
   const { layout, down, cutOff } = run

@@ -23,8 +23,8 @@ export const acknowledgedRecords = ({ state, early }: DriverState): readonly num
 ]
 
 /**
- * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided: the record
- * may come back with a broker.
+ * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided:
+ * the record may come back with a broker.
  */
 export function findLostRecord(driver: ClusterDriver, driverState: DriverState): number | undefined {
   const { state } = driverState

@@ -79,8 +79,8 @@ export function startEmptyRun(
 }
 
 /**
- * A partition as it is now, with an acknowledged record. A replica that has left the ISR lacks the records that could be
- * acknowledged since then.
+ * A partition as it is now, with an acknowledged record. A replica that has left the ISR lacks the records that could
+ * be acknowledged since then.
  */
 export function startCurrentRun(
   layout: ClusterLayout,

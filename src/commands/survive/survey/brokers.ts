@@ -17,7 +17,9 @@ import { notAuthorized, read, type SurveySession } from "./session.ts"
 
 type Running = KafkaResponses["Metadata"]["brokers"]
 
-/** All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced. */
+/**
+ * All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced.
+ */
 export async function fetchBrokers(
   { connection, place }: SurveySession,
   running: Running,

@@ -71,7 +71,10 @@ async function connectAll(
   return { greetings, failures }
 }
 
-/** Adds the settings and the controllers to the brokers. The quorum comes last, because without a leader it never answers. */
+/**
+ * Adds the settings and the controllers to the brokers. The quorum comes last, because without a leader it never
+ * answers.
+ */
 async function fetchProcesses(
   session: SurveySession,
   brokers: readonly ObservedProcess[],

@@ -23,7 +23,9 @@ interface Topics {
   readonly defaults: readonly InputSetting[]
 }
 
-/** The topics with their partitions and settings. `needsMinimum` is false if an option replaces `min.insync.replicas`. */
+/**
+ * The topics with their partitions and settings. `needsMinimum` is false if an option replaces `min.insync.replicas`.
+ */
 export async function fetchTopics(
   session: SurveySession,
   listed: readonly Listed[],

@@ -2,7 +2,10 @@ import { QuorateError } from "../../../support/errors.ts"
 import { formatAsSeconds } from "../../../wire/connection-error.ts"
 import type { FaultRound, ServerFaultInjector } from "../options.ts"
 
-/** Runs the user's fault once, for at most `limit` milliseconds. Returns the error that the test must end with, if it fails. */
+/**
+ * Runs the user's fault once, for at most `limit` milliseconds. Returns the error that the test must end with, if it
+ * fails.
+ */
 export async function inject(
   fault: ServerFaultInjector,
   at: FaultRound,

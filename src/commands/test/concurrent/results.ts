@@ -27,7 +27,9 @@ type Found = Pick<Divergence, "rule" | "lines" | "expected">
 
 /** With fewer acknowledged writes, or fewer reads that show data, a history says too little. */
 const minSuccesses = 10
-/** Microseconds of CPU time that the checker always gets, so that a busy machine does not make the verdict undecided. */
+/**
+ * Microseconds of CPU time that the checker always gets, so that a busy machine does not make the verdict undecided.
+ */
 const cpuAllowance = { base: 1_500_000, perLine: 200 }
 
 export function createUncheckedResults(properties: LiveProperties, reason: string): ConcurrentResults {
@@ -85,7 +87,10 @@ export function createConcurrentResults(
   }
 }
 
-/** The report of the checker, or why it gives no verdict. Even if it is late, the checker gets the CPU time that a usual history needs. */
+/**
+ * The report of the checker, or why it gives no verdict. Even if it is late, the checker gets the CPU time that a usual
+ * history needs.
+ */
 function checkHistory(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
   const start = process.cpuUsage()
   const microseconds = cpuAllowance.base + cpuAllowance.perLine * lines.length

@@ -10,8 +10,8 @@ import type { FaultRound, ServerFaultInjector } from "../options.ts"
 /**
  * The fault of `--fault`: the shell runs the command as the user typed it.
  *
- * The command may leave a server running. So it gets a process group of its own, which Ctrl-C does not reach. It writes to a file,
- * because a pipe would keep us waiting, and would break when we exit.
+ * The command may leave a server running. So it gets a process group of its own, which Ctrl-C does not reach. It writes
+ * to a file, because a pipe would keep us waiting, and would break when we exit.
  */
 export function shellFault(command: string): ServerFaultInjector {
   return async (at, signal) => {

@@ -52,7 +52,10 @@ function formatCase(
 const comment = (text: string): string =>
   escapeControlCharacters(text).replaceAll(/[\p{Cs}\ufeff\ufffe\uffff]/gu, "\ufffd")
 
-/** Reads the cases that `--save` wrote, or the output of `--json`. A divergence of concurrent clients has no calls, and is left out. */
+/**
+ * Reads the cases that `--save` wrote, or the output of `--json`. A divergence of concurrent clients has no calls, and
+ * is left out.
+ */
 export function readCases(file: string, system: LiveSystem): readonly SavedCase[] {
   const document = parseText(readText(file, bytesMax), file)
   const schema = caseSchema(system)

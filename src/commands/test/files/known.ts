@@ -8,7 +8,9 @@ import { validateId } from "./schemas.ts"
 /** A file that is wrong all over is not worth the time to look for what each name may have meant. */
 const maxProblems = 20
 
-/** Reads the ids of accepted divergences: a list with one on each line and comments after `#`, saved cases, or a report. */
+/**
+ * Reads the ids of accepted divergences: a list with one on each line and comments after `#`, saved cases, or a report.
+ */
 export function readKnown(file: string, system: LiveSystem): readonly string[] {
   const text = readText(file, bytesMax)
   if (/^(\{|divergences:)/m.test(text.trimStart())) return readIds(parseText(text, file), system)

@@ -31,7 +31,9 @@ export const idSchema = (system: LiveSystem): z.ZodType<string> =>
 /** No run has nearly as many calls. */
 const maxCalls = 1000
 
-/** A case has only calls that the model could have generated. Other fields, as those of a whole divergence, are ignored. */
+/**
+ * A case has only calls that the model could have generated. Other fields, as those of a whole divergence, are ignored.
+ */
 export function caseSchema(system: LiveSystem): z.ZodType<SavedCase> {
   const commands = collectCommands(models[system].features)
   const call = z

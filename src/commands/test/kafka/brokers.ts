@@ -19,7 +19,9 @@ import type { DiscoveredCluster } from "./discovery.ts"
 import { PrejoinedGroupPool } from "./groups/prejoined-groups.ts"
 import { KafkaRunLink } from "./link.ts"
 
-/** Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`. */
+/**
+ * Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`.
+ */
 const connectionLimits = [
   "max.connections.per.ip",
   "max.connections",
@@ -78,7 +80,10 @@ export class TestedBrokers {
     return new KafkaRunLink(this, `${this.prefix}-${this.#links}t`, isOver, without)
   }
 
-  /** Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or `MissingResponseError`. */
+  /**
+   * Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or
+   * `MissingResponseError`.
+   */
   async connect(broker: number, isOver: () => boolean = () => false): Promise<KafkaConnection> {
     const address = this.addresses.get(broker)
     if (address === undefined)
@@ -104,7 +109,9 @@ export class TestedBrokers {
     return (general ?? settings.blame("max.connections.per.ip.overrides", Boolean, effect))?.message
   }
 
-  /** Whether the next request will arrive well before the login ends, and before the broker calls the connection idle. */
+  /**
+   * Whether the next request will arrive well before the login ends, and before the broker calls the connection idle.
+   */
   isFresh({ isOpen, loginAge, idleTime }: KafkaConnection): boolean {
     return (
       isOpen &&

@@ -22,7 +22,10 @@ export interface DiscoveredCluster {
   readonly hasAuthorizer: boolean
 }
 
-/** Meets the servers at the given addresses with requests that change nothing, and rejects a cluster that is not safe to test. */
+/**
+ * Meets the servers at the given addresses with requests that change nothing, and rejects a cluster that is not safe to
+ * test.
+ */
 export async function discoverCluster(
   given: readonly Address[],
   reach: TestConnectOptions,

@@ -71,7 +71,10 @@ export class KafkaRunLink {
     this.lines = new ConnectionPool(brokers, () => this.#isOver())
   }
 
-  /** The run relies on something that a broker may drop after so many milliseconds. By default, that is the value of the setting. */
+  /**
+   * The run relies on something that a broker may drop after so many milliseconds. By default, that is the value of the
+   * setting.
+   */
   relyOn(setting: string, lifetime = this.brokers.constraints.settings.least(setting)): void {
     const isGuess = this.brokers.constraints.settings.areHidden && !Number.isFinite(lifetime)
     const end = performance.now() + (isGuess ? shortestLifetime : lifetime)
@@ -127,7 +130,10 @@ export class KafkaRunLink {
     throw new NotOfferedError(api)
   }
 
-  /** Sends a request, and again only if a quota has refused it. Throws `BlockedError`, `MissingResponseError`, `NotOfferedError` or `TestStoppedError`. */
+  /**
+   * Sends a request, and again only if a quota has refused it. Throws `BlockedError`, `MissingResponseError`,
+   * `NotOfferedError` or `TestStoppedError`.
+   */
   async call<A extends Api>(
     broker: number,
     api: A,

@@ -153,8 +153,8 @@ const listOfferedCommands = ({ model, server }: TestTarget): ReadonlyMap<string,
   collectCommands(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
 
 /**
- * The commands that runs generate from, in turn. Each feature has runs of its own, so that one divergence does not hide the others.
- * Further runs mix all features.
+ * The commands that runs generate from, in turn. Each feature has runs of its own, so that one divergence does not hide
+ * the others. Further runs mix all features.
  */
 function createSuites(
   target: TestTarget,

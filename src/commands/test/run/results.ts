@@ -52,7 +52,10 @@ function selectDecisiveRules(rules: readonly RuleResult[]): readonly RuleResult[
   return guarantees.length > 0 ? guarantees : rules
 }
 
-/** The setting or ACL that leaves a guarantee unchecked, or that has ended the runs before they reached half of the guarantees. */
+/**
+ * The setting or ACL that leaves a guarantee unchecked, or that has ended the runs before they reached half of the
+ * guarantees.
+ */
 function findBlocker(all: readonly RuleResult[], blockers: readonly BlockedRequests[]): string | undefined {
   const rules = selectDecisiveRules(all)
   const isThin = 2 * rules.filter(({ checks }) => checks > 0).length < rules.length

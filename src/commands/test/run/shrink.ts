@@ -9,7 +9,10 @@ type Commands = ReadonlyMap<string, CommandGenerator>
 /** Runs some calls. If they show the finding, it returns those up to the wrong response. */
 export type ShrinkAttempt = (calls: readonly CommandCall[]) => Promise<readonly CommandCall[] | undefined>
 
-/** Drops calls, many at once first. Then fast-check makes the arguments of the rest small. Both continue while either gains. */
+/**
+ * Drops calls, many at once first. Then fast-check makes the arguments of the rest small. Both continue while either
+ * gains.
+ */
 export async function shrink(
   start: readonly CommandCall[],
   commands: Commands,
@@ -45,7 +48,10 @@ export async function shrink(
   }
 }
 
-/** Makes the change of one call in all that had the same argument. Calls about one partition or group must move together. */
+/**
+ * Makes the change of one call in all that had the same argument. Calls about one partition or group must move
+ * together.
+ */
 function applyToAll(
   calls: readonly CommandCall[],
   before: CommandCall,

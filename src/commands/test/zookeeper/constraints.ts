@@ -28,7 +28,10 @@ export type SessionKind = "global" | "upgradable" | "local"
 export const createUpgradeRequest = (path: string): ZooKeeperWireRequest =>
   requests.operation({ f: "create", path, value: "", ephemeral: true })
 
-/** ZooKeeper does not tell. But only the end of a global session takes a zxid. `path` must exist. Throws `ConnectionError`. */
+/**
+ * ZooKeeper does not tell. But only the end of a global session takes a zxid. `path` must exist. Throws
+ * `ConnectionError`.
+ */
 export async function probeSessionKind(dialer: EnsembleDialer, path: string): Promise<SessionKind> {
   const endAfter = async (request: ZooKeeperWireRequest) => {
     const { connection } = await dialer.newSession(0)

@@ -56,7 +56,10 @@ export class EnsembleDialer {
     return granted === "expired" ? granted : { connection, handshake: granted }
   }
 
-  /** A healthy server closes the connection while it is behind the session, or has too many connections. So this tries again. */
+  /**
+   * A healthy server closes the connection while it is behind the session, or has too many connections. So this tries
+   * again.
+   */
   async handshakeWithRetry(
     ...greeting: Parameters<EnsembleDialer["handshake"]>
   ): Promise<SessionConnection | "expired"> {

@@ -66,7 +66,10 @@ async function refuseShared(roots: TestRootNodes, path: string, allowShared: boo
   )
 }
 
-/** ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a session. */
+/**
+ * ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a
+ * session.
+ */
 async function probeCapabilities(dialer: EnsembleDialer, roots: TestRootNodes): Promise<ZooKeeperCapabilities> {
   const path = roots.newName()
   const { error } = await roots.create(path)

@@ -51,7 +51,10 @@ export class TestSession {
     if (this.#dialer.sessions === "upgradable") await this.send(createUpgradeRequest(this.#root))
   }
 
-  /** It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the cut. */
+  /**
+   * It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the
+   * cut.
+   */
   get mayHaveExpired(): boolean {
     return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.handshake?.timeout ?? 0)) / 3
   }
@@ -64,8 +67,8 @@ export class TestSession {
   }
 
   /**
-   * ZooKeeper's leader answers a sync like a read, perhaps before it has applied a write that a follower has confirmed. The zxid
-   * of its response shows that, and then the sync is sent again.
+   * ZooKeeper's leader answers a sync like a read, perhaps before it has applied a write that a follower has confirmed.
+   * The zxid of its response shows that, and then the sync is sent again.
    */
   async sync(lastWrite: number): Promise<ZooKeeperWireReply> {
     const isLate = this.#deadline()

@@ -4,8 +4,8 @@ import type { ContainerVariable } from "../containers/environment.ts"
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$", '"': '"', "\\": "\\" }
 
 /**
- * The variables of `.env` or of an `env_file` (compose-spec, `05-services.md`; compose-go, `dotenv/parser.go`). A value may use
- * those of `outer` and of earlier lines. In the format `raw`, quotes and `$` mean nothing.
+ * The variables of `.env` or of an `env_file` (compose-spec, `05-services.md`; compose-go, `dotenv/parser.go`). A value
+ * may use those of `outer` and of earlier lines. In the format `raw`, quotes and `$` mean nothing.
  */
 export function parseEnvFile(
   text: string,

@@ -19,8 +19,8 @@ export interface ComposeValue extends InterpolatedText, InputLocation {
 }
 
 /**
- * The parts that some keys lead to in layers, of which later ones override earlier ones. The tags `!reset` and `!override` drop
- * the earlier ones (compose-spec, `13-merge.md`).
+ * The parts that some keys lead to in layers, of which later ones override earlier ones. The tags `!reset` and
+ * `!override` drop the earlier ones (compose-spec, `13-merge.md`).
  */
 export function layersAt(layers: readonly ComposeLayer[], ...keys: readonly string[]): readonly ComposeLayer[] {
   let current = layers

@@ -100,7 +100,9 @@ export class ComposeModel {
     return [...this.#extended(other, base, depth + 1), layer]
   }
 
-  /** compose-spec, `14-include.md`: an included project has its own folder and variables, and the outer variables win. */
+  /**
+   * compose-spec, `14-include.md`: an included project has its own folder and variables, and the outer variables win.
+   */
   #add(root: ComposeLayer, outer: readonly string[]): void {
     for (const item of itemsOf(layersAt([root], "include"))) {
       const single = valueIn(item)

@@ -43,8 +43,8 @@ export function isCompose(root: YamlPart): boolean {
 }
 
 /**
- * The brokers and ZooKeeper servers that `docker compose -f a -f b --profile p up` starts. Paths and `.env` are relative to the
- * first file. `read` has the other files that were opened.
+ * The brokers and ZooKeeper servers that `docker compose -f a -f b --profile p up` starts. Paths and `.env` are
+ * relative to the first file. `read` has the other files that were opened.
  */
 export function readComposeProject(
   files: readonly ComposeFile[],

@@ -17,7 +17,10 @@ export interface ComposeService extends InputLocation {
   readonly layers: readonly ComposeLayer[]
 }
 
-/** The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's disk. */
+/**
+ * The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's
+ * disk.
+ */
 export function readServer(
   { name, file, line, layers }: ComposeService,
   declared: ComposeDeclarations,

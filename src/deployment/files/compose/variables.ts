@@ -3,7 +3,10 @@ import { type ProjectFiles, resolvePath } from "./disk.ts"
 import { parseEnvFile } from "./env-file.ts"
 import { type ComposeLayer, type ComposeValue, itemsOf, layersAt, valueAt, valueIn } from "./layers.ts"
 
-/** The merged `environment` or `args`: mappings, or lists of `NAME=value`. A name without a value takes that of the project. */
+/**
+ * The merged `environment` or `args`: mappings, or lists of `NAME=value`. A name without a value takes that of the
+ * project.
+ */
 export function readAssignments(layers: readonly ComposeLayer[]): ReadonlyMap<string, ContainerVariable> {
   const variables = new Map<string, ContainerVariable>()
   for (const layer of layers) {
@@ -23,7 +26,10 @@ export function readAssignments(layers: readonly ComposeLayer[]): ReadonlyMap<st
   return variables
 }
 
-/** The variables of a service, and the files of variables that it requires and that are not there. `environment` wins over files. */
+/**
+ * The variables of a service, and the files of variables that it requires and that are not there. `environment` wins
+ * over files.
+ */
 export function readVariables(
   service: readonly ComposeLayer[],
   disk: ProjectFiles,

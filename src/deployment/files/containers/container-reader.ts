@@ -47,7 +47,9 @@ export class ContainerReader {
   readonly notes: InputNote[] = []
   /** The paths of configuration files that the server reads and that are not among the inputs. */
   readonly missing: string[] = []
-  /** The commands that may change settings in unseen ways: scripts that are not among the inputs, and unknown launchers. */
+  /**
+   * The commands that may change settings in unseen ways: scripts that are not among the inputs, and unknown launchers.
+   */
   readonly unreadScripts = new Set<readonly string[]>()
   /** The commands that run a script whose text was read. */
   readonly inlinedScripts = new Set<readonly string[]>()
@@ -134,7 +136,9 @@ export class ContainerReader {
     return Object.entries(values).map(([name, value]) => ({ name, value, ...this.place, ...source }))
   }
 
-  /** The settings of the first mounted file among some paths. They are empty if the file is mounted and cannot be read. */
+  /**
+   * The settings of the first mounted file among some paths. They are empty if the file is mounted and cannot be read.
+   */
   file(...paths: readonly string[]): readonly DraftSetting[] | undefined {
     const lines = this.lines(...paths)
     return lines && parseDrafts(lines)

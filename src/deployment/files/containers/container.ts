@@ -44,7 +44,10 @@ export interface ContainerServer {
   readonly notes: readonly InputNote[]
 }
 
-/** The Kafka or ZooKeeper server that a container runs. Undefined for any other program. Fails with BAD_SPEC if its roles are unknown. */
+/**
+ * The Kafka or ZooKeeper server that a container runs. Undefined for any other program. Fails with BAD_SPEC if its
+ * roles are unknown.
+ */
 export function readContainer(container: Container): ContainerServer | undefined {
   const reader = new ContainerReader(container)
   const start = findStart(reader)
@@ -102,7 +105,10 @@ export function readContainer(container: Container): ContainerServer | undefined
   }
 }
 
-/** The settings that the script of an image gives. A program that cannot be read may use a mounted file that this script ignores. */
+/**
+ * The settings that the script of an image gives. A program that cannot be read may use a mounted file that this script
+ * ignores.
+ */
 function readImageSettings(reader: ContainerReader, start: ServerStart, kind: ContainerServer["kind"]): StartSettings {
   if (kind === "zookeeper") return { drafts: readZooKeeperSettings(reader) }
   const drafts = readKafkaSettings(reader)

@@ -34,7 +34,10 @@ export function splitKeywords(all: ShellCommand): {
   return { keywords, words: all.slice(first) }
 }
 
-/** The commands that may not run before the last one: those in a branch, a loop or a function, after `||`, or after a test and `&&`. */
+/**
+ * The commands that may not run before the last one: those in a branch, a loop or a function, after `||`, or after a
+ * test and `&&`.
+ */
 export function findUncertainCommands(commands: readonly ShellCommand[]): ReadonlySet<ShellCommand> {
   const unsure = new Set<ShellCommand>()
   const blocks: { readonly start: number; readonly isOptional: boolean }[] = []
@@ -84,7 +87,10 @@ export function listAssignments(words: ShellCommand): readonly { readonly name: 
   })
 }
 
-/** The variables that commands assign, but that the programs they start do not see. `inherited` ones are exported already. */
+/**
+ * The variables that commands assign, but that the programs they start do not see. `inherited` ones are exported
+ * already.
+ */
 export function listUnexported(
   commands: readonly ShellCommand[],
   inherited: readonly { readonly name: string }[],

@@ -98,7 +98,8 @@ function readOriginal(reader: ContainerReader, { by, before }: Direct, path: str
     // Confluent's packages and unknown images may have another folder there.
     ...(folder === "config" && reader.image.family !== "unknown" && { "log.dirs": data }),
   }
-  // These lines fit one server on its own, so every cluster replaces them (apache/kafka, `config/` and `config/kraft/`).
+  // These lines fit one server on its own, so every cluster replaces them (apache/kafka, `config/` and
+  // `config/kraft/`).
   const voters = `${/^[4-9]\./.test(reader.release ?? "") ? "#" : ""}controller.quorum.voters=1@localhost:9093`
   const replaced = isKraft
     ? [`node.id=${name === "broker" ? 2 : 1}`, voters, "controller.quorum.bootstrap.servers=localhost:9093"]

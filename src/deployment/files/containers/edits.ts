@@ -22,7 +22,10 @@ export const commandLimit = 2000
 /** Longer lines are left unedited, to bound the time of a pattern match. */
 const lineLengthMax = 4096
 
-/** The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is run. */
+/**
+ * The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is
+ * run.
+ */
 export class FileEdits {
   /** The commands whose effect is known. */
   readonly followed = new Set<ShellCommand>()

@@ -25,7 +25,10 @@ export function propertyAfter(prefix: string, variable: ContainerVariable): Draf
   return { ...variable, name: propertyName(rest), written: variable.name }
 }
 
-/** The property that a variable is meant for, whatever the image: `broker.rack` for `KAFKA_BROKER_RACK` and `KAFKA_CFG_BROKER_RACK`. */
+/**
+ * The property that a variable is meant for, whatever the image: `broker.rack` for `KAFKA_BROKER_RACK` and
+ * `KAFKA_CFG_BROKER_RACK`.
+ */
 export const propertyOf = (variable: ContainerVariable): DraftSetting | undefined =>
   propertyAfter("KAFKA_CFG_", variable) ?? propertyAfter("KAFKA_", variable)
 

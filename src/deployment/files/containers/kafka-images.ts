@@ -9,7 +9,10 @@ import { parseDrafts } from "./lines.ts"
 const combined = "broker,controller"
 const alone = { "process.roles": combined, "node.id": "1", "controller.quorum.voters": "1@localhost:9093" }
 
-/** From 0.11 on, Kafka's sample files give the internal topics one replica (apache/kafka, `config/server.properties` and `config/kraft/`). */
+/**
+ * From 0.11 on, Kafka's sample files give the internal topics one replica (apache/kafka, `config/server.properties` and
+ * `config/kraft/`).
+ */
 export function readSampleSettings(reader: ContainerReader, path?: string): readonly DraftSetting[] {
   if (/^0\.(8|9|10)\b/.test(reader.release ?? "")) return []
   return reader.supplied(
@@ -22,7 +25,10 @@ export function readSampleSettings(reader: ContainerReader, path?: string): read
   )
 }
 
-/** apache/kafka, `KafkaDockerWrapper.scala`: variables follow the mounted file. The sample is used only if there is neither. */
+/**
+ * apache/kafka, `KafkaDockerWrapper.scala`: variables follow the mounted file. The sample is used only if there is
+ * neither.
+ */
 function apache(reader: ContainerReader): readonly DraftSetting[] {
   const given = [...(reader.file("/mnt/shared/config/server.properties") ?? []), ...reader.prefixed("KAFKA_")]
   const isBare = given.length === 0 && reader.missing.length === 0
@@ -59,8 +65,9 @@ const aliases = new Set([
 ])
 
 /**
- * Bitnami's `libkafka.sh` (`kafka_initialize`, `kafka_create_alias_environment_variables`) and `kafka-env.sh`. The current `setup.sh`
- * skips `kafka_initialize` if Kafka's own file exists. That of 2.8 always runs it, so variables change that file.
+ * Bitnami's `libkafka.sh` (`kafka_initialize`, `kafka_create_alias_environment_variables`) and `kafka-env.sh`. The
+ * current `setup.sh` skips `kafka_initialize` if Kafka's own file exists. That of 2.8 always runs it, so variables
+ * change that file.
  */
 function bitnami(reader: ContainerReader): readonly DraftSetting[] {
   const id = reader.from("cluster.id", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
@@ -115,8 +122,9 @@ const fabric = (reader: ContainerReader): readonly DraftSetting[] => [
 ]
 
 /**
- * debezium/container-images, `kafka/<series>/docker-entrypoint.sh`: variables change the sample file of the role. Before 3.2,
- * `CLUSTER_ID` chooses KRaft. The script overwrites the variables for the id and for ZooKeeper with its own.
+ * debezium/container-images, `kafka/<series>/docker-entrypoint.sh`: variables change the sample file of the role.
+ * Before 3.2, `CLUSTER_ID` chooses KRaft. The script overwrites the variables for the id and for ZooKeeper with its
+ * own.
  */
 function debezium(reader: ContainerReader): readonly DraftSetting[] {
   const id = reader.from("cluster.id", "CLUSTER_ID")

@@ -11,7 +11,9 @@ const ofZooKeepers = /^(ZOO(KEEPER)?_SERVER_ID|ZOO_MY_ID|ZOOKEEPER_(CLIENT_PORT|
 const ofTools =
   /connect|registry|ksql|export|manager|kafdrop|mirror|cruise|control-center|proxy|console|navigator|producer|consumer|client|cat\b|(\b|_)((web|zk)?ui|web|browser|rest|init|setup|topics?|cli|tools?)(\b|_)/
 
-/** Which server a container runs, if any. Where image and command do not show it, the variables and the names decide. */
+/**
+ * Which server a container runs, if any. Where image and command do not show it, the variables and the names decide.
+ */
 export function detectServerKind(reader: ContainerReader, start: ServerStart): "broker" | "zookeeper" | undefined {
   const { image, container } = reader
   if (detectCompatibleProduct(container.image?.text ?? "") !== undefined) return undefined

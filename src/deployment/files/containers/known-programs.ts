@@ -1,5 +1,5 @@
-// Lists the programs whose effect on a server's settings is known. Any other program may change them, so unfamiliar code makes a
-// verdict undecided without a rule of its own.
+// Lists the programs whose effect on a server's settings is known. Any other program may change them, so unfamiliar
+// code makes a verdict undecided without a rule of its own.
 import { posix } from "node:path"
 import { parseCommands } from "./shell.ts"
 import { isImageScript, type ShellCommand } from "./start.ts"

@@ -24,7 +24,10 @@ export function mayNameFile(reader: ContainerReader, word: string, path: string)
   return posix.basename(value) === posix.basename(path) || value.replace(/\/$/, "") === posix.dirname(path)
 }
 
-/** Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the server's file. */
+/**
+ * Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the
+ * server's file.
+ */
 export function findOpaqueCode(
   reader: ContainerReader,
   before: readonly ShellCommand[],

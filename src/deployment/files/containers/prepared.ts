@@ -15,7 +15,10 @@ export interface PreparedFile {
   readonly applied: readonly string[]
 }
 
-/** Whether an init container runs a program that may change its files. With a path, so may a harmless program that gets that file. */
+/**
+ * Whether an init container runs a program that may change its files. With a path, so may a harmless program that gets
+ * that file.
+ */
 export function runsUnknownProgram(init: Container, path?: string): boolean {
   const reader = new ContainerReader(init)
   const commands = readCommands(reader)

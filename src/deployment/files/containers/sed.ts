@@ -7,7 +7,10 @@ export interface SedReplacement {
   readonly text?: string
 }
 
-/** A plain text, in which a dot is any character. Before it may stand `^`, `.*` or an optional `#`, and after it `.*` or digits. */
+/**
+ * A plain text, in which a dot is any character. Before it may stand `^`, `.*` or an optional `#`, and after it `.*` or
+ * digits.
+ */
 const simple =
   /^(\^?\.\*|\^)?(#\*|#\\\?)?((?:[\w=:@,/#%<> -]|\\[./$]|\.(?!\*)|\$\{\w+\}|\$(?=\w)|\{\{|\}\}){1,200})(\.\*|\[0-9\](?:\*|\\\+))?(\$?)$/
 

@@ -42,7 +42,9 @@ const passingOn =
 /** Scripts that run scripts go no deeper. */
 const depthMax = 5
 
-/** Finds the start of a server in the command of a container, and applies the variables that the command sets before it. */
+/**
+ * Finds the start of a server in the command of a container, and applies the variables that the command sets before it.
+ */
 export function findStart(reader: ContainerReader): ServerStart | undefined {
   const { entrypoint = [], command = [] } = reader.container
   const line = [...entrypoint, ...command]
@@ -160,7 +162,10 @@ function listUnknownLauncher(words: ShellCommand, reader: ContainerReader): read
 export const isImageScript = (path: string): boolean =>
   /^\/etc\/\w+\/docker\/|^\/opt\/bitnami\/scripts\/|^\/(docker-)?entrypoint\.sh$/.test(path)
 
-/** Applies `NAME=value`, `export` and `unset`. A variable is unknown if it depends on a condition, or on code that is not evaluated. */
+/**
+ * Applies `NAME=value`, `export` and `unset`. A variable is unknown if it depends on a condition, or on code that is
+ * not evaluated.
+ */
 function assign(commands: readonly ShellCommand[], reader: ContainerReader): void {
   const unsure = findUncertainCommands(commands.slice(0, -1))
   // Edits are worked out with the final values, so a variable must not change after an edit has used it.
@@ -191,7 +196,10 @@ function assign(commands: readonly ShellCommand[], reader: ContainerReader): voi
   }
 }
 
-/** An image's script sees a new variable only if it is exported or the script is sourced, so its value counts as unknown. */
+/**
+ * An image's script sees a new variable only if it is exported or the script is sourced, so its value counts as
+ * unknown.
+ */
 function forgetUnexported(before: readonly ShellCommand[], reader: ContainerReader): void {
   for (const name of listUnexported(before, reader.container.variables))
     if (/^(KAFKA|ZOO)/.test(name)) forget(name, reader)

@@ -35,7 +35,9 @@ const readTimeouts = (reader: ContainerReader, prefix: string): readonly DraftSe
 /** Links and Services set variables of the same names to a URL. */
 const isPort = ({ value }: DraftSetting): boolean => /^\d+$/.test(value)
 
-/** From 3.5.5 on, the official image writes no `clientPort`, so `ZOO_SERVERS` must have it. To ZooKeeper, 0 means none. */
+/**
+ * From 3.5.5 on, the official image writes no `clientPort`, so `ZOO_SERVERS` must have it. To ZooKeeper, 0 means none.
+ */
 function officialClientPort(reader: ContainerReader): readonly DraftSetting[] {
   const { image, release } = reader
   const isNew = release === undefined ? /^(latest)?$/.test(image.tag) : !/^3\.([34]|5\.[0-4])\b/.test(release)
@@ -44,7 +46,9 @@ function officialClientPort(reader: ContainerReader): readonly DraftSetting[] {
   return isOmitted ? reader.supplied({ clientPort: "0" }) : reader.from("clientPort", "ZOO_PORT").filter(isPort)
 }
 
-/** 31z4/zookeeper-docker, `docker-entrypoint.sh`: each word of the two lists is a line. A mounted file replaces them. */
+/**
+ * 31z4/zookeeper-docker, `docker-entrypoint.sh`: each word of the two lists is a line. A mounted file replaces them.
+ */
 const official = (reader: ContainerReader): readonly DraftSetting[] => [
   ...reader.supplied({ dataDir: reader.variable("ZOO_DATA_DIR")?.value ?? "/data", myid: "1" }),
   ...(readMounted(reader, `${reader.variable("ZOO_CONF_DIR")?.value ?? "/conf"}/zoo.cfg`) ?? [
@@ -73,7 +77,9 @@ function numberServer(item: string, number: number): string {
   return `server.${id}=${address}`
 }
 
-/** Bitnami's `libzookeeper.sh`, `zookeeper_generate_conf`: it numbers the items, unless they end with `::` and an id. */
+/**
+ * Bitnami's `libzookeeper.sh`, `zookeeper_generate_conf`: it numbers the items, unless they end with `::` and an id.
+ */
 function bitnami(reader: ContainerReader): readonly DraftSetting[] {
   const servers = expandList(reader, "ZOO_SERVERS", /[\s;,]+/, numberServer)
   return [

@@ -5,7 +5,9 @@ import { valueAt } from "./helm-values.ts"
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/)
 
-/** The keys before chart 24 that stand for settings of Kafka (bitnami/charts, `bitnami/kafka/values.yaml` of 11 to 23). */
+/**
+ * The keys before chart 24 that stand for settings of Kafka (bitnami/charts, `bitnami/kafka/values.yaml` of 11 to 23).
+ */
 export const oldSettings = {
   defaultReplicationFactor: "default.replication.factor",
   offsetsTopicReplicationFactor: "offsets.topic.replication.factor",
@@ -74,7 +76,9 @@ function fits(root: YamlPart, isNested: boolean): boolean {
   )
 }
 
-/** The part of a document that has the chart's values: all of it, or the key `kafka` of a chart that includes this one. */
+/**
+ * The part of a document that has the chart's values: all of it, or the key `kafka` of a chart that includes this one.
+ */
 export function findChartValues(root: YamlPart): YamlPart | undefined {
   const nested = root.at("kafka")
   if (root.at("apiVersion") !== undefined) return undefined

@@ -15,13 +15,18 @@ export interface ChartRelease extends InputLocation {
   readonly kafka: string | undefined
 }
 
-/** The first release of the chart with each series of Kafka (bitnami/charts, the history of `bitnami/kafka/Chart.yaml`). */
+/**
+ * The first release of the chart with each series of Kafka (bitnami/charts, the history of `bitnami/kafka/Chart.yaml`).
+ */
 const series = [
   "10.2.2=2.5 11.7.3=2.6 12.4.1=2.7 12.17.4=2.8 15.0.0=3.0 15.0.1=3.1 17.0.0=3.2 19.0.0=3.3 21.0.0=3.4 23.0.0=3.5",
   "26.0.0=3.6 27.0.0=3.7 30.0.0=3.8 31.0.0=3.9 32.0.0=4.0",
 ].flatMap((line) => line.split(" ").map((pair) => pair.split("=") as [string, string]))
 
-/** The release for some values: from a `Chart.yaml` that is named with them, or lies beside them. `isNested` says that they are under `kafka`. */
+/**
+ * The release for some values: from a `Chart.yaml` that is named with them, or lies beside them. `isNested` says that
+ * they are under `kafka`.
+ */
 export function findChartRelease(
   values: readonly InputSource[],
   sources: readonly InputSource[],

@@ -35,7 +35,10 @@ const toBeSure = "Pass the output of helm template to be sure"
 /** Whether a document has values for Bitnami's Kafka chart, and cannot be meant for another chart. */
 export const isBitnamiValues = (root: YamlPart): boolean => findChartValues(root) !== undefined
 
-/** Reads values of Bitnami's Kafka chart (bitnami/charts, `bitnami/kafka/templates` of 11 to 32). Later files win, as with `helm -f`. */
+/**
+ * Reads values of Bitnami's Kafka chart (bitnami/charts, `bitnami/kafka/templates` of 11 to 32). Later files win, as
+ * with `helm -f`.
+ */
 export function readBitnamiValues(
   files: readonly { readonly root: YamlPart; readonly file: string }[],
   release?: ChartRelease,
@@ -182,7 +185,10 @@ function readOldChart(values: HelmValues): readonly ConfiguredProcess[] {
   return [...brokers.map((one) => (isOpen && version ? { ...one, version } : one)), ...servers]
 }
 
-/** From 24 on there are controllers, which are brokers too by default, and brokers. 32 drops ZooKeeper and `extraConfig`. */
+/**
+ * From 24 on there are controllers, which are brokers too by default, and brokers. 32 drops ZooKeeper and
+ * `extraConfig`.
+ */
 function readCurrentChart(values: HelmValues): readonly ConfiguredProcess[] {
   const looks32 =
     /^[4-9]\./.test(values.version?.value ?? "") ||

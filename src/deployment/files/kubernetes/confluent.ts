@@ -77,7 +77,10 @@ function idsOf(resource: KubernetesResource): readonly number[] {
   return numbersFrom(first, parseNumber(resource.root.at("spec", "replicas"), "replicas", resource))
 }
 
-/** A cluster in several regions has a resource in each, with ids that an annotation keeps apart (`hybrid/multi-region-clusters`). */
+/**
+ * A cluster in several regions has a resource in each, with ids that an annotation keeps apart
+ * (`hybrid/multi-region-clusters`).
+ */
 function findRegions(
   kafkas: readonly KubernetesResource[],
   inventory: ResourceInventory,
@@ -120,8 +123,8 @@ function connectOf(kafka: KubernetesResource, inventory: ResourceInventory): rea
 }
 
 /**
- * With fewer than 3 brokers the operator gives topics one copy (`kraft/dynamic-quorum/TROUBLESHOOTING.md` of the examples). Its source
- * is closed, so the values for more brokers are an assumption unless the status has them.
+ * With fewer than 3 brokers the operator gives topics one copy (`kraft/dynamic-quorum/TROUBLESHOOTING.md` of the
+ * examples). Its source is closed, so the values for more brokers are an assumption unless the status has them.
  */
 function defaultsOf(kafka: KubernetesResource, inventory: ResourceInventory): readonly InputSetting[] {
   const [replicas, inSync] = idsOf(kafka).length < 3 ? ["1", "1"] : ["3", "2"]

@@ -42,8 +42,8 @@ function findId(server: WorkloadServer, podName: string, inventory: ResourceInve
 }
 
 /**
- * Whether a container writes into the folder from which the server takes its id. Scripts often write a draft there, and then
- * rename it. If the script does not show its path, the container must at least have access to that folder.
+ * Whether a container writes into the folder from which the server takes its id. Scripts often write a draft there, and
+ * then rename it. If the script does not show its path, the container must at least have access to that folder.
  */
 function reachesServer({ pod, container, contained }: WorkloadServer, writer: YamlPart, path?: string): boolean {
   const locate = (part: YamlPart, file: string) => {

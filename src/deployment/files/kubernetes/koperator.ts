@@ -39,7 +39,10 @@ const podSpecOf = ({ root }: KubernetesResource, broker: YamlPart): YamlPart | u
     (config) => config?.at("nodeSelector") ?? config?.at("affinity", "nodeAffinity"),
   )
 
-/** adobe/koperator, `pkg/resources/kafka/configmap.go` and `Broker.GetBrokerConfig`: a broker's own values win, and lists are joined. */
+/**
+ * adobe/koperator, `pkg/resources/kafka/configmap.go` and `Broker.GetBrokerConfig`: a broker's own values win, and
+ * lists are joined.
+ */
 function readBroker(
   resource: KubernetesResource,
   broker: YamlPart,
@@ -92,7 +95,10 @@ function readBroker(
   inventory.run(resource, assignZones(process, { resource, pods: [name], podSpec, awareness }, inventory))
 }
 
-/** The id, and the roles or the addresses of ZooKeeper. During a migration, a broker of a KRaft cluster may still use ZooKeeper. */
+/**
+ * The id, and the roles or the addresses of ZooKeeper. During a migration, a broker of a KRaft cluster may still use
+ * ZooKeeper.
+ */
 function modeOf(
   { root }: KubernetesResource,
   broker: YamlPart,

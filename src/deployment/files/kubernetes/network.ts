@@ -5,7 +5,9 @@ import type { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
 import type { WorkloadServer } from "./server.ts"
 
-/** The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out. */
+/**
+ * The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out.
+ */
 export function addressesOf(
   server: WorkloadServer,
   ids: readonly number[] | undefined,

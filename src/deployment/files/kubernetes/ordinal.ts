@@ -21,8 +21,9 @@ const command = /\$\((?!\()[^()]{1,200}\)|`[^`]{1,200}`/g
 const sum = /\$\(\(([^()]{1,200})\)\)|\$\(expr ([^()]{1,200})\)|`expr ([^`]{1,200})`/g
 
 /**
- * Writes a pod's number into a script, wherever the script cuts it off the pod's name or adds to it. Pods of a StatefulSet have no
- * other way to get different ids. Only these usual forms are replaced, and the rest of the script stays as it is.
+ * Writes a pod's number into a script, wherever the script cuts it off the pod's name or adds to it. Pods of a
+ * StatefulSet have no other way to get different ids. Only these usual forms are replaced, and the rest of the script
+ * stays as it is.
  */
 export function withOrdinal(script: string, pod: string, variables: readonly ContainerVariable[]): string {
   const ordinal = /-(\d+)$/.exec(pod)?.[1]
@@ -130,7 +131,10 @@ function withoutPrefix(name: string, prefix: string, isLongest: boolean): string
   return name.slice((isLongest ? name.lastIndexOf(end) : name.indexOf(end)) + end.length)
 }
 
-/** Charts read an id back from the disk where there is one, and replace a server's own address in a list. Neither changes the cluster. */
+/**
+ * Charts read an id back from the disk where there is one, and replace a server's own address in a list. Neither
+ * changes the cluster.
+ */
 const withoutDetours = (script: string): string =>
   script
     .replaceAll(/^[ \t]*(?:export )?\w+_ID=.{1,200}(?:meta\.properties|\/myid).*$/gm, ":")

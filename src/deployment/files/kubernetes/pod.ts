@@ -69,7 +69,9 @@ export class Pod {
     return this.#spec.at("initContainers")?.items ?? []
   }
 
-  /** The file that the only init container with the same volume writes. The functions of a script may run in any order. */
+  /**
+   * The file that the only init container with the same volume writes. The functions of a script may run in any order.
+   */
   #prepared(part: YamlPart, path: string): readonly ContainerFileLine[] | undefined {
     const mount = this.volumes.mountAt(part, path)
     if (mount === undefined) return undefined
@@ -95,7 +97,10 @@ export class Pod {
     return prepared?.lines
   }
 
-  /** `env` wins over `envFrom`, and a later entry over an earlier one (Kubernetes, `Container` in `k8s.io/api/core/v1/types.go`). */
+  /**
+   * `env` wins over `envFrom`, and a later entry over an earlier one (Kubernetes, `Container` in
+   * `k8s.io/api/core/v1/types.go`).
+   */
   #variables(part: YamlPart): ReadonlyMap<string, ContainerVariable> {
     const variables = new Map<string, ContainerVariable>([
       ["HOSTNAME", { name: "HOSTNAME", value: this.#name, ...locationOf(part) }],

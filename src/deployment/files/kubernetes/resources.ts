@@ -28,8 +28,8 @@ const ofOperators =
   /^(Kafka|KafkaNodePool)\.kafka\.strimzi\.io$|^(Kafka|KRaftController|Zookeeper)\.platform\.confluent\.io$|^KafkaCluster\.kafka\.banzaicloud\.io$|^ZookeeperCluster\.zookeeper\.pravega\.io$/
 
 /**
- * Reads the resources of all files together, since they refer to each other. Each document is looked at once, and only kept if it
- * can matter. `used` has the files from which something was taken.
+ * Reads the resources of all files together, since they refer to each other. Each document is looked at once, and only
+ * kept if it can matter. `used` has the files from which something was taken.
  */
 export function readKubernetesResources(
   documents: Iterable<{ readonly root: YamlPart; readonly file: string }>,

@@ -28,8 +28,9 @@ const forbidden =
 const getAll = "kubectl get kafka,kafkanodepool -o yaml prints both"
 
 /**
- * Reads the resources `Kafka` and `KafkaNodePool` (strimzi/strimzi-kafka-operator, `KafkaPool.java` and `NodePoolUtils.java`). The only
- * default of Strimzi that matters here is min.insync.replicas=1 (`KafkaConfiguration.java`), and Kafka has the same.
+ * Reads the resources `Kafka` and `KafkaNodePool` (strimzi/strimzi-kafka-operator, `KafkaPool.java` and
+ * `NodePoolUtils.java`). The only default of Strimzi that matters here is min.insync.replicas=1
+ * (`KafkaConfiguration.java`), and Kafka has the same.
  */
 export function readStrimzi(inventory: ResourceInventory): void {
   const kafkas = inventory.of(kafkaType)
@@ -183,7 +184,10 @@ function addGroup(
   )
 }
 
-/** A controller uses one volume: that with `kraftMetadata`, or that with the lowest id (`con-config-storage-kraft.adoc`). */
+/**
+ * A controller uses one volume: that with `kraftMetadata`, or that with the lowest id
+ * (`con-config-storage-kraft.adoc`).
+ */
 function ephemeralIn(
   storage: YamlPart | undefined,
   isController: boolean,
@@ -199,8 +203,9 @@ function ephemeralIn(
 }
 
 /**
- * The node ids of the pools of one cluster (strimzi-kafka-operator, `NodeIdAssignor.java`). A pool keeps those in its status. New
- * ones come from its annotation, and then from the lowest free numbers. Pools are served in the order of their names.
+ * The node ids of the pools of one cluster (strimzi-kafka-operator, `NodeIdAssignor.java`). A pool keeps those in its
+ * status. New ones come from its annotation, and then from the lowest free numbers. Pools are served in the order of
+ * their names.
  */
 function assignPoolIds(pools: readonly KubernetesResource[]): ReadonlyMap<KubernetesResource, readonly number[]> {
   const current = (pool: KubernetesResource): readonly number[] =>

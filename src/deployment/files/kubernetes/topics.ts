@@ -38,7 +38,10 @@ export function readTopic(
   }
 }
 
-/** Reads a `KafkaTopic` of Strimzi, of Confluent (its CRD) or of Koperator (`KafkaTopicSpec`). Undefined for other resources. */
+/**
+ * Reads a `KafkaTopic` of Strimzi, of Confluent (its CRD) or of Koperator (`KafkaTopicSpec`). Undefined for other
+ * resources.
+ */
 export function readTopicResource(resource: KubernetesResource, notes: InputNote[]): TopicResource | undefined {
   const spec = resource.root.at("spec")
   const read = (type: string, [name, replicas, config]: readonly [string, string, string], reference?: YamlPart) => ({
@@ -59,7 +62,10 @@ export function readTopicResource(resource: KubernetesResource, notes: InputNote
   }
 }
 
-/** Gives each topic the name of its cluster. Topics of a cluster that is not in the files keep the name that they have for it. */
+/**
+ * Gives each topic the name of its cluster. Topics of a cluster that is not in the files keep the name that they have
+ * for it.
+ */
 export function withClusters(
   topics: readonly TopicResource[],
   inventory: ResourceInventory,

@@ -85,8 +85,8 @@ export class PodVolumes {
   }
 
   /**
-   * The file at a path of a container. An init container often copies it from a ConfigMap into an empty volume that both share, so
-   * a file with that name in such an init container counts too.
+   * The file at a path of a container. An init container often copies it from a ConfigMap into an empty volume that
+   * both share, so a file with that name in such an init container counts too.
    */
   fileAt(container: YamlPart, path: string): YamlPart | undefined {
     const mount = this.mountAt(container, path)

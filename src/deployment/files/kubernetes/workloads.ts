@@ -54,7 +54,10 @@ export function readWorkloads(inventory: ResourceInventory): readonly Configured
   })
 }
 
-/** Whether a workload is counted with its owner, or has ended. The name of a ReplicaSet is that of its Deployment and a hash. */
+/**
+ * Whether a workload is counted with its owner, or has ended. The name of a ReplicaSet is that of its Deployment and a
+ * hash.
+ */
 function isCovered(resource: KubernetesResource, inventory: ResourceInventory): boolean {
   if (/^(Succeeded|Failed)$/.test(resource.root.at("status", "phase")?.text ?? "")) return true
   return ownersOf(resource).some((owner) => {
@@ -77,7 +80,10 @@ function sizeStated({ pod, container }: WorkloadServer): number {
   return Number(/--servers[= ](\d+)/.exec(pod.scriptOf(container))?.[1] ?? variable?.value)
 }
 
-/** Left to itself, the official image of ZooKeeper starts a standalone server in each pod. Then one pod is all that counts. */
+/**
+ * Left to itself, the official image of ZooKeeper starts a standalone server in each pod. Then one pod is all that
+ * counts.
+ */
 function limitIfStandalone(server: WorkloadServer, inventory: ResourceInventory): WorkloadServer {
   if (!isUnlisted(server)) return server
   const { pod, pods, container } = server
@@ -187,7 +193,10 @@ function ephemeralOf(server: WorkloadServer, inventory: ResourceInventory): Inpu
   return isSure ? at : undefined
 }
 
-/** A container runtime mounts a new directory at each `VOLUME` of an image, unless the pod has a mount at exactly that path. */
+/**
+ * A container runtime mounts a new directory at each `VOLUME` of an image, unless the pod has a mount at exactly that
+ * path.
+ */
 function findHiddenMount(
   { pod, container, contained }: WorkloadServer,
   image: ContainerImage,

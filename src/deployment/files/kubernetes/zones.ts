@@ -16,7 +16,9 @@ export const unknownZones = "the zones of the brokers are not in the files. Set 
 const unawareOfZones =
   "the brokers are in known zones, but broker.rack is not set, so Kafka may put all replicas of a partition in one zone. Pass the output of kafka-topics --describe to check the real placement"
 
-/** The zone to which `nodeSelector` or a required node affinity pins a pod. Terms are alternatives, so all must agree. */
+/**
+ * The zone to which `nodeSelector` or a required node affinity pins a pod. Terms are alternatives, so all must agree.
+ */
 export function findPinnedZone(
   pod: YamlPart | undefined,
   labels: readonly string[] = zoneLabels,
@@ -39,8 +41,9 @@ export function findPinnedZone(
 }
 
 /**
- * The labels of an operator's racks that tell some pods apart. A label that no pod is pinned to is left out, if all are pinned to
- * another one that is finer than a region. A zone lies in one region, so leaving out the region changes nothing.
+ * The labels of an operator's racks that tell some pods apart. A label that no pod is pinned to is left out, if all are
+ * pinned to another one that is finer than a region. A zone lies in one region, so leaving out the region changes
+ * nothing.
  */
 export function selectRackLabels(
   list: YamlPart | undefined,

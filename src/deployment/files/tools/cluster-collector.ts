@@ -14,7 +14,10 @@ import { TopicCollector } from "./topic-collector.ts"
 export const partialListingNote =
   "the command lists only some of the topics or partitions. Pass the output for all topics"
 
-/** The running cluster, as far as the outputs of tools have shown it. If two outputs differ, the later one wins with a note. */
+/**
+ * The running cluster, as far as the outputs of tools have shown it. If two outputs differ, the later one wins with a
+ * note.
+ */
 export class ClusterCollector {
   readonly topics = new TopicCollector((place, says, gap) => this.note(place, says, gap))
   readonly defaults = new Map<string, InputSetting>()

@@ -67,7 +67,10 @@ export class ConfigsReader {
     this.#entity = undefined
   }
 
-  /** `grep` drops the headings. A value that comes from a broker is the brokers' default, also in the output for a topic. */
+  /**
+   * `grep` drops the headings. A value that comes from a broker is the brokers' default, also in the output for a
+   * topic.
+   */
   #takeLoose(setting: InputSetting, source: string): void {
     const { name, value, file, line } = setting
     const isOfBroker = /BROKER|^DEFAULT/.test(source) || !topicSettings.includes(name)

@@ -1,4 +1,5 @@
-// `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and `metadata_print_json` in json.c.
+// `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and
+// `metadata_print_json` in json.c.
 
 import * as z from "zod"
 import { newInputError } from "../input-error.ts"

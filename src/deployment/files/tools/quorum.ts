@@ -11,7 +11,9 @@ const statusLine =
 const replicaRow =
   /^(\d{1,10})\s+(?:[\w-]{22}\s+)?(-?\d+)\s+(-?\d+)\s+(-?\d+)( ms ago)?\s+(-?\d+)(?: ms ago)?\s*(Leader|Follower|Observer)$/
 
-/** How far a node follows the quorum. Its times are negated if they are ages, so that a later time is always greater. */
+/**
+ * How far a node follows the quorum. Its times are negated if they are ages, so that a later time is always greater.
+ */
 export interface VoterProgress {
   readonly status: string
   readonly endOffset: number
@@ -145,7 +147,10 @@ export class QuorumReader {
   }
 }
 
-/** A voter that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node lags. */
+/**
+ * A voter that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node
+ * lags.
+ */
 export function keepsUp(replica: VoterProgress, leader: VoterProgress): boolean | undefined {
   if (replica === leader) return true
   if (replica.endOffset < 0) return false

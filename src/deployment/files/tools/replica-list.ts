@@ -5,8 +5,8 @@ import type { InputLocation } from "../setting.ts"
 import type { ClusterCollector } from "./cluster-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
-// `confluent kafka replica list` and `replica status list`, as a table or as JSON. Source: confluentinc/cli, the expected
-// outputs in `test/fixtures/output/kafka/replica`.
+// `confluent kafka replica list` and `replica status list`, as a table or as JSON. Source: confluentinc/cli, the
+// expected outputs in `test/fixtures/output/kafka/replica`.
 
 const id = z
   .string()

@@ -1,6 +1,6 @@
-// `kafka-topics --describe`. The fields are those of apache/kafka: `printDescription` in TopicCommand.java, TopicCommand.scala of
-// 0.8.2 to 2.3, and ListTopicCommand.scala of 0.8.0. `Offline` and `Observers` are as in confluentinc/examples,
-// `multiregion/docs/multiregion.rst`.
+// `kafka-topics --describe`. The fields are those of apache/kafka: `printDescription` in TopicCommand.java,
+// TopicCommand.scala of 0.8.2 to 2.3, and ListTopicCommand.scala of 0.8.0. `Offline` and `Observers` are as in
+// confluentinc/examples, `multiregion/docs/multiregion.rst`.
 import { type InputLocation, isRelevant, type ObservedPartition, topicSettings } from "../setting.ts"
 import type { ClusterCollector } from "./cluster-collector.ts"
 import { isConsistent, splitPairs, type TopicHeading } from "./topic-collector.ts"

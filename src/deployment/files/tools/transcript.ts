@@ -5,7 +5,9 @@ import { stripVTControlCharacters } from "node:util"
 import { newInputError } from "../input-error.ts"
 import type { InputLocation } from "../setting.ts"
 
-/** The marks of a quotation, the service that `docker compose` puts first, and the time of `kubectl logs --timestamps`. */
+/**
+ * The marks of a quotation, the service that `docker compose` puts first, and the time of `kubectl logs --timestamps`.
+ */
 const margin = /^(?:>[> ]{0,20})?(?:[\w.-]{1,80} +\|(?:\s|$))?(?:\d{4}-\d\d-\d\dT[\d:.]+Z\s)?/
 /** If the whole of a wrapped line cannot be read, at most so many of its parts are tried. */
 const partsTried = 6
@@ -60,8 +62,9 @@ export class TerminalTranscript {
   }
 
   /**
-   * Reads the current line together with the lines that a terminal may have wrapped it into. They are joined without a space,
-   * because a wrap can be inside a word. The longest text that `read` accepts wins, and its last line becomes the current one.
+   * Reads the current line together with the lines that a terminal may have wrapped it into. They are joined without a
+   * space, because a wrap can be inside a word. The longest text that `read` accepts wins, and its last line becomes
+   * the current one.
    */
   unwrapped<T>(
     read: (text: string) => T | undefined,

@@ -14,8 +14,8 @@ import {
 } from "./member.ts"
 
 /**
- * Compares the ids, hosts and ports of the voters with the processes of the input. A server with a certain mistake is down. One with
- * a suspected mistake is down in the worst case, so a verdict that needs it is undecided.
+ * Compares the ids, hosts and ports of the voters with the processes of the input. A server with a certain mistake is
+ * down. One with a suspected mistake is down in the worst case, so a verdict that needs it is undecided.
  */
 export function applyConfigErrors(
   servers: readonly LayoutServer[],
@@ -25,7 +25,8 @@ export function applyConfigErrors(
   const links = new Map(
     servers.map(({ id, seat }) => [id, seat === undefined ? [] : linksTo(id, members, interpretation)]),
   )
-  // A voter that others cannot reach may still connect to them. So only a quorum without any working link certainly fails.
+  // A voter that others cannot reach may still connect to them. So only a quorum without any working link certainly
+  // fails.
   const isSevered = [...links.values()]
     .flat()
     .every(({ isToItself, configError }) => (isToItself && members.length > 1) || configError?.isCertain)

@@ -64,7 +64,10 @@ function controllerListenerOf(process: ConfiguredProcess): string {
   return found?.split("://")[1] ?? ""
 }
 
-/** A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside DNS. */
+/**
+ * A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside
+ * DNS.
+ */
 function checkBootstrapServers(
   process: ConfiguredProcess,
   all: readonly ConfiguredProcess[],

@@ -47,7 +47,10 @@ export function checkZooKeeperMembers(processes: readonly ConfiguredProcess[]): 
   })
 }
 
-/** A `myid` file in a volume wins over an image's default id. So that default counts only if it fits the server's address. */
+/**
+ * A `myid` file in a volume wins over an image's default id. So that default counts only if it fits the server's
+ * address.
+ */
 function idsOf(process: ConfiguredProcess): readonly (number | undefined)[] {
   const myid = settingOf(process, "myid")
   if (myid?.suppliedBy === undefined) return serverIds(process)

@@ -42,7 +42,10 @@ export function describeRejection({ setting: { name, written = name, value }, ex
   return `expected ${expected} for ${written}, found ${truncateLine(value, 80) || "nothing"}${hint}`
 }
 
-/** A script may still replace such a value, and an old release may not know the setting. So it prevents a ✓, but causes no ✗. */
+/**
+ * A script may still replace such a value, and an old release may not know the setting. So it prevents a ✓, but causes
+ * no ✗.
+ */
 export function noteRejectedSettings(kafka: readonly ConfiguredProcess[], interpretation: Interpretation): void {
   for (const rejected of kafka.flatMap((process) => findRejectedSetting(process) ?? []))
     interpretation.note(
@@ -60,7 +63,10 @@ function checkIds(process: ConfiguredProcess): RejectedSetting | undefined {
   return Number(setting.value) > limit ? { setting, expected: `at most ${limit} (reserved.broker.max.id)` } : undefined
 }
 
-/** From `KafkaConfig.logRetentionTimeMillis`: only the finest unit that is set counts, and any negative time means no limit. */
+/**
+ * From `KafkaConfig.logRetentionTimeMillis`: only the finest unit that is set counts, and any negative time means no
+ * limit.
+ */
 function checkRetention(process: HasSettings): RejectedSetting | undefined {
   const [setting] = ["ms", "minutes", "hours"].flatMap((unit) => settingOf(process, `log.retention.${unit}`) ?? [])
   const isZero = setting !== undefined && Number(setting.value) === 0

@@ -28,7 +28,9 @@ const oneServer =
   "The URL names one server. ZooKeeper writes each change to the disk before it acknowledges it, so even one server must lose " +
   "nothing, unless it runs with forceSync=no and its machine loses power."
 
-/** The fields of responses, with the rules of the first phase about them. The checker stops at the first wrong field. */
+/**
+ * The fields of responses, with the rules of the first phase about them. The checker stops at the first wrong field.
+ */
 const rulesAbout = {
   zxid: ["answers-carry-the-newest-zxid", "multi-has-one-zxid", "zxids-rise"],
   czxid: ["czxid-names-the-create", "multi-has-one-zxid"],
@@ -146,7 +148,10 @@ export class ZooKeeperWorkload implements ConcurrentWorkload {
   }
 }
 
-/** Reads a node and all below it. The node may be gone: it was ephemeral, or the server has lost it. The checker knows which. */
+/**
+ * Reads a node and all below it. The node may be gone: it was ephemeral, or the server has lost it. The checker knows
+ * which.
+ */
 async function readTree(client: ZooKeeperClient, path: string): Promise<RecordedOutcome<unknown>> {
   const [data, listing] = await Promise.all([
     client.run({ f: "get", path, final: true }),

@@ -10,7 +10,9 @@ import {
   type ZooKeeperFeatureFlags,
 } from "./steps.ts"
 
-/** How many session timeouts a client stays away. A server expires a session only at its next tick, so one is too few. */
+/**
+ * How many session timeouts a client stays away. A server expires a session only at its next tick, so one is too few.
+ */
 const timeoutsToExpire = 1.5
 
 export interface ZooKeeperClientWork {

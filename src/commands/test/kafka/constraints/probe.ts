@@ -12,7 +12,9 @@ import { probeGroups, probeTransactions } from "./coordinators.ts"
 import { below, DescribedConfigs } from "./settings.ts"
 import { largestBatch, probeConfigs, probeTemplate } from "./topic-template.ts"
 
-/** Reads the settings of a cluster, and tries out what they do not tell. It creates at most one topic, and deletes it. */
+/**
+ * Reads the settings of a cluster, and tries out what they do not tell. It creates at most one topic, and deletes it.
+ */
 export async function probeConstraints(brokers: TestedBrokers, shouldStop: () => boolean): Promise<void> {
   const { constraints } = brokers
   const { blockers } = constraints
@@ -44,7 +46,9 @@ export async function probeConstraints(brokers: TestedBrokers, shouldStop: () =>
   }
 }
 
-/** The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them. */
+/**
+ * The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them.
+ */
 async function findBlocker(work: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await work()

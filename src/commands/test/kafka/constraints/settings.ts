@@ -6,8 +6,8 @@ import { BlockedError } from "../../server.ts"
 type Entry = readonly [name: string, value: string]
 
 /**
- * The settings and quotas of the brokers, or the settings of a topic. A server that does not list a setting is held to Kafka's
- * default. One that refuses to show them to this user may have any value.
+ * The settings and quotas of the brokers, or the settings of a topic. A server that does not list a setting is held to
+ * Kafka's default. One that refuses to show them to this user may have any value.
  */
 export class DescribedConfigs {
   /** The right that would show them, if the user lacks it. */
@@ -63,7 +63,10 @@ export class DescribedConfigs {
     return value === undefined ? undefined : printable(`${name}=${value}`)
   }
 
-  /** An error that blames a setting, if the setting passes the test or is hidden. `effect` completes a sentence that begins with the setting. */
+  /**
+   * An error that blames a setting, if the setting passes the test or is hidden. `effect` completes a sentence that
+   * begins with the setting.
+   */
   blame(name: string, test: (value: string) => boolean, effect: string): BlockedError | undefined {
     const shown = this.shown(name, test)
     if (shown !== undefined) return new BlockedError(`${shown} ${effect}`)

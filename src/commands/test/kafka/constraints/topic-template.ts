@@ -87,8 +87,8 @@ const isAccepted = (result: TopicTemplate | BlockedError | string): result is To
   typeof result !== "string" && !(result instanceof BlockedError) && result.partitions !== -1
 
 /**
- * Finds a form of topic that the server accepts. With `creates`, the topic of the link exists afterwards. Returns false if the server
- * fails for no valid reason, which the runs will report. Throws `BlockedError`.
+ * Finds a form of topic that the server accepts. With `creates`, the topic of the link exists afterwards. Returns false
+ * if the server fails for no valid reason, which the runs will report. Throws `BlockedError`.
  */
 export async function probeTemplate(link: KafkaRunLink, creates: boolean): Promise<boolean> {
   const { constraints, ids } = link.brokers

@@ -16,7 +16,9 @@ import type { TestedGroup } from "./group.ts"
 import { decodeLabel, encodeLabel } from "./labels.ts"
 import { allUnlessRefused, heartbeat, leave, protocolType } from "./member.ts"
 
-/** Milliseconds that the first join of a group may wait for more members. No join waits beyond its rebalance timeout. */
+/**
+ * Milliseconds that the first join of a group may wait for more members. No join waits beyond its rebalance timeout.
+ */
 const initialDelay = ({ settings, sessionTimeout }: ClusterConstraints): number =>
   settings.areHidden ? sessionTimeout : Math.max(3000, ...settings.numbers("group.initial.rebalance.delay.ms"))
 

@@ -3,8 +3,8 @@ import { ByteWriter } from "../../../../wire/bytes.ts"
 const headerLength = 10
 
 /**
- * A text as the user data of a consumer's subscription or assignment, in version 0 and without topics. Both have this form. Kafka
- * passes any bytes on, but other servers parse them.
+ * A text as the user data of a consumer's subscription or assignment, in version 0 and without topics. Both have this
+ * form. Kafka passes any bytes on, but other servers parse them.
  */
 export function encodeLabel(text: string): Buffer {
   const data = Buffer.from(text)

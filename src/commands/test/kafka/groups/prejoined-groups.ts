@@ -24,8 +24,8 @@ const poolSize = 12
 const slowJoinTime = 400
 
 /**
- * Kafka delays the first join of a group by three seconds, whatever timeouts the request has. So groups are opened ahead of time
- * once a join has been slow. Each is still new, and serves only one run.
+ * Kafka delays the first join of a group by three seconds, whatever timeouts the request has. So groups are opened
+ * ahead of time once a join has been slow. Each is still new, and serves only one run.
  */
 export class PrejoinedGroupPool {
   readonly #brokers: TestedBrokers
@@ -77,8 +77,9 @@ export class PrejoinedGroupPool {
 }
 
 /**
- * Whenever any topic is deleted, Kafka 3.9 drops all groups without members and offsets (GroupMetadataManager.cleanupGroupMetadata).
- * That can hit a group between the two requests of its first join. A client then begins again without an id.
+ * Whenever any topic is deleted, Kafka 3.9 drops all groups without members and offsets
+ * (GroupMetadataManager.cleanupGroupMetadata). That can hit a group between the two requests of its first join. A
+ * client then begins again without an id.
  */
 async function joinFirst(link: KafkaRunLink, group: TestedGroup, tries = 5): Promise<StrictResponse<JoinRound>> {
   const round = await joinRound(link, group, { member: firstMember, others: [], generation: -1 })

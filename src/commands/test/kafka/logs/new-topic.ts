@@ -8,8 +8,8 @@ import { describe, type TopicDescription } from "./metadata.ts"
 const auxiliary = { isAuxiliary: true } as const
 
 /**
- * Waits until every broker knows the run's topic with at least some partitions, and each leader serves. With `creates`, it
- * lets the first request create the topic.
+ * Waits until every broker knows the run's topic with at least some partitions, and each leader serves. With `creates`,
+ * it lets the first request create the topic.
  */
 export async function awaitServed(
   link: KafkaRunLink,

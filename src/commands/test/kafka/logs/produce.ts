@@ -105,7 +105,10 @@ async function send(
   return results
 }
 
-/** Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is cut. */
+/**
+ * Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is
+ * cut.
+ */
 async function sendOnly(
   link: KafkaRunLink,
   broker: number,

@@ -47,7 +47,9 @@ interface Sent {
   readonly abortedTransactions: Parameters<typeof withoutAborted>[1] | null
 }
 
-/** What Kafka's consumer makes of the batches of one partition. `magic` is the newest format of the request's version. */
+/**
+ * What Kafka's consumer makes of the batches of one partition. `magic` is the newest format of the request's version.
+ */
 export function consume(
   link: KafkaRunLink,
   sent: Sent,

@@ -8,7 +8,10 @@ import { createProducerRequests, type ProducerCalls } from "./requests.ts"
 /** A transactional id that may have an open transaction. */
 interface Unfinished {
   readonly by: StrictProducerInstance
-  /** The partition of its last write. A run ends at a write that should have been refused, so only the last one can hang. */
+  /**
+   * The partition of its last write. A run ends at a write that should have been refused, so only the last one can
+   * hang.
+   */
   readonly partition?: number | undefined
 }
 

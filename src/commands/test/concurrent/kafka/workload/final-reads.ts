@@ -71,7 +71,9 @@ export async function readPartition(
   })
 }
 
-/** A server may answer in pages. The history gets them as one read, so that the checker sees a hole between two pages. */
+/**
+ * A server may answer in pages. The history gets them as one read, so that the checker sees a hole between two pages.
+ */
 async function fetchAll(
   router: KafkaRouter,
   { partition, offset: last }: PartitionPosition,

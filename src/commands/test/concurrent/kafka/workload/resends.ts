@@ -48,7 +48,10 @@ class IdempotentProducer {
     this.#sequences.clear()
   }
 
-  /** Sends a new batch until it is acknowledged. To give up would leave a gap in the sequence, so that takes a new epoch. */
+  /**
+   * Sends a new batch until it is acknowledged. To give up would leave a gap in the sequence, so that takes a new
+   * epoch.
+   */
   async write(partition: TopicPartitionName, count: number, firstTry: CallOptions): Promise<boolean> {
     const sequence = this.#sequences.get(partition) ?? 0
     const values = this.#router.client.newValues(count)
@@ -75,7 +78,9 @@ class IdempotentProducer {
   }
 }
 
-/** A client that sends batches again: after an error, after it has cut the connection, and long after their responses. */
+/**
+ * A client that sends batches again: after an error, after it has cut the connection, and long after their responses.
+ */
 export function resendBatches(router: KafkaRouter, work: KafkaClientWork): Promise<void> {
   let producer: IdempotentProducer | undefined
   return repeat(work, steps, async ({ f, drawn: generated, count }) => {

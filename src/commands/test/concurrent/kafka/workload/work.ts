@@ -5,7 +5,9 @@ import * as fc from "fast-check"
 import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
 import { generateForever } from "../../random.ts"
 
-/** Milliseconds to wait after a failed step. The wait doubles, so that an outage does not fill the history with errors. */
+/**
+ * Milliseconds to wait after a failed step. The wait doubles, so that an outage does not fill the history with errors.
+ */
 const backoff = { first: 100, max: 800 }
 
 /** The features of the first phase that clients use beside writing and reading. */
@@ -29,7 +31,9 @@ export interface KafkaClientWork {
 /** The number of records in a batch. */
 export const batchSize = fc.integer({ min: 1, max: 3 })
 
-/** Runs generated steps until the work is over. It never stops at a step that fails, but waits longer after each one. */
+/**
+ * Runs generated steps until the work is over. It never stops at a step that fails, but waits longer after each one.
+ */
 export async function repeat<Step>(
   { seed, isOver }: KafkaClientWork,
   steps: fc.Arbitrary<Step>,

@@ -1,3 +1,5 @@
+// Downloads the jars of a Kafka or ZooKeeper release with Maven, and keeps them in a cache folder.
+
 import {
   copyFileSync,
   existsSync,

@@ -1,3 +1,5 @@
+// Finds Java, and checks that this machine can run real servers.
+
 import { spawnSync } from "node:child_process"
 import { join } from "node:path"
 import { QuorateError } from "../support/errors.ts"

@@ -17,7 +17,10 @@ const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopA
 /** The tests put this file beside the jars. With it, a server starts in about half the CPU time. */
 export const classArchive = "classes.jsa"
 
-/** A real Kafka cluster on this machine. */
+/**
+ * A real Kafka cluster on this machine, with KRaft or with ZooKeeper. Each server is a Java process that listens on
+ * loopback and keeps its data in a temporary folder. `close` ends them all, and removes that folder.
+ */
 export class RealKafkaCluster {
   readonly plan: RealClusterPlan
   readonly processes: ServerProcesses

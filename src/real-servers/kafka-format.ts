@@ -1,3 +1,5 @@
+// Formats the storage of a KRaft cluster's servers, and replaces a server's disk with an empty one.
+
 import { randomBytes } from "node:crypto"
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

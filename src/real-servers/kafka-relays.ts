@@ -1,3 +1,6 @@
+// Puts a TCP relay into each connection between the servers of a Kafka cluster, so that `ServerLinks` can cut it
+// without root. Clients still connect directly.
+
 import type { RelayConnection, RelayInterceptor } from "../wire/relay.ts"
 import { type ClusterPorts, type RealClusterPlan, usesZooKeeper } from "./kafka-settings.ts"
 import { parseReleaseLine } from "./releases.ts"

@@ -1,3 +1,5 @@
+// The plan of a real Kafka cluster on this machine, and the ports and the `server.properties` that follow from it.
+
 import type { KafkaRelease } from "./releases.ts"
 import type { ServerProperties } from "./server-processes.ts"
 

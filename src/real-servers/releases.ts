@@ -1,3 +1,5 @@
+// Which releases of Kafka can run as real servers, and in which modes.
+
 import { QuorateError } from "../support/errors.ts"
 
 /** Such as `kafka-4.4.0`. */

@@ -1,3 +1,5 @@
+// Puts a TCP relay into each connection between the servers of a ZooKeeper ensemble, so that `ServerLinks` can cut it.
+
 import type { ServerLinks } from "./server-links.ts"
 import type { ServerProcesses } from "./server-processes.ts"
 import type { RealZooKeeperServer } from "./zookeeper-server.ts"

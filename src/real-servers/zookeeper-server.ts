@@ -1,3 +1,5 @@
+// Configures and starts one real ZooKeeper server, and asks it for its role.
+
 import type { Address } from "../wire/dial.ts"
 import { fetchServerMode, type ZooKeeperServerMode } from "../wire/zookeeper/mode.ts"
 import type { ServerProcesses, ServerProperties } from "./server-processes.ts"

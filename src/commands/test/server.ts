@@ -92,7 +92,7 @@ export interface TestedServer<Offer = unknown> {
    */
   newClient(isOver: () => boolean, without: readonly string[]): TestRunClient
   /** The clients of the second phase. */
-  createWorkload(assignment: WorkloadContext): ConcurrentWorkload
+  createWorkload(context: WorkloadContext): ConcurrentWorkload
   isAlive(): Promise<boolean>
   /** The API versions that the server offers, and those that were used so far. */
   versions(): readonly VersionUse[]

@@ -18,7 +18,11 @@ import { createResults, decideVerdict, listNotes } from "./run/results.ts"
 import type { TestConnectOptions, TestedServer } from "./server.ts"
 import { connectToZooKeeper } from "./zookeeper/ensemble.ts"
 
-type Connect = (addresses: readonly Address[], reach: TestConnectOptions, chroot: string) => Promise<TestedServer>
+type Connect = (
+  addresses: readonly Address[],
+  connectOptions: TestConnectOptions,
+  chroot: string,
+) => Promise<TestedServer>
 
 const connectTo: Readonly<Record<LiveSystem, Connect>> = { kafka: connectToKafka, zookeeper: connectToZooKeeper }
 
@@ -45,7 +49,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     chroot,
   )
 
-  const search = new TestCampaign(
+  const campaign = new TestCampaign(
     { model, server },
     {
       features: model.features.filter(
@@ -59,7 +63,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
       shouldStop,
     },
   )
-  const { tally, findings } = search
+  const { tally, findings } = campaign
   const seconds = (): number => (performance.now() - start) / 1000
   let phase: TestProgress["phase"] = "runs"
   const progress = (): TestProgress => ({
@@ -74,10 +78,13 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   let leftovers: readonly string[]
   let results: PhaseResults
   try {
-    await (replay === undefined ? search.explore() : search.replay(replay))
+    await (replay === undefined ? campaign.explore() : campaign.replay(replay))
     phase = "together"
-    const stop = search.stoppedBy && { stoppedBy: search.stoppedBy }
-    results = await concurrent.run(server, { ...stop, ...createResults(listStrictRows(system), server, search, known) })
+    const stop = campaign.stoppedBy && { stoppedBy: campaign.stoppedBy }
+    results = await concurrent.run(server, {
+      ...stop,
+      ...createResults(listStrictRows(system), server, campaign, known),
+    })
   } finally {
     phase = "cleanup"
     leftovers = await server.close()
@@ -92,7 +99,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     verdict: decideVerdict(
       results,
       replay === undefined ? wanted : [],
-      concurrent.isUndecided || search.blocked.size > 0,
+      concurrent.isUndecided || campaign.blocked.size > 0,
     ),
     seed,
     runs: tally.runs,
@@ -102,10 +109,12 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter(
       (id) =>
-        !search.skipped.includes(id) && !search.blocked.has(id) && !results.divergences.some((one) => one.id === id),
+        !campaign.skipped.includes(id) &&
+        !campaign.blocked.has(id) &&
+        !results.divergences.some((one) => one.id === id),
     ),
     leftovers,
-    notes: [...notes, ...(server.notes?.() ?? []), ...listNotes(search, replay !== undefined), ...concurrent.notes],
+    notes: [...notes, ...(server.notes?.() ?? []), ...listNotes(campaign, replay !== undefined), ...concurrent.notes],
   }
 }
 

@@ -115,7 +115,10 @@ function chooseEnsemble(
   return plainEnsemble(3)
 }
 
-/** The file of a single broker does not say how many there are. Then there are three, or as many as a topic needs. */
+/**
+ * Adds or removes brokers to reach the number that the input or an option gives. The file of a single broker does not
+ * show that number, so three are assumed, or as many as a topic needs.
+ */
 function withBrokerCount(
   nodes: readonly KafkaNode[],
   parts: ClusterParts,

@@ -104,7 +104,9 @@ const optionKeys: Readonly<Record<string, string>> = {
   kafka: "kafka.profile",
 }
 
-/** The readers give their advice with the options of `survive`, and speak of its table. */
+/**
+ * Rewrites a reader's note for `check` and incidents, because the readers name the options and the table of `survive`.
+ */
 const withOwnAdvice = (text: string): string =>
   text
     .replaceAll(/--([a-z-]+) (N|VERSION|\d+)\b/g, (whole, option: string, value: string) =>

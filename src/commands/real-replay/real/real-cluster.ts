@@ -28,7 +28,7 @@ export type ObservedCluster = Pick<RecordedRound, "topics" | "controller" | "quo
  * round: `act` for a server event or `send` for requests, and then `rest`, which waits until the cluster has settled.
  *
  * Invariants:
- * 1. Servers are signalled and started only through this class, so `statuses` is what the moves have made of them.
+ * 1. Callers signal and start servers only through this class, so that `statuses` stays true.
  * 2. `rest` returns a state only if it stayed the same while the servers emptied their queues.
  * 3. If a healthy broker lost its session or left an ISR during a round, `rest` throws `InconclusiveRoundError`. So a
  *    busy machine is not reported as a difference from the model.

@@ -1,5 +1,5 @@
-// Probes what still works after a failure, by sending real requests to the settled model: a write, a read, and a topic
-// creation. If the write fails, it also heals the cluster to see whether the acknowledged records come back.
+// Probes what still works after a failure, by trying a write, a read and a topic creation in the settled model. If the
+// write fails, it also heals the cluster to see whether the acknowledged records come back.
 
 import { modelSizeMax, type ReplicationSettings } from "../../../deployment/cluster.ts"
 import { brokersOf, type LayoutServer, votersOf } from "../../../deployment/layout.ts"

@@ -49,18 +49,18 @@ export class WorkloadRunner {
   readonly #outcome: PhaseOutcome = { recoveries: 0 }
   readonly #workload: ConcurrentWorkload
   readonly #history: HistoryRecorder
-  readonly #plan: PhaseOptions
+  readonly #options: PhaseOptions
   /** Milliseconds for a whole phase without faults. */
   readonly #limit: number
   /** Milliseconds for a fault, and again for the recovery. */
   readonly #faultTimeout: number
 
-  constructor(workload: ConcurrentWorkload, history: HistoryRecorder, plan: PhaseOptions) {
+  constructor(workload: ConcurrentWorkload, history: HistoryRecorder, options: PhaseOptions) {
     this.#workload = workload
     this.#history = history
-    this.#plan = plan
-    this.#limit = Math.max(shortestLimit, plan.timeout)
-    this.#faultTimeout = faultTimeouts * plan.timeout
+    this.#options = options
+    this.#limit = Math.max(shortestLimit, options.timeout)
+    this.#faultTimeout = faultTimeouts * options.timeout
   }
 
   async run(isAlive: () => Promise<boolean>): Promise<PhaseOutcome> {
@@ -72,13 +72,13 @@ export class WorkloadRunner {
       this.#workload.close()
     }
     const isSuspect = outcome.unfinished !== undefined && outcome.outage === undefined && outcome.error === undefined
-    if (isSuspect && !this.#plan.shouldStop() && !(await isAlive()))
+    if (isSuspect && !this.#options.shouldStop() && !(await isAlive()))
       outcome.outage = { after: "concurrent clients run", waited: "connect again", awaited: "no response" }
     return outcome
   }
 
   async #stages(): Promise<void> {
-    const { fault, shouldStop } = this.#plan
+    const { fault, shouldStop } = this.#options
     const outcome = this.#outcome
     const workload = this.#workload
     const isLate = startTimer(this.#limit)
@@ -107,7 +107,7 @@ export class WorkloadRunner {
   async #injectFaults(fault: ServerFaultInjector): Promise<void> {
     const outcome = this.#outcome
     await this.#until(startTimer(faultFreeTime))
-    for (let round = 1; round <= this.#plan.faults && !this.#isCutShort && !this.#history.isLong; round += 1) {
+    for (let round = 1; round <= this.#options.faults && !this.#isCutShort && !this.#history.isLong; round += 1) {
       const leader = await this.#workload.leader()
       this.#history.note({ fault: round, leader })
       const error = await inject(fault, { round, ...(leader && { leader }) }, this.#faultTimeout)
@@ -141,14 +141,14 @@ export class WorkloadRunner {
   }
 
   get #isCutShort(): boolean {
-    return this.#plan.shouldStop() || this.#outcome.error !== undefined || this.#outcome.outage !== undefined
+    return this.#options.shouldStop() || this.#outcome.error !== undefined || this.#outcome.outage !== undefined
   }
 
   /** Once the phase is cut short, the stage has only so many timeouts left. */
   #deadline(isLate: () => boolean, timeouts: number): PhaseDeadline {
     let isGraceOver: (() => boolean) | undefined
     return new PhaseDeadline(() => {
-      if (this.#isCutShort) isGraceOver ??= startTimer(timeouts * this.#plan.timeout)
+      if (this.#isCutShort) isGraceOver ??= startTimer(timeouts * this.#options.timeout)
       return isLate() || this.#history.isEnded || isGraceOver?.() === true
     })
   }
@@ -160,6 +160,6 @@ export class WorkloadRunner {
   }
 
   async #until(isOver: () => boolean): Promise<void> {
-    while (!isOver() && !this.#plan.shouldStop() && !this.#history.isLong) await sleep(50)
+    while (!isOver() && !this.#options.shouldStop() && !this.#history.isLong) await sleep(50)
   }
 }

@@ -52,20 +52,20 @@ export class TestedBrokers {
   throttledUntil = 0
   readonly throttled = new Set<Api>()
   readonly prejoinedGroups: PrejoinedGroupPool = new PrejoinedGroupPool(this)
-  readonly #reach: TestConnectOptions
+  readonly #connectOptions: TestConnectOptions
   readonly #offered: OfferedVersions
   readonly #used = new Map<Api, Set<number>>()
   #links = 0
 
-  constructor({ addresses, offered, hasAuthorizer }: DiscoveredCluster, reach: TestConnectOptions) {
+  constructor({ addresses, offered, hasAuthorizer }: DiscoveredCluster, connectOptions: TestConnectOptions) {
     this.addresses = addresses
     this.ids = [...addresses.keys()]
     this.first = this.ids[0] ?? 0
-    this.timeout = reach.timeout
-    this.prefix = reach.prefix
+    this.timeout = connectOptions.timeout
+    this.prefix = connectOptions.prefix
     this.hasAuthorizer = hasAuthorizer
     this.constraints = defaultConstraints(addresses.size)
-    this.#reach = reach
+    this.#connectOptions = connectOptions
     this.#offered = offered
     this.offer = {
       brokers: addresses.size,
@@ -90,7 +90,7 @@ export class TestedBrokers {
       throw new MissingResponseError(`the response names broker ${broker}, which the cluster does not have`)
     const end = performance.now() + this.timeout / 4
     for (;;) {
-      const opened = await KafkaConnection.open(address, this.#reach).catch(asConnectionError)
+      const opened = await KafkaConnection.open(address, this.#connectOptions).catch(asConnectionError)
       if (!(opened instanceof ConnectionError)) return opened
       const limit = ["closedByServer", "timedOut"].includes(opened.kind) ? this.#connectionLimit() : undefined
       if (limit === undefined) throw new MissingResponseError(`${formatAddress(address)}: ${opened.message}`)

@@ -18,10 +18,10 @@ import { removeAll } from "./removal.ts"
 
 export async function connectToKafka(
   addresses: readonly Address[],
-  reach: TestConnectOptions,
+  connectOptions: TestConnectOptions,
 ): Promise<TestedServer<KafkaCapabilities>> {
-  const brokers = new TestedBrokers(await discoverCluster(addresses, reach), reach)
-  await probeConstraints(brokers, reach.shouldStop ?? (() => false))
+  const brokers = new TestedBrokers(await discoverCluster(addresses, connectOptions), connectOptions)
+  await probeConstraints(brokers, connectOptions.shouldStop ?? (() => false))
   const { ids, constraints, throttled } = brokers
   return {
     about: ids.length === 1 ? "1 broker" : `${ids.length} brokers`,
@@ -40,7 +40,7 @@ export async function connectToKafka(
         : [`Quotas slowed the test down. They throttled ${[...throttled].sort().join(", ")}`]),
     ],
     newClient: (isOver, without) => brokers.limiter.queue(() => createClient(brokers.newLink(isOver, without)), isOver),
-    createWorkload: (assignment) => new KafkaWorkload(brokers, assignment),
+    createWorkload: (context) => new KafkaWorkload(brokers, context),
     async isAlive() {
       const tries = await Promise.allSettled(ids.map(async (broker) => (await brokers.connect(broker)).close()))
       return tries.every(({ status }) => status === "fulfilled")

@@ -22,20 +22,17 @@ export interface DiscoveredCluster {
   readonly hasAuthorizer: boolean
 }
 
-/**
- * Meets the servers at the given addresses with requests that change nothing, and rejects a cluster that is not safe to
- * test.
- */
+/** Connects to the given addresses, and sends only requests that change nothing. */
 export async function discoverCluster(
   given: readonly Address[],
-  reach: TestConnectOptions,
+  connectOptions: TestConnectOptions,
 ): Promise<DiscoveredCluster> {
-  const greetings = await Promise.all(given.map((address) => probeBroker(address, reach)))
+  const greetings = await Promise.all(given.map((address) => probeBroker(address, connectOptions)))
   requireOneCluster(greetings)
   const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [BootstrapResult & TopicVisibility]
-  if (!reach.allowShared) refuseShared(metadata, gap)
+  if (!connectOptions.allowShared) refuseShared(metadata, gap)
 
-  const { addresses, missing } = resolveAddresses(metadata.brokers, given, reach.allowAdvertised)
+  const { addresses, missing } = resolveAddresses(metadata.brokers, given, connectOptions.allowAdvertised)
   if (missing.length > 0)
     throw new QuorateError(
       "USAGE",
@@ -43,15 +40,20 @@ export async function discoverCluster(
         "The test needs all brokers. Add them to the URL with commas, or pass --allow-advertised.",
     )
   const advertised = [...addresses.values()].filter((address) => !given.includes(address))
-  await Promise.all(advertised.map((address) => probeBroker(address, reach)))
+  await Promise.all(advertised.map((address) => probeBroker(address, connectOptions)))
   return { addresses, offered: connection.offered, hasAuthorizer }
 }
 
-async function probeBroker(address: Address, reach: TestConnectOptions): Promise<BootstrapResult & TopicVisibility> {
-  const greeting = await bootstrap(address, { ...reach, listsTopics: !reach.allowShared }).catch((error) => {
-    throw new QuorateError("UNREACHABLE", printable(`${formatAddress(address)}: ${asConnectionError(error).message}`))
-  })
-  const denied = await findDeniedTopics(greeting.connection, [reach.prefix])
+async function probeBroker(
+  address: Address,
+  connectOptions: TestConnectOptions,
+): Promise<BootstrapResult & TopicVisibility> {
+  const greeting = await bootstrap(address, { ...connectOptions, listsTopics: !connectOptions.allowShared }).catch(
+    (error) => {
+      throw new QuorateError("UNREACHABLE", printable(`${formatAddress(address)}: ${asConnectionError(error).message}`))
+    },
+  )
+  const denied = await findDeniedTopics(greeting.connection, [connectOptions.prefix])
   const visibility = await checkTopicVisibility(greeting.connection)
   greeting.connection.close()
   if (denied.length === 0) return { ...greeting, ...visibility }

@@ -56,7 +56,7 @@ export class KafkaRunLink {
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
   readonly cleanups: (() => Promise<unknown>)[] = []
-  readonly lines: ConnectionPool
+  readonly pool: ConnectionPool
   /** When something that the run relies on may expire, by the name of the setting. */
   readonly #expiries = new Map<string, { readonly end: number; readonly isGuess: boolean }>()
   readonly #coordinators = new Map<string, Coordinator>()
@@ -68,7 +68,7 @@ export class KafkaRunLink {
     this.#isOver = isOver
     this.brokers = brokers
     this.topic = topic
-    this.lines = new ConnectionPool(brokers, () => this.#isOver())
+    this.pool = new ConnectionPool(brokers, () => this.#isOver())
   }
 
   /**
@@ -149,7 +149,7 @@ export class KafkaRunLink {
       timeout: this.brokers.timeout + (sendOptions.waits ?? 0),
       onSurplus: (bytes) => this.surplus.push([`${api} v${version}`, bytes]),
     })
-    if (typeof response === "string") throw this.lines.explainNoResponse(connection, `${api} v${version}`)
+    if (typeof response === "string") throw this.pool.explainNoResponse(connection, `${api} v${version}`)
     const pause = throttleTimeIn(response)
     if (pause > 0) this.brokers.noteThrottling(api, pause)
     for (const refused of collectErrors(response)) {
@@ -174,15 +174,15 @@ export class KafkaRunLink {
   }
 
   connection(broker: number, channel = ""): Promise<KafkaConnection> {
-    return this.lines.to(broker, channel)
+    return this.pool.to(broker, channel)
   }
 
   /** Asks again until the response is good or the time is over, and returns the last response. */
   async until<Answer>(ask: () => Promise<Answer>, isGood: (response: Answer) => boolean): Promise<Answer> {
-    const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
+    const end = performance.now() + 2 * this.brokers.timeout - this.pool.waited
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       const response = await ask()
-      if (isGood(response) || performance.now() > end + this.lines.waited) return response
+      if (isGood(response) || performance.now() > end + this.pool.waited) return response
       await sleep(pause)
     }
   }
@@ -208,15 +208,15 @@ export class KafkaRunLink {
   /** Undoes the run as far as the server allows, and closes the connections. */
   async close(): Promise<void> {
     const end = performance.now() + this.brokers.timeout / 2
-    this.#isOver = () => performance.now() > end + this.lines.waited
-    this.lines.waited = 0
+    this.#isOver = () => performance.now() > end + this.pool.waited
+    this.pool.waited = 0
     this.age = 0
     await undo(this)
     this.disconnect()
   }
 
   disconnect(): void {
-    this.lines.close()
+    this.pool.close()
   }
 
   async findCoordinator(type: keyof typeof keyTypes, key: string): Promise<Coordinator> {
@@ -230,7 +230,7 @@ export class KafkaRunLink {
   /** The connection waits for the pause. Kafka rounds a short one down to 0, so each try also counts a little. */
   async #callAgain<Answer>(pause: number, call: () => Promise<Answer>): Promise<Answer> {
     const more = Math.max(0, 50 - pause)
-    this.lines.waited += more
+    this.pool.waited += more
     await sleep(more)
     return call()
   }

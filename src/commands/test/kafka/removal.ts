@@ -83,7 +83,7 @@ async function listLeftovers(link: KafkaRunLink): Promise<{ readonly topics: str
 export async function removeAll(brokers: TestedBrokers): Promise<readonly string[]> {
   const { created, offer, timeout } = brokers
   const start = performance.now()
-  const link: KafkaRunLink = brokers.newLink(() => performance.now() > start + timeout + link.lines.waited)
+  const link: KafkaRunLink = brokers.newLink(() => performance.now() > start + timeout + link.pool.waited)
   let left = { topics: [...created.topics], groups: [...created.groups] }
   const round = async (): Promise<void> => {
     await remove(link, brokers.prefix)

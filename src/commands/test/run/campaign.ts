@@ -37,20 +37,20 @@ export class TestCampaign {
   readonly blocked = new Set<string>()
   stoppedBy: TestReport["stoppedBy"]
   readonly #target: TestTarget
-  readonly #plan: CampaignOptions
+  readonly #options: CampaignOptions
   readonly #start = performance.now()
   /** The ids of the findings that wait to be shrunk. */
   readonly #waiting: string[] = []
   /** Bugs of ours. The first one is thrown once all runs have cleaned up. */
   readonly #errors: unknown[] = []
 
-  constructor(target: TestTarget, plan: CampaignOptions) {
+  constructor(target: TestTarget, options: CampaignOptions) {
     this.#target = target
-    this.#plan = plan
+    this.#options = options
   }
 
   async explore(): Promise<void> {
-    const { features, seed, runs, parallel } = this.#plan
+    const { features, seed, runs, parallel } = this.#options
     const suites = createSuites(this.#target, features)
     const shrinking = new Set<Promise<void>>()
     let begun = 0
@@ -85,7 +85,7 @@ export class TestCampaign {
   /** Waits for all work, so that each run removes what it has created even if another one throws. */
   async #onWorkers(work: () => Promise<void>, more: Iterable<Promise<void>> = []): Promise<void> {
     const guarded = (): Promise<unknown> => work().catch((error: unknown) => this.#errors.push(error))
-    await Promise.all(Array.from({ length: this.#plan.parallel }, guarded))
+    await Promise.all(Array.from({ length: this.#options.parallel }, guarded))
     await Promise.all(more)
     if (this.#errors.length > 0) throw this.#errors[0]
     // A server that has died can look like one that limits connections.
@@ -95,7 +95,7 @@ export class TestCampaign {
   async #run(next: CallSequence & { readonly id?: string }): Promise<void> {
     const { tally } = this
     const findings = await runCase(this.#target, next, {
-      lagTimeout: (rule) => (this.findings.has(rule) ? shortLagTimeout : this.#plan.lagTimeout),
+      lagTimeout: (rule) => (this.findings.has(rule) ? shortLagTimeout : this.#options.lagTimeout),
       isOver: () => this.#isOver(grace),
       onRequest: () => {
         tally.requests += 1
@@ -132,7 +132,7 @@ export class TestCampaign {
 
   async #shrinkWaiting(): Promise<void> {
     const isOver = (): boolean => this.#isOver(grace)
-    const limits = { lagTimeout: this.#plan.lagTimeout, isBroken: (rule: string) => this.findings.has(rule), isOver }
+    const limits = { lagTimeout: this.#options.lagTimeout, isBroken: (rule: string) => this.findings.has(rule), isOver }
     try {
       for (let id = this.#waiting.shift(); id !== undefined && !isOver(); id = this.#waiting.shift())
         this.findings.set(id, await examine(this.#target, this.findings.get(id) as RawDivergence, limits))
@@ -142,8 +142,8 @@ export class TestCampaign {
   }
 
   #isOver(beyondBudget: number): boolean {
-    if (this.#plan.shouldStop()) this.stoppedBy = "interrupt"
-    const isLate = performance.now() - this.#start > this.#plan.budget + beyondBudget
+    if (this.#options.shouldStop()) this.stoppedBy = "interrupt"
+    const isLate = performance.now() - this.#start > this.#options.budget + beyondBudget
     return isLate || this.#errors.length > 0 || this.stoppedBy === "interrupt" || this.stoppedBy === "server"
   }
 }

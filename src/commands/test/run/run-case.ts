@@ -72,11 +72,11 @@ export interface TestTarget {
 export async function runCase(
   { model, server }: TestTarget,
   { calls, without = [] }: CallSequence,
-  watcher: TestRunListener,
+  listener: TestRunListener,
 ): Promise<RawDivergence[]> {
-  const client = server.newClient(() => watcher.isOver([]), without)
+  const client = server.newClient(() => listener.isOver([]), without)
   try {
-    const findings = await new CaseRunner(client, watcher).all(model, server.offer, calls)
+    const findings = await new CaseRunner(client, listener).all(model, server.offer, calls)
     return without.length === 0 ? findings : findings.map((finding) => ({ ...finding, without }))
   } finally {
     await client.close()
@@ -86,16 +86,16 @@ export async function runCase(
 /** Sends the requests of some calls through one client, and checks each response. */
 export class CaseRunner {
   readonly #client: TestRunClient
-  readonly #watcher: TestRunListener
+  readonly #listener: TestRunListener
   readonly #findings: RawDivergence[] = []
   readonly #calls: CommandCall[] = []
   #lines: DivergenceLine[] = []
   /** The state of the server is unknown. */
   #isStateUnknown = false
 
-  constructor(client: TestRunClient, watcher: TestRunListener) {
+  constructor(client: TestRunClient, listener: TestRunListener) {
     this.#client = client
-    this.#watcher = watcher
+    this.#listener = listener
   }
 
   async all(model: StrictModel, offer: unknown, calls: Iterable<CommandCall>): Promise<RawDivergence[]> {
@@ -109,13 +109,13 @@ export class CaseRunner {
       this.#calls.push(call)
       const steps = commands.get(call.command)?.perform(state, call)
       if (steps !== undefined) await this.#follow(steps, call.age)
-      if (this.#lines.length > before || this.#isStateUnknown) this.#watcher.onCall?.(call, this.#isStateUnknown)
+      if (this.#lines.length > before || this.#isStateUnknown) this.#listener.onCall?.(call, this.#isStateUnknown)
     }
     return this.#findings
   }
 
   #isOver(): boolean {
-    return this.#isStateUnknown || this.#watcher.isOver(this.#findings)
+    return this.#isStateUnknown || this.#listener.isOver(this.#findings)
   }
 
   /** Undefined if the steps did not come to their end. */
@@ -138,11 +138,11 @@ export class CaseRunner {
         answer: formatResponse(exchange, answer, check?.expectation),
         via,
       })
-      this.#watcher.onCheck?.(answered, true)
+      this.#listener.onCheck?.(answered, true)
       for (const [message, bytes] of surplus) this.#checkEnd(lineAbout(), message, bytes)
       for (const check of checks) {
         const [rule] = check.expectation
-        this.#watcher.onCheck?.(rule, check.isKept)
+        this.#listener.onCheck?.(rule, check.isKept)
         if (!check.isKept)
           this.#find(lineAbout(check), {
             rule,
@@ -172,12 +172,12 @@ export class CaseRunner {
   ): Promise<TestResponse & { readonly checks: readonly ExpectationCheck[] }> {
     const start = performance.now()
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
-      this.#watcher.onRequest?.()
+      this.#listener.onRequest?.()
       const waited = performance.now() - start
       const sent = await this.#client.send(exchange.f, exchange.request, age)
       const checks = checkResponse(exchange, sent.answer)
       const mayHeal = ({ isKept, expectation: [rule] }: ExpectationCheck): boolean =>
-        !isKept && mayLagIn(exchange, rule) && waited < this.#watcher.lagTimeout(rule.name)
+        !isKept && mayLagIn(exchange, rule) && waited < this.#listener.lagTimeout(rule.name)
       if (!checks.some(mayHeal)) return { ...sent, checks }
       // A response that had no time to become right is not judged.
       if (this.#isOver()) throw new TestStoppedError()
@@ -195,14 +195,14 @@ export class CaseRunner {
   }
 
   #blocked(blocker: BlockedError, rules: readonly StrictRule[]): void {
-    this.#watcher.onBlocked?.(blocker, rules)
+    this.#listener.onBlocked?.(blocker, rules)
     this.#isStateUnknown = !blocker.isHarmless
   }
 
   #checkEnd({ request }: DivergenceLine, via: string, bytes: number): void {
     const rule = surplusRules["answers-end-with-their-last-field"]
-    this.#watcher.onMessage?.(via, true)
-    this.#watcher.onCheck?.(rule, bytes === 0)
+    this.#listener.onMessage?.(via, true)
+    this.#listener.onCheck?.(rule, bytes === 0)
     if (bytes > 0)
       this.#find({ request, via, answer: `bytes after the last field: ${bytes}` }, { rule, expected: "none" })
   }
@@ -210,8 +210,8 @@ export class CaseRunner {
   #unanswered({ f, says, expect: [first] }: StrictExchange, { message, via }: MissingResponseError): void {
     const line = { request: printable(says), answer: printable(message) }
     const expected = first === undefined ? "a response" : formatAllowed(first)
-    this.#watcher.onCheck?.(answered, false)
-    if (via !== undefined) this.#watcher.onMessage?.(via, false)
+    this.#listener.onCheck?.(answered, false)
+    if (via !== undefined) this.#listener.onMessage?.(via, false)
     this.#find(line, {
       id: `${answered.name}/${via?.split(" ")[0] ?? f}`,
       rule: answered,

@@ -27,16 +27,16 @@ export interface SessionConnection {
 /** Connects to the addresses of the URL, and to no other. Its methods throw `ConnectionError`. */
 export class EnsembleDialer {
   readonly addresses: readonly Address[]
-  readonly reach: TestConnectOptions
+  readonly connectOptions: TestConnectOptions
   readonly limiter = new RunLimiter(maxRuns)
   sessions: SessionKind = "global"
   hasOptimizedWatches = false
   /** A server has closed a connection that asked for a new session. */
   isConnectionLimited = false
 
-  constructor(addresses: readonly Address[], reach: TestConnectOptions) {
+  constructor(addresses: readonly Address[], connectOptions: TestConnectOptions) {
     this.addresses = addresses
-    this.reach = reach
+    this.connectOptions = connectOptions
   }
 
   /** Connects, and sends one handshake. */
@@ -46,7 +46,7 @@ export class EnsembleDialer {
     lastZxid = 0,
     listener: ZooKeeperConnectionListener = {},
   ): Promise<SessionConnection | "expired"> {
-    const { timeout, access } = this.reach
+    const { timeout, access } = this.connectOptions
     const connection = await ZooKeeperConnection.open(
       this.addresses[server] as Address,
       { timeout, tls: access.tls },
@@ -63,7 +63,7 @@ export class EnsembleDialer {
   async handshakeWithRetry(
     ...greeting: Parameters<EnsembleDialer["handshake"]>
   ): Promise<SessionConnection | "expired"> {
-    const end = performance.now() + this.reach.timeout / 2
+    const end = performance.now() + this.connectOptions.timeout / 2
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       const connected = await this.handshake(...greeting).catch(asConnectionError)
       if (!(connected instanceof ConnectionError)) return connected

@@ -24,7 +24,7 @@ export async function discoverEnsemble(
 ): Promise<ZooKeeperCapabilities> {
   await Promise.all(dialer.addresses.map((_, server) => checkReachable(dialer, server)))
   try {
-    await refuseShared(roots, chroot || "/", dialer.reach.allowShared)
+    await refuseShared(roots, chroot || "/", dialer.connectOptions.allowShared)
     return await probeCapabilities(dialer, roots)
   } catch (error) {
     const leftovers = await roots.close()

@@ -15,10 +15,10 @@ import { ZooKeeperRunClient } from "./run-client.ts"
 
 export async function connectToZooKeeper(
   addresses: readonly Address[],
-  reach: TestConnectOptions,
+  connectOptions: TestConnectOptions,
   chroot: string,
 ): Promise<TestedServer<ZooKeeperCapabilities>> {
-  const dialer = new EnsembleDialer(addresses, reach)
+  const dialer = new EnsembleDialer(addresses, connectOptions)
   const roots = new TestRootNodes(dialer, chroot)
   return new Ensemble(dialer, roots, await discoverEnsemble(dialer, roots, chroot))
 }
@@ -63,11 +63,11 @@ class Ensemble implements TestedServer<ZooKeeperCapabilities> {
   }
 
   createWorkload(assignment: WorkloadContext): ConcurrentWorkload {
-    const { addresses, reach } = this.#dialer
+    const { addresses, connectOptions } = this.#dialer
     const root = this.#roots.claim(this.#roots.newName())
     const { create2, getChildren2 } = this.offer
     return new ZooKeeperWorkload(
-      { addresses, tls: reach.access.tls, forms: { create2, getChildren2 }, root },
+      { addresses, tls: connectOptions.access.tls, forms: { create2, getChildren2 }, root },
       assignment,
     )
   }

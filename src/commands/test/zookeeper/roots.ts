@@ -20,7 +20,7 @@ export class TestRootNodes {
 
   constructor(dialer: EnsembleDialer, chroot: string) {
     this.#dialer = dialer
-    this.#prefix = `${chroot}/${dialer.reach.prefix}`
+    this.#prefix = `${chroot}/${dialer.connectOptions.prefix}`
   }
 
   /** A path that nobody has used. */
@@ -56,7 +56,7 @@ export class TestRootNodes {
   /** Removes a root and all below it, as far as it can. */
   async remove(root: string): Promise<void> {
     if (!this.#left.has(root)) return
-    const limit = { nodes: maxNodes, end: performance.now() + this.#dialer.reach.timeout }
+    const limit = { nodes: maxNodes, end: performance.now() + this.#dialer.connectOptions.timeout }
     if ((await this.#removeTree(root, limit).catch(asConnectionError)) === true) this.#left.delete(root)
   }
 

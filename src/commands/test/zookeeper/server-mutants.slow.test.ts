@@ -29,8 +29,14 @@ test("the server without a flaw passes, and keeps no node of the test", async ()
 async function findViolations(features: typeof model.features, flaw?: FakeServerBug): Promise<readonly string[]> {
   const fake = await startFakeZooKeeper(flaw)
   onTestFinished(fake.close)
-  const reach = { prefix: "quorate-test-", timeout: 4000, access: {}, allowAdvertised: false, allowShared: false }
-  const server = await connectToZooKeeper(parseUrl(fake.url).addresses, reach, "")
+  const connectOptions = {
+    prefix: "quorate-test-",
+    timeout: 4000,
+    access: {},
+    allowAdvertised: false,
+    allowShared: false,
+  }
+  const server = await connectToZooKeeper(parseUrl(fake.url).addresses, connectOptions, "")
   const shouldStop = (): boolean =>
     flaw !== undefined && search.findings.has(ruleViolatedBy[flaw as keyof typeof ruleViolatedBy])
   const plan = { features, seed: 1, runs: 33, budget: Number.POSITIVE_INFINITY, lagTimeout: 0, parallel: 1, shouldStop }

@@ -126,7 +126,7 @@ export class TestSession {
   }
 
   #deadline(): () => boolean {
-    const end = performance.now() + this.#dialer.reach.timeout * afterAnswer
+    const end = performance.now() + this.#dialer.connectOptions.timeout * afterAnswer
     return () => performance.now() > end
   }
 }

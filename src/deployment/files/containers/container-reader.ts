@@ -1,5 +1,5 @@
-// Gives the readers of images and commands access to one container's variables and mounted files. It records which of
-// them were used, so that a variable without effect or a missing file can be reported.
+// Gives the readers of images and commands access to one container's variables and mounted files. It collects their
+// notes, and records the configuration files that the server looks for, so that a missing one can be reported.
 
 import { posix } from "node:path"
 import { type ContainerImage, findImageRelease, guessRelease, parseImage } from "../../../formats/spec/images.ts"

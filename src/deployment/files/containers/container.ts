@@ -170,7 +170,7 @@ function settleRoles(reader: ContainerReader, last: Map<string, DraftSetting>): 
   for (const draft of reader.supplied({ "process.roles": value })) last.set(draft.name, draft)
 }
 
-/** Of ZooKeeper's settings, only the list of its servers matters. */
+/** Changes every gap in the notes of a ZooKeeper server to `voters`, because only its list of servers matters. */
 export const notesOf = (kind: ContainerServer["kind"], notes: readonly InputNote[]): readonly InputNote[] =>
   kind === "broker" ? notes : notes.map((note) => (note.gap === undefined ? note : { ...note, gap: "voters" }))
 

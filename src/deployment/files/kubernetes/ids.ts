@@ -1,4 +1,4 @@
-// Infers the broker ids or ZooKeeper ids of a StatefulSet's pods from the script or variable that computes them.
+// Infers the broker ids or ZooKeeper ids of a workload's pods from the script or variable that computes them.
 
 import { posix } from "node:path"
 import { type Container, readContainer } from "../containers/container.ts"

@@ -99,7 +99,10 @@ function noteSelection({ current, place }: TerminalTranscript, collector: Cluste
     collector.note(place, "a tool reported an error, so its output may be incomplete. Run it again")
 }
 
-/** Prompts and remarks are skipped, but no line that may hold a fact. */
+/**
+ * Checks a line that no reader has taken. Prompts and remarks are ignored. A line that may hold a fact is an error, or
+ * gets a note.
+ */
 function checkOther(lines: TerminalTranscript, collector: ClusterCollector): void {
   const { current, place } = lines
   if (strayData.test(current) || /partition \d+, leader|"originating_broker"/.test(current))

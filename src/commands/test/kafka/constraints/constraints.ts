@@ -56,11 +56,11 @@ const findFeatureBlocker = ({ blockers }: ClusterConstraints, feature: string): 
   blockers.creation ?? (activities[feature] ?? ["records"]).map((activity) => blockers[activity]).find(Boolean)
 
 /** Each run of the first phase has a topic of its own. The second phase needs only one, so it may leave that. */
-export const findTestBlocker = (terms: ClusterConstraints, feature: string): string | undefined =>
-  findFeatureBlocker(terms, feature) ?? (feature === "concurrency" ? undefined : terms.blockers.deletion)
+export const findTestBlocker = (constraints: ClusterConstraints, feature: string): string | undefined =>
+  findFeatureBlocker(constraints, feature) ?? (feature === "concurrency" ? undefined : constraints.blockers.deletion)
 
-export function findConcurrentBlocker(terms: ClusterConstraints, feature: string): string | undefined {
+export function findConcurrentBlocker(constraints: ClusterConstraints, feature: string): string | undefined {
   const isOfProducers = ["idempotence", "transactions"].includes(feature)
-  const expiry = isOfProducers ? terms.settings.shown("producer.id.expiration.ms", below(30_000)) : undefined
-  return findFeatureBlocker(terms, feature) ?? (expiry && `${expiry} lets a broker forget a producer`)
+  const expiry = isOfProducers ? constraints.settings.shown("producer.id.expiration.ms", below(30_000)) : undefined
+  return findFeatureBlocker(constraints, feature) ?? (expiry && `${expiry} lets a broker forget a producer`)
 }

@@ -82,5 +82,5 @@ export const lacksConsumer = (protocols: string): boolean => !/consumer/i.test(p
 
 /** The model knows no clock. It expects neither an expiry nor the delay of a quota. */
 function exemptTiming(link: KafkaRunLink, { rule, mayLag }: RuleViolation): BlockedError | undefined {
-  return (mayLag || rule === "writes-wake-waiting-fetches" ? link.lines.throttling : undefined) ?? link.expiry
+  return (mayLag || rule === "writes-wake-waiting-fetches" ? link.pool.throttling : undefined) ?? link.expiry
 }

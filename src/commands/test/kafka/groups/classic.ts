@@ -48,7 +48,7 @@ export function createClassicCalls(link: KafkaRunLink, registry: GroupRegistry):
       link.note("JoinGroup", opening.link.version("JoinGroup"))
       const round = await opening.round
       // A quota stretches the time in which Kafka may drop the new group: see `joinFirst`.
-      const { throttling } = opening.link.lines
+      const { throttling } = opening.link.pool
       if (round.error === "UNKNOWN_MEMBER_ID" && throttling !== undefined) throw throttling
       link.relyOn("group.max.session.timeout.ms", link.brokers.constraints.sessionTimeout - ageOf(opening))
       return round

@@ -70,7 +70,7 @@ export function createMetadataCalls(link: KafkaRunLink): KafkaCalls<"metadata" |
         const response = await connection.call("ApiVersions", software, { version: futureVersion })
         connection.close()
         link.via = `ApiVersions v${futureVersion}`
-        if (typeof response === "string") throw link.lines.explainNoResponse(connection, link.via)
+        if (typeof response === "string") throw link.pool.explainNoResponse(connection, link.via)
         return toRejection(response.errorCode) ?? { differing: [] }
       }
       const response = await link.call(id, "ApiVersions", software)

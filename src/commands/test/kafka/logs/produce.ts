@@ -129,7 +129,7 @@ async function sendOnly(
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
   const answered = connection.failure?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)
-    throw link.lines.explainNoResponse(connection, `the request after Produce v${version}`)
+    throw link.pool.explainNoResponse(connection, `the request after Produce v${version}`)
   return { answered }
 }
 

@@ -17,7 +17,10 @@ const javaOptions = ["-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopA
 /** The tests put this file beside the jars. With it, a server starts in about half the CPU time. */
 export const classArchive = "classes.jsa"
 
-/** A real Kafka cluster on this machine. */
+/**
+ * A real Kafka cluster on this machine, with KRaft or with ZooKeeper. Each server is a Java process that listens on
+ * loopback and keeps its data in a temporary folder. `close` ends them all, and removes that folder.
+ */
 export class RealKafkaCluster {
   readonly plan: RealClusterPlan
   readonly processes: ServerProcesses
@@ -137,8 +140,8 @@ export class RealKafkaCluster {
   }
 
   /**
-   * With ZooKeeper: ends the term of the controller, as a lost session does, and waits for the next one. It may be the same
-   * broker, but it has forgotten what it had not sent yet.
+   * With ZooKeeper: ends the term of the controller, as a lost session does, and waits for the next one. It may be the
+   * same broker, but it has forgotten what it had not sent yet.
    */
   async replaceController(): Promise<void> {
     const session = new ZooKeeperWireSession(5000, { onWatch: () => {}, onDisconnect: () => {} })

@@ -1,3 +1,6 @@
+// Gives the model a clock. At each tick it asks which timeouts are running in the model's state, notes when each was
+// first seen, and fires those that have run for their configured time.
+
 import type { GroupTimeout } from "../model/groups/coordinator/requests.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached, groupBy } from "../support/collections.ts"
@@ -93,8 +96,8 @@ export function fireTimers(server: ClusterServer, isDue: (timer: ServerTimer) =>
 }
 
 /**
- * Keeps the time for all timeouts. It counts ticks, so a process that stands still, as in a debugger, does not expire the sessions of
- * its own clients.
+ * Keeps the time for all timeouts. It counts ticks, so a process that stands still, as in a debugger, does not expire
+ * the sessions of its own clients.
  */
 export function startTimers(server: ClusterServer, now = 0): void {
   const { clock, timerStarts, driver } = server

@@ -1,3 +1,6 @@
+// Resolves `--property` and a scenario's own list into the properties to check. "Notices" are included: outcomes that
+// Kafka allows but that a report mentions, such as the loss of a record with acks=1.
+
 import { isNotice, type Property } from "../../engine/index.ts"
 import {
   exceptionIn,
@@ -33,11 +36,17 @@ export function selectProperties(
   return selectByNames(system, config, [...knownDefects, ...unexcusedDefects], entries)
 }
 
-/** The names that the user has asked for. The property of a trace is not among them, because its fix may rule out its situation. */
+/**
+ * The names that the user has asked for. The property of a trace is not among them, because its fix may rule out its
+ * situation.
+ */
 export const listNamedProperties = (scenario: Scenario, { properties, trace }: CheckOptions): readonly string[] =>
   properties ?? (trace === undefined ? scenario.propertyNames : null) ?? []
 
-/** The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own list. */
+/**
+ * The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own
+ * list.
+ */
 export function resolvePropertyNames(scenario: Scenario, entries: readonly string[]): readonly string[] {
   const { allProperties, propertyNames, system, config, variations } = scenario
   const names = entries.map((one) => exceptionIn(one) ?? one).filter((name) => name !== "all")
@@ -59,8 +68,8 @@ export function resolvePropertyNames(scenario: Scenario, entries: readonly strin
 }
 
 /**
- * A scenario whose model remembers what notices need. A trace of a notice needs the same configuration to replay. Other traces
- * do not, so the configuration stays as it was written.
+ * A scenario whose model also records the history that notices read. The configuration changes only if a notice is the
+ * goal, because only its trace needs that history to replay.
  */
 export function withNoticeTracking(
   scenario: Scenario,

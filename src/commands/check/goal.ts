@@ -1,3 +1,6 @@
+// Goals are states that a scenario should be able to reach. This file searches for one (`--goal`), decides when an
+// unreached goal does not matter, and looks for the notices that an exhaustive search cannot see.
+
 import { type AlwaysNext, exhaustive, isNotice, type Property, type Report, type Verdict } from "../../engine/index.ts"
 import { goalToProperty } from "../../formats/spec/goal.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
@@ -5,7 +8,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { findNearest, joinTruncated } from "../../support/nearest.ts"
 import { checksAllProperties } from "./results.ts"
 
-/** The goal of `--goal` as a property. Fails where the scenario has no such goal. */
+/** The goal of `--goal` as a property that is violated when the goal is reached. Throws if there is no such goal. */
 export function negateGoal(
   { allProperties, system }: Pick<Scenario, "allProperties" | "system">,
   name: string,
@@ -26,8 +29,8 @@ export function decideGoalVerdict({ verdict }: Pick<Report, "verdict">, isStoppe
 }
 
 /**
- * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that the scenario
- * rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
+ * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that
+ * the scenario rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
  */
 export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report {
   if (report.engine !== "exhaustive" || report.verdict !== "unreached" || report.bounds.length > 0) return report
@@ -45,8 +48,8 @@ export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report
 const statesMax = 20_000
 
 /**
- * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those that it
- * has not seen, in a short search of a model that does.
+ * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those
+ * that it has not seen, in a short search of a model that does.
  */
 export function withUnseenNotices(scenario: Scenario, properties: readonly Property<object>[], report: Report): Report {
   const { system, config } = scenario

@@ -1,3 +1,5 @@
+// Finds the properties that the user's module has added to a check, and the known bugs that violate them.
+
 import { retrace } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { selectProperties } from "./chosen-properties.ts"
@@ -12,7 +14,10 @@ export function listOwnProperties(scenario: Scenario, { properties, goal }: Chec
   return own.map(({ name }) => name).filter((name) => selected.some((one) => one.name === name))
 }
 
-/** By property of the user: a known bug that violates it. A bug's trace may end at another property, and violate the user's on the way. */
+/**
+ * By property of the user: a known bug that violates it. A bug's trace may end at another property, and violate the
+ * user's on the way.
+ */
 export function findOwnKnownViolations(
   { met = [], ownViolations, searched }: EngineResult,
   own: readonly string[],

@@ -1,3 +1,5 @@
+// Implements `--shrink` for a saved trace, by repeating the shrinking passes of `src/search` with growing effort.
+
 import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
@@ -15,7 +17,10 @@ import { QuorateError } from "../../support/errors.ts"
 
 const usageError = (message: string): QuorateError => new QuorateError("USAGE", `--shrink: ${message}`)
 
-/** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
+/**
+ * Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they
+ * are.
+ */
 export function shrinkTrace(
   { file, system, config, model, property, data }: Trace,
   shouldStop: () => boolean,

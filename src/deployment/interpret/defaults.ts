@@ -1,3 +1,6 @@
+// Resolves the broker settings that topics inherit, such as `min.insync.replicas`, where brokers disagree or the input
+// does not show the value.
+
 import type { InputGap, InputSetting } from "../files/setting.ts"
 import type { Interpretation } from "./interpretation.ts"
 import type { ClusterParts } from "./parts.ts"
@@ -72,7 +75,10 @@ export function resolveDefault<T>(
   return worst.value
 }
 
-/** The best or the worst value, if that is asked for and a gap leaves the setting open. What a running cluster shows is certain. */
+/**
+ * The best or the worst value, if that is asked for and a gap leaves the setting open. What a running cluster shows is
+ * certain.
+ */
 export function pickExtremeDefault<T>(
   { name, range }: BrokerDefault<T>,
   processes: readonly HasSettings[],

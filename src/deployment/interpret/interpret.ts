@@ -1,3 +1,6 @@
+// Turns what the readers have found into one `ClusterLayout` for each cluster, with a record of what was read, assumed
+// and left open.
+
 import { isHarmless } from "../../model/broker/known-settings/table.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
@@ -50,8 +53,8 @@ export interface InputUncertainty {
 }
 
 /**
- * Puts together what files and options say, for each cluster in them. What is left open gets a default, and the reading says so.
- * Notes about the input as a whole go with the first cluster.
+ * Puts together what files and options say, for each cluster in them. What is left open gets a default, and the reading
+ * says so. Notes about the input as a whole go with the first cluster.
  */
 export function interpretInputs(
   described: readonly ClusterInput[],

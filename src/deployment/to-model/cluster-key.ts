@@ -1,3 +1,6 @@
+// Implements the key `cluster` of scenarios, incidents and suites, which names a cluster's files in place of a
+// configuration of the model.
+
 import { dirname, isAbsolute, join } from "node:path"
 import { findBuiltInSystem } from "../../driver/release.ts"
 import { type ClusterDocument, clusterKeySchema, namesCluster } from "../../formats/spec/cluster-source.ts"
@@ -21,7 +24,10 @@ interface KeyOptions {
   readonly folder?: string
 }
 
-/** A scenario, an incident or a setup, with `model` and `config` in place of its key `cluster`. Other documents stay as they are. */
+/**
+ * A scenario, an incident or a setup, with `model` and `config` in place of its key `cluster`. Other documents stay as
+ * they are.
+ */
 export function resolveClusterKey(document: SpecDocument, options: KeyOptions = {}): ClusterDocument {
   if (!namesCluster(document)) return document
   const { overrides = [], folder = dirname(document.file) } = options
@@ -75,7 +81,10 @@ function withRackMembers(events: readonly EventWords[], own: Readonly<Record<str
   })
 }
 
-/** The internal topics make a timeline much longer. So an incident has them only if its events use them, or may stop them. */
+/**
+ * The internal topics make a timeline much longer. So an incident has them only if its events use them, or may stop
+ * them.
+ */
 function reachesCoordinators(layout: ClusterLayout, events: readonly EventWords[] = []): boolean {
   if (
     hasEvent(events, /transaction|producer|-(input|record|marker|request)$|^read-committed|^rebalance|offset-commit/i)

@@ -1,3 +1,5 @@
+// Repeats the steps of a served cluster until it has settled, and detects a cluster that never will.
+
 import { invariant } from "../../support/errors.ts"
 
 /** Under older and wrong rules, a request can be rejected and sent again forever. Such a cluster is `retrying`. */
@@ -10,8 +12,8 @@ const roundsMax = 1024
 const roundsPerSample = 32
 
 /**
- * Repeats a round of steps until it takes none, or until `state` comes back to an earlier value, which proves a cycle. Anything else
- * ends at a bound, as an error. `backlog` raises the bound by the rounds that known work needs.
+ * Repeats a round of steps until it takes none, or until `state` comes back to an earlier value, which proves a cycle.
+ * Anything else ends at a bound, as an error. `backlog` raises the bound by the rounds that known work needs.
  */
 export function runRounds(round: () => boolean, state: () => unknown, backlog = 0): SettleOutcome {
   let seen: Set<string> | undefined

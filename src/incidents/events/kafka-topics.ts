@@ -1,4 +1,5 @@
-// The requests of a Kafka cluster's administrators. Each is remembered until the cluster has carried it out, so that none vanishes unseen.
+// The requests of a Kafka cluster's administrators. Each is remembered until the cluster has carried it out, so that
+// none vanishes unseen.
 
 import {
   isKraft,
@@ -53,18 +54,24 @@ function expectOfPartition(
   })
 }
 
-/** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper. The model has that only for the replacement of one replica. */
+/**
+ * Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper. The model has that only for the replacement of one
+ * replica.
+ */
 function requireAdminApi(draft: KafkaDraft): void {
   if (!draft.has("WriteReassignment")) return
   const reason = "with kafka.reassignsThroughZooKeeper, the model can only replace one replica"
   throw new UnmetNeed(reason, { "kafka.reassignsThroughZooKeeper": false })
 }
 
-/** A refusal of the event's own. Kafka's reason comes first if it has one, such as a missing controller. */
+/** The reason to give if the event itself rejects a request. Kafka's own reason wins, such as a missing controller. */
 const preferObstacle = ({ state }: KafkaDraft, action: string, choice: AdminChoice, reason: string): string =>
   findAdminObstacle(state, action, choice) ?? reason
 
-/** The partition of a reassignment. A missing controller or broker can be the error even if the partition is missing too. */
+/**
+ * The partition of a reassignment. A missing controller or broker can be the error even if the partition is missing
+ * too.
+ */
 function findReassigned(draft: KafkaDraft, word: string, replicas: readonly number[]): CommittedPartition {
   const partition = resolvePartition(draft, word)
   const obstacle = findAdminObstacle(draft.state, "ReassignPartition", { partition, replicas })
@@ -185,7 +192,7 @@ function explainKeptRecords(state: KafkaClusterState, stored: CommittedPartition
   return `${partition} has no committed record that could be deleted`
 }
 
-/** The model takes this step, and then finds that it must write nothing. */
+/** Fails the request if a reassignment blocks new partitions. The model would take the step, and then write nothing. */
 function requireExpandable(draft: KafkaDraft, topic: string): void {
   const isChecked = partAt(draft.config, ["kafka", "topicExpansion"]) === "asked"
   if (isChecked && isExpansionBlocked(draft.state, topic) && draft.canStep("ExpandTopic", { topic }))

@@ -1,4 +1,5 @@
-// Names the defaults of an incident that differ from Kafka's, because an operator copies only the settings that a cluster has.
+// Names the defaults of an incident that differ from Kafka's, because an operator copies only the settings that a
+// cluster has.
 
 import { type Assumption, describeAssumptions, listAssumptions } from "../../formats/spec/given-settings.ts"
 import type { SettingFacts } from "../../formats/spec/system.ts"
@@ -11,7 +12,7 @@ const returns = ["restart", "lose-disk", "lose-tail", "expire-broker", "heal", "
 
 const ofConsumers = ["auto.offset.reset", "isolation.level"]
 
-/** A simulation does not know its events yet, so all that it can take count. */
+/** A simulation does not know its events yet, so every event that it may get counts as used. */
 export function describeAssumed(file: IncidentFile, facts: SettingFacts): readonly string[] {
   const uses = [
     ...file.events.flatMap((event) => (event.step === undefined ? event : [])),

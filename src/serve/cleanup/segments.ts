@@ -1,3 +1,6 @@
+// Divides the log of a replica into segments. The model has none, but Kafka compacts and deletes whole segments, so
+// clients can see their boundaries.
+
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { directoryOf } from "../../model/served/log-cleaner.ts"
 import { cached } from "../../support/collections.ts"
@@ -29,7 +32,10 @@ export function takeWhile(
   return segments.slice(0, count < 0 ? undefined : count)
 }
 
-/** Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and cost a write nothing. */
+/**
+ * Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and
+ * cost a write nothing.
+ */
 export function computeSegments(
   store: BatchStore,
   replica: Replica,

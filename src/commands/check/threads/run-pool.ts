@@ -1,3 +1,6 @@
+// Starts the worker threads of random runs, and collects their results. The main thread makes runs too, and polls the
+// workers' ports between its own runs.
+
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads"
 import type { RunCrew, RunTally } from "../../../engine/index.ts"
 import type { JobPool } from "../../../search/dispatch.ts"
@@ -61,7 +64,9 @@ function startThreads(
   return channels.map(({ port1 }) => port1)
 }
 
-/** Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile. */
+/**
+ * Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile.
+ */
 const queuedMax = 2
 
 /** Each other thread receives the plan, and then its jobs through a channel of its own. */

@@ -1,3 +1,6 @@
+// Runs one sequence of server events on the model of a ZooKeeper ensemble, and probes whether it still serves reads and
+// writes, and still has a write from before the events.
+
 import { type ClusterLayout, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import { runFairly } from "../../../engine/healing.ts"
 import { type EnabledStep, initialState, type Model, type Step } from "../../../engine/index.ts"
@@ -100,7 +103,10 @@ const heal = ({ servers }: ClusterLayout, run: Run): Run =>
     ...servers.filter(({ isDown }) => !isDown).map((one) => restart(one)),
   ])
 
-/** Takes the steps that are possible, and lets the ensemble settle. In the worst case, servers with empty disks vote first. */
+/**
+ * Takes the steps that are possible, and lets the ensemble settle. In the worst case, servers with empty disks vote
+ * first.
+ */
 function runAndSettle(before: Run, wanted: readonly Step[]): Run {
   const run = wanted.reduce(takeIfEnabled, before)
   const protocol = run.model.actions.filter(({ kind }) => kind === "protocol")

@@ -1,13 +1,16 @@
+// Reads the settings of topics or brokers from a running cluster, with DescribeConfigs.
+
 import type { InputLocation, InputSetting } from "../../../deployment/files/setting.ts"
 import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
+import { resourceTypes } from "../../../wire/kafka/settings/resource-types.ts"
 import { explainErrorCode, read } from "./session.ts"
 
 export type DescribedConfig = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
 
-const resourceTypes = { topic: 2, broker: 4 } as const
-
-/** The numbers of Kafka's `ConfigSource`. Those between the two are the brokers'. */
+/**
+ * Values of Kafka's `ConfigSource`: set on the topic, or Kafka's default. The values between them are broker settings.
+ */
 export const sources = { topic: 1, kafka: 5 } as const
 
 const batchSize = 1000

@@ -1,3 +1,5 @@
+// Checks that a ZooKeeper ensemble is reachable and safe to test, and probes which requests it supports.
+
 import { printable } from "../../../oracle/strict/core/text.ts"
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { QuorateError } from "../../../support/errors.ts"
@@ -22,7 +24,7 @@ export async function discoverEnsemble(
 ): Promise<ZooKeeperCapabilities> {
   await Promise.all(dialer.addresses.map((_, server) => checkReachable(dialer, server)))
   try {
-    await refuseShared(roots, chroot || "/", dialer.reach.allowShared)
+    await refuseShared(roots, chroot || "/", dialer.connectOptions.allowShared)
     return await probeCapabilities(dialer, roots)
   } catch (error) {
     const leftovers = await roots.close()
@@ -64,7 +66,10 @@ async function refuseShared(roots: TestRootNodes, path: string, allowShared: boo
   )
 }
 
-/** ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a session. */
+/**
+ * ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a
+ * session.
+ */
 async function probeCapabilities(dialer: EnsembleDialer, roots: TestRootNodes): Promise<ZooKeeperCapabilities> {
   const path = roots.newName()
   const { error } = await roots.create(path)

@@ -1,3 +1,5 @@
+// Connects to a ZooKeeper ensemble, and presents it to the test as a `TestedServer`.
+
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
 import type { Address } from "../../../wire/dial.ts"
@@ -13,10 +15,10 @@ import { ZooKeeperRunClient } from "./run-client.ts"
 
 export async function connectToZooKeeper(
   addresses: readonly Address[],
-  reach: TestConnectOptions,
+  connectOptions: TestConnectOptions,
   chroot: string,
 ): Promise<TestedServer<ZooKeeperCapabilities>> {
-  const dialer = new EnsembleDialer(addresses, reach)
+  const dialer = new EnsembleDialer(addresses, connectOptions)
   const roots = new TestRootNodes(dialer, chroot)
   return new Ensemble(dialer, roots, await discoverEnsemble(dialer, roots, chroot))
 }
@@ -61,11 +63,11 @@ class Ensemble implements TestedServer<ZooKeeperCapabilities> {
   }
 
   createWorkload(assignment: WorkloadContext): ConcurrentWorkload {
-    const { addresses, reach } = this.#dialer
+    const { addresses, connectOptions } = this.#dialer
     const root = this.#roots.claim(this.#roots.newName())
     const { create2, getChildren2 } = this.offer
     return new ZooKeeperWorkload(
-      { addresses, tls: reach.access.tls, forms: { create2, getChildren2 }, root },
+      { addresses, tls: connectOptions.access.tls, forms: { create2, getChildren2 }, root },
       assignment,
     )
   }

@@ -1,3 +1,9 @@
+// Works out the settings that a container's Kafka or ZooKeeper server starts with, for Compose and Kubernetes alike.
+//
+// Nothing is run. It finds how the command starts the server, and then applies either the rules of the image's own
+// script, or the file and overrides of a direct start. Whatever it cannot follow becomes a note, which can leave a
+// verdict undecided.
+
 import { newInputError } from "../input-error.ts"
 import {
   type ConfiguredTopic,
@@ -38,7 +44,10 @@ export interface ContainerServer {
   readonly notes: readonly InputNote[]
 }
 
-/** The Kafka or ZooKeeper server that a container runs. Undefined for any other program. Fails with BAD_SPEC if its roles are unknown. */
+/**
+ * The Kafka or ZooKeeper server that a container runs. Undefined for any other program. Fails with BAD_SPEC if its
+ * roles are unknown.
+ */
 export function readContainer(container: Container): ContainerServer | undefined {
   const reader = new ContainerReader(container)
   const start = findStart(reader)
@@ -96,7 +105,10 @@ export function readContainer(container: Container): ContainerServer | undefined
   }
 }
 
-/** The settings that the script of an image gives. A program that cannot be read may use a mounted file that this script ignores. */
+/**
+ * The settings that the script of an image gives. A program that cannot be read may use a mounted file that this script
+ * ignores.
+ */
 function readImageSettings(reader: ContainerReader, start: ServerStart, kind: ContainerServer["kind"]): StartSettings {
   if (kind === "zookeeper") return { drafts: readZooKeeperSettings(reader) }
   const drafts = readKafkaSettings(reader)
@@ -158,7 +170,7 @@ function settleRoles(reader: ContainerReader, last: Map<string, DraftSetting>): 
   for (const draft of reader.supplied({ "process.roles": value })) last.set(draft.name, draft)
 }
 
-/** Of ZooKeeper's settings, only the list of its servers matters. */
+/** Changes every gap in the notes of a ZooKeeper server to `voters`, because only its list of servers matters. */
 export const notesOf = (kind: ContainerServer["kind"], notes: readonly InputNote[]): readonly InputNote[] =>
   kind === "broker" ? notes : notes.map((note) => (note.gap === undefined ? note : { ...note, gap: "voters" }))
 

@@ -1,3 +1,6 @@
+// Follows the commands that write a configuration file before a server starts, such as `sed -i` or `echo >>`, to find
+// the lines that the server will read.
+
 import { posix } from "node:path"
 import { type InputLocation, locationOf } from "../setting.ts"
 import type { ContainerReader } from "./container-reader.ts"
@@ -19,7 +22,10 @@ export const commandLimit = 2000
 /** Longer lines are left unedited, to bound the time of a pattern match. */
 const lineLengthMax = 4096
 
-/** The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is run. */
+/**
+ * The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is
+ * run.
+ */
 export class FileEdits {
   /** The commands whose effect is known. */
   readonly followed = new Set<ShellCommand>()

@@ -1,3 +1,5 @@
+// Infers the broker ids or ZooKeeper ids of a workload's pods from the script or variable that computes them.
+
 import { posix } from "node:path"
 import { type Container, readContainer } from "../containers/container.ts"
 import { listUnexported } from "../containers/control-flow.ts"
@@ -40,8 +42,8 @@ function findId(server: WorkloadServer, podName: string, inventory: ResourceInve
 }
 
 /**
- * Whether a container writes into the folder from which the server takes its id. Scripts often write a draft there, and then
- * rename it. If the script does not show its path, the container must at least have access to that folder.
+ * Whether a container writes into the folder from which the server takes its id. Scripts often write a draft there, and
+ * then rename it. If the script does not show its path, the container must at least have access to that folder.
  */
 function reachesServer({ pod, container, contained }: WorkloadServer, writer: YamlPart, path?: string): boolean {
   const locate = (part: YamlPart, file: string) => {

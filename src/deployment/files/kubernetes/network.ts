@@ -1,9 +1,13 @@
+// Works out the DNS names under which the pods of a workload can be reached through its Services.
+
 import { type ConfiguredProcess, type InputNote, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
 import type { WorkloadServer } from "./server.ts"
 
-/** The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out. */
+/**
+ * The names of some pods. DNS has `SERVICE.NAMESPACE` and `POD.SERVICE.NAMESPACE`, and the namespace may be left out.
+ */
 export function addressesOf(
   server: WorkloadServer,
   ids: readonly number[] | undefined,

@@ -1,3 +1,6 @@
+// Recognises a response that violates a rule only because of the cluster's settings. Kafka itself would respond that
+// way, so it is no divergence.
+
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import { longestTimeout } from "../../../../oracle/strict/kafka/producers/transactions.ts"
 import type { BlockedError, RuleViolation } from "../../server.ts"
@@ -79,5 +82,5 @@ export const lacksConsumer = (protocols: string): boolean => !/consumer/i.test(p
 
 /** The model knows no clock. It expects neither an expiry nor the delay of a quota. */
 function exemptTiming(link: KafkaRunLink, { rule, mayLag }: RuleViolation): BlockedError | undefined {
-  return (mayLag || rule === "writes-wake-waiting-fetches" ? link.lines.throttling : undefined) ?? link.expiry
+  return (mayLag || rule === "writes-wake-waiting-fetches" ? link.pool.throttling : undefined) ?? link.expiry
 }

@@ -1,3 +1,7 @@
+// Finds out how the test can create topics on this cluster: a partition count and a replication factor that its policy
+// accepts, and the settings on which the model relies.
+
+import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"
 import { ownPrefix } from "../../options.ts"
 import { BlockedError } from "../../server.ts"
 import type { KafkaRunLink } from "../link.ts"
@@ -83,8 +87,8 @@ const isAccepted = (result: TopicTemplate | BlockedError | string): result is To
   typeof result !== "string" && !(result instanceof BlockedError) && result.partitions !== -1
 
 /**
- * Finds a form of topic that the server accepts. With `creates`, the topic of the link exists afterwards. Returns false if the server
- * fails for no valid reason, which the runs will report. Throws `BlockedError`.
+ * Finds a form of topic that the server accepts. With `creates`, the topic of the link exists afterwards. Returns false
+ * if the server fails for no valid reason, which the runs will report. Throws `BlockedError`.
  */
 export async function probeTemplate(link: KafkaRunLink, creates: boolean): Promise<boolean> {
   const { constraints, ids } = link.brokers
@@ -130,7 +134,7 @@ export async function probeConfigs(link: KafkaRunLink, exists: boolean): Promise
 
 async function readTopicSettings(link: KafkaRunLink): Promise<DescribedConfigs> {
   await awaitServed(link, 1)
-  const resources = [{ resourceType: 2, resourceName: link.topic }]
+  const resources = [{ resourceType: resourceTypes.topic, resourceName: link.topic }]
   const response = await (await link.connection(link.leader(0))).call("DescribeConfigs", { resources })
   return DescribedConfigs.from(
     typeof response === "string" ? [] : response.results,

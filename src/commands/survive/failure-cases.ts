@@ -5,7 +5,7 @@ import type { ClusterLayout } from "../../deployment/layout.ts"
 import type { ClusterFailure } from "./failures.ts"
 import type { PartitionPlacement } from "./placements.ts"
 import { byHarm, type PartitionOutcome, probeRun } from "./runs/outcome.ts"
-import { applyServerEvent, type PartitionRun, startCurrentRun } from "./runs/run.ts"
+import { applyOutageEvent, type PartitionRun, startCurrentRun } from "./runs/run.ts"
 
 /** One way in which a failure happens to a partition, and what it leads to. */
 export interface FailureCase {
@@ -20,10 +20,10 @@ export function runFailureCases(
   { cases }: ClusterFailure,
 ): readonly FailureCase[] {
   const start = startCurrentRun(layout, placement)
-  return cases(start).map((serverEvents) => {
-    const needsEnsemble = serverEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
+  return cases(start).map((outageEvents) => {
+    const needsEnsemble = outageEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
     const first = needsEnsemble ? startCurrentRun(layout, placement, true) : start
-    const run = serverEvents.reduce((now, serverEvent) => applyServerEvent(now, serverEvent) ?? now, first)
+    const run = outageEvents.reduce((now, outageEvent) => applyOutageEvent(now, outageEvent) ?? now, first)
     return { run, outcome: probeRun(run) }
   })
 }

@@ -1,6 +1,6 @@
 // Defines the failures that `survive` tries, such as "2 brokers", "1 rack" or a rolling restart.
 //
-// A failure expands into cases, each a list of server events. Trying every choice of servers would be too slow. So
+// A failure expands into cases, each a list of outage events. Trying every choice of servers would be too slow. So
 // servers that are interchangeable for the watched partition form a pool, and a case takes only the first ones of each.
 
 import {
@@ -19,7 +19,7 @@ import {
 import { groupBy } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import { findEquivalentFollower, type PartitionPlacement, rackTraitsOf, traitsOf } from "./placements.ts"
-import type { ServerEvent } from "./runs/run.ts"
+import type { OutageEvent } from "./runs/run.ts"
 
 /** The cluster in which a failure happens, and the brokers of the watched partition, with its leader first. */
 export interface FailureScope {
@@ -34,7 +34,7 @@ export interface FailureScope {
 export interface ClusterFailure {
   readonly says: string
   /** One list of events for each case that can have a different result for the partition. */
-  readonly cases: (scope: FailureScope) => readonly (readonly ServerEvent[])[]
+  readonly cases: (scope: FailureScope) => readonly (readonly OutageEvent[])[]
   /** The servers that it names. */
   readonly named?: readonly LayoutServer[]
   /** The kind of the processes that fail, if they are all of one kind. */
@@ -48,22 +48,22 @@ export interface ClusterFailure {
 
 export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]], getsAdvice: true }
 
-const serverEvent =
-  (does: ServerEvent["does"], says: string) =>
-  (server: LayoutServer): ServerEvent => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
+const outageEvent =
+  (does: OutageEvent["does"], says: string) =>
+  (server: LayoutServer): OutageEvent => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
 
-export const failureOf = serverEvent("fail", "fails")
-const shutdownOf = serverEvent("shutDown", "shuts down")
+export const failureOf = outageEvent("fail", "fails")
+const shutdownOf = outageEvent("shutDown", "shuts down")
 
 const emptyDisk = (server: LayoutServer): string => (server.isEphemeral ? " with an empty disk" : "")
 
-export const returnOf = (server: LayoutServer): ServerEvent =>
-  serverEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
+export const returnOf = (server: LayoutServer): OutageEvent =>
+  outageEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
 
-const lateReturnOf = (server: LayoutServer): ServerEvent =>
-  serverEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
+const lateReturnOf = (server: LayoutServer): OutageEvent =>
+  outageEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
 
-export const returnWithoutDisk = (server: LayoutServer): ServerEvent => ({
+export const returnWithoutDisk = (server: LayoutServer): OutageEvent => ({
   ...returnOf({ ...server, isEphemeral: true }),
   servers: [server],
   losesDisk: true,
@@ -89,7 +89,7 @@ export const failServers = (servers: readonly LayoutServer[]): ClusterFailure =>
  */
 export type RackFault = "fail" | "cutOff"
 
-const rackServerEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ServerEvent => ({
+const rackOutageEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): OutageEvent => ({
   does,
   servers,
   says: `rack ${rack} ${does === "fail" ? "fails" : "is cut off"}`,
@@ -108,13 +108,13 @@ export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => 
     )
     return selectFromPools([...pools.values()], count)
       .flatMap((chosen) => (count === 1 ? [chosen] : [chosen, chosen.toReversed()]))
-      .map((chosen) => chosen.map(([rack, servers]) => rackServerEvent(does, rack, servers)))
+      .map((chosen) => chosen.map(([rack, servers]) => rackOutageEvent(does, rack, servers)))
   },
 })
 
 export const failRack = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ClusterFailure => ({
   says: `rack ${rack}`,
-  cases: () => [[rackServerEvent(does, rack, servers)]],
+  cases: () => [[rackOutageEvent(does, rack, servers)]],
   named: servers,
 })
 
@@ -159,8 +159,8 @@ export const restartWithoutWaiting: ClusterFailure = {
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
 function listRestarts(
   scope: FailureScope,
-  comesBack: (server: LayoutServer) => ServerEvent,
-): readonly (readonly ServerEvent[])[] {
+  comesBack: (server: LayoutServer) => OutageEvent,
+): readonly (readonly OutageEvent[])[] {
   const pools = groupIntoPools({ ...scope, placement: undefined }, mainKindOf(scope.layout))
   const servers = isEnsemble(scope.layout) ? pools.flat() : pools.flatMap((pool) => pool.slice(0, 1))
   const restarts = servers.map((last, index) => [
@@ -186,7 +186,7 @@ export const combineFailures = (says: string, first: ClusterFailure, second: Clu
   named: [...(first.named ?? []), ...(second.named ?? [])],
 })
 
-const downAfter = (down: readonly LayoutServer[], { does, servers }: ServerEvent): readonly LayoutServer[] =>
+const downAfter = (down: readonly LayoutServer[], { does, servers }: OutageEvent): readonly LayoutServer[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
 /** A voter's rack matters if a rack fails too. A larger quorum would have too many cases, so its racks are ignored. */

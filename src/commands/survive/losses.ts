@@ -6,7 +6,7 @@ import { type ClusterLayout, canExist } from "../../deployment/layout.ts"
 import { labelsOf, type TopicClass } from "../../deployment/topic-classes.ts"
 import { failureOf, returnOf, returnWithoutDisk } from "./failures.ts"
 import { groupPartitions, type PartitionPlacement } from "./placements.ts"
-import { applyServerEvent, type PartitionRun, type ServerEvent, startCurrentRun, startEmptyRun } from "./runs/run.ts"
+import { applyOutageEvent, type OutageEvent, type PartitionRun, startCurrentRun, startEmptyRun } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 import { findShortestLosses, hasLost } from "./shortest-losses.ts"
 
@@ -112,26 +112,26 @@ function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   ]
 }
 
-const write: ServerEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
+const write: OutageEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
 
 /** All that can happen in a timeline. */
-export const listServerEvents = ({ replicas }: PartitionRun): readonly ServerEvent[] => [
+export const listOutageEvents = ({ replicas }: PartitionRun): readonly OutageEvent[] => [
   write,
-  ...[failureOf, returnOf, returnWithoutDisk].flatMap((serverEvent) => replicas.map(serverEvent)),
+  ...[failureOf, returnOf, returnWithoutDisk].flatMap((outageEvent) => replicas.map(outageEvent)),
 ]
 
 /** `longest` says how many events a timeline of each kind may have. With 0 it is not wanted. */
 function search(start: PartitionRun, longest: (kind: LossKind) => number): Found {
   const { replicas } = start
-  const { withDisks, withoutDisk } = findShortestLosses(start, listServerEvents(start), {
+  const { withDisks, withoutDisk } = findShortestLosses(start, listOutageEvents(start), {
     withDisks: longest("failures"),
     withoutDisk: longest("lostDisk"),
   })
-  const lossBy = (kind: LossKind, ...some: readonly ServerEvent[]): readonly SurvivalEvent[] | undefined => {
+  const lossBy = (kind: LossKind, ...some: readonly OutageEvent[]): readonly SurvivalEvent[] | undefined => {
     if (longest(kind) === 0) return undefined
     let run: PartitionRun | undefined = start
-    for (const serverEvent of some) {
-      run = run && applyServerEvent(run, serverEvent)
+    for (const outageEvent of some) {
+      run = run && applyOutageEvent(run, outageEvent)
       if (run !== undefined && hasLost(run)) return run.story
     }
     return undefined

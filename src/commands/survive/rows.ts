@@ -70,7 +70,7 @@ function quorumFailures(layout: ClusterLayout): readonly ClusterFailure[] {
   const endsQuorum = (count: number): boolean =>
     failAny(kind, count)
       .cases({ layout, replicas: [], down })
-      .map((serverEvents) => [...down, ...serverEvents.flatMap(({ servers }) => servers)])
+      .map((outageEvents) => [...down, ...outageEvents.flatMap(({ servers }) => servers)])
       .some((gone) => locateQuorum({ layout, down: gone, cutOff: [] }) === "none")
   const count = upTo(voters.length).find(endsQuorum) ?? voters.length
   const last = failAny(kind, count)

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { described, interpretOne } from "../../../test/helpers/survive/operator-files.ts"
-import { listServerEvents } from "./losses.ts"
+import { listOutageEvents } from "./losses.ts"
 import { groupPartitions } from "./placements.ts"
 import { startCurrentRun } from "./runs/run.ts"
 import { findShortestLosses } from "./shortest-losses.ts"
@@ -17,7 +17,7 @@ test.each([
     const lengths = (takesShortcuts: boolean) => {
       const { withDisks, withoutDisk } = findShortestLosses(
         run,
-        listServerEvents(run),
+        listOutageEvents(run),
         { withDisks: 4, withoutDisk: 4 },
         takesShortcuts,
       )

@@ -6,7 +6,7 @@ import { isUp } from "../../model/broker/liveness.ts"
 import { traitsOf } from "./placements.ts"
 import { partition } from "./runs/one-partition.ts"
 import { acknowledgedRecords, findLostRecord, storedPartition } from "./runs/records.ts"
-import { applyServerEvent, locateQuorum, modelIds, type PartitionRun, type ServerEvent } from "./runs/run.ts"
+import { applyOutageEvent, locateQuorum, modelIds, type OutageEvent, type PartitionRun } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
 /**
@@ -34,7 +34,7 @@ export const hasLost = ({ driver, driverState, hasLostMetadata }: PartitionRun):
  */
 export function findShortestLosses(
   start: PartitionRun,
-  serverEvents: readonly ServerEvent[],
+  outageEvents: readonly OutageEvent[],
   most: Readonly<Record<keyof LossTimelines, number>>,
   takesShortcuts = true,
 ): LossTimelines {
@@ -51,19 +51,19 @@ export function findShortestLosses(
   let nodes: readonly Node[] = [{ run: start, hasWritten: false, hasLostDisk: false }]
   for (let length = 1; nodes.length > 0; length += 1)
     nodes = nodes.flatMap((node) =>
-      (isSymmetric ? dropSymmetric(node.run, serverEvents) : serverEvents).flatMap((serverEvent) => {
-        const kind = node.hasLostDisk || serverEvent.losesDisk ? "withoutDisk" : "withDisks"
+      (isSymmetric ? dropSymmetric(node.run, outageEvents) : outageEvents).flatMap((outageEvent) => {
+        const kind = node.hasLostDisk || outageEvent.losesDisk ? "withoutDisk" : "withDisks"
         const left = Math.max(limits[kind], limits.withoutDisk) - length
         if (
-          left < (isOrderly ? countServerEventsNeeded(node.run, serverEvent) : 0) ||
-          !canLose(node, serverEvent, left)
+          left < (isOrderly ? countOutageEventsNeeded(node.run, outageEvent) : 0) ||
+          !canLose(node, outageEvent, left)
         )
           return []
-        const run = applyServerEvent(node.run, serverEvent)
+        const run = applyOutageEvent(node.run, outageEvent)
         if (run === undefined) return []
         const reached = {
           run,
-          hasWritten: node.hasWritten || serverEvent.does === "write",
+          hasWritten: node.hasWritten || outageEvent.does === "write",
           hasLostDisk: kind === "withoutDisk",
         }
         if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
@@ -79,7 +79,7 @@ export function findShortestLosses(
  * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every
  * record. So each of them must fail, and without unclean elections a broker must then come back.
  */
-function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEvent): number {
+function countOutageEventsNeeded(run: PartitionRun, { does, servers }: OutageEvent): number {
   const { driver, driverState, placement } = run
   const failing = does === "fail" ? modelIds(run, servers) : []
   const inSync =
@@ -96,10 +96,10 @@ function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEve
 }
 
 /** Of the events that do the same to replicas in the same state, the first. */
-function dropSymmetric(run: PartitionRun, serverEvents: readonly ServerEvent[]): readonly ServerEvent[] {
+function dropSymmetric(run: PartitionRun, outageEvents: readonly OutageEvent[]): readonly OutageEvent[] {
   const replicaKeys = computeReplicaKeys(run)
   const known = new Set<string>()
-  return serverEvents.filter(({ does, losesDisk, servers }) =>
+  return outageEvents.filter(({ does, losesDisk, servers }) =>
     isNew(known, `${does} ${losesDisk} ${modelIds(run, servers).map((id) => replicaKeys[id - 1])}`),
   )
 }
@@ -108,7 +108,7 @@ function dropSymmetric(run: PartitionRun, serverEvents: readonly ServerEvent[]):
  * Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not
  * followed.
  */
-function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: ServerEvent, left: number): boolean {
+function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: OutageEvent, left: number): boolean {
   if (does === "write") return !hasWritten && left > 0
   if (acknowledgedRecords(run.driverState).length > 0) return !(losesDisk && hasLostDisk)
   return !losesDisk && left > 1

@@ -14,12 +14,12 @@ import {
 import type { RequirementVerdict } from "../requirement.ts"
 import type { FailureRow } from "../rows.ts"
 import { byHarm } from "../runs/outcome.ts"
-import { runServerEvents } from "./run.ts"
+import { runOutageEvents } from "./run.ts"
 
 /** The worst case of a failure. The columns that only Kafka has, such as `groups`, are false or null. */
 export function computeEnsembleRow(layout: ClusterLayout, { says, cases }: ClusterFailure): FailureRow {
   const { outcome, story } = cases({ layout, replicas: [], down: layout.servers.filter(({ isDown }) => isDown) })
-    .map((serverEvents) => runServerEvents(layout, serverEvents))
+    .map((outageEvents) => runOutageEvents(layout, outageEvents))
     .reduce((worst, way) => (byHarm(way.outcome, worst.outcome) < 0 ? way : worst))
   return { fails: says, outcome: { ...outcome, newTopics: false, groups: false, transactions: null }, story }
 }

@@ -1,4 +1,4 @@
-// Runs one sequence of server events on the model of a ZooKeeper ensemble, and probes whether it still serves reads and
+// Runs one sequence of outage events on the model of a ZooKeeper ensemble, and probes whether it still serves reads and
 // writes, and still has a write from before the events.
 
 import { type ClusterLayout, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
@@ -20,7 +20,7 @@ import {
 import { cached } from "../../../support/collections.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { PartitionOutcome } from "../runs/outcome.ts"
-import type { ServerEvent } from "../runs/run.ts"
+import type { OutageEvent } from "../runs/run.ts"
 import { drawEvent, renumber, type SurvivalEvent } from "../runs/timeline-event.ts"
 
 /** The model of an ensemble after some steps. Its servers 1, 2, … are the voters, by their seats. */
@@ -38,13 +38,13 @@ export interface EnsembleCase {
 }
 
 /** Writes a node, lets the events happen one after another, and tries what still works. */
-export function runServerEvents(layout: ClusterLayout, serverEvents: readonly ServerEvent[]): EnsembleCase {
+export function runOutageEvents(layout: ClusterLayout, outageEvents: readonly OutageEvent[]): EnsembleCase {
   const start = cached(starts, layout, () => startRun(layout))
   const story: SurvivalEvent[] = []
   let end = start
-  for (const serverEvent of serverEvents) {
-    const next = runAndSettle(end, stepsFor(end, serverEvent))
-    story.push(createTimelineEvent(layout, end, next, serverEvent.says))
+  for (const outageEvent of outageEvents) {
+    const next = runAndSettle(end, stepsFor(end, outageEvent))
+    story.push(createTimelineEvent(layout, end, next, outageEvent.says))
     end = next
   }
   const written = runAndSettle(end, [write])
@@ -88,7 +88,7 @@ const restart = ({ seat, isEphemeral }: LayoutServer, losesDisk = isEphemeral): 
 
 const linksIn = ({ state }: Run): readonly ReturnType<typeof splitLink>[] => Object.keys(state.links).map(splitLink)
 
-function stepsFor(run: Run, { does, servers, losesDisk }: ServerEvent): readonly Step[] {
+function stepsFor(run: Run, { does, servers, losesDisk }: OutageEvent): readonly Step[] {
   if (does === "comeBack") return servers.filter((one) => !one.cannotRejoin).map((one) => restart(one, losesDisk))
   if (does !== "cutOff") return servers.map(crash)
   const inside = servers.map(({ seat = 0 }) => serverProcess(seat))

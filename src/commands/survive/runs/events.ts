@@ -13,7 +13,7 @@ import { partition } from "./one-partition.ts"
 
 /** Something that happens to the processes of the model, after which the cluster settles. */
 export interface PartitionEvent {
-  readonly does: ServerEventKind
+  readonly does: OutageEventKind
   readonly brokers?: readonly BrokerId[]
   /** Of the brokers that come back, these have an empty disk. */
   readonly emptied?: readonly BrokerId[]
@@ -23,7 +23,7 @@ export interface PartitionEvent {
   readonly quorum?: QuorumChange | "inside"
 }
 
-export type ServerEventKind = keyof typeof effects
+export type OutageEventKind = keyof typeof effects
 
 type Effect = (
   driver: ClusterDriver,

@@ -5,14 +5,14 @@ import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import type { PartitionPlacement } from "../placements.ts"
-import { type PartitionEvent, runEvent, type ServerEventKind } from "./events.ts"
+import { type OutageEventKind, type PartitionEvent, runEvent } from "./events.ts"
 import { getDriver } from "./one-partition.ts"
 import { createTimelineEvent, type SurvivalEvent } from "./timeline-event.ts"
 
 /** Something that happens to some processes of the real cluster. */
-export interface ServerEvent {
+export interface OutageEvent {
   readonly says: string
-  readonly does: ServerEventKind
+  readonly does: OutageEventKind
   readonly servers: readonly LayoutServer[]
   /** Whether they come back with an empty disk, even if their storage is persistent. */
   readonly losesDisk?: true
@@ -23,7 +23,7 @@ export interface ServerEvent {
  * from such runs.
  *
  * Invariants:
- * 1. A run is immutable. `applyServerEvent` returns a new one, so runs can share their beginnings.
+ * 1. A run is immutable. `applyOutageEvent` returns a new one, so runs can share their beginnings.
  * 2. The model's broker `n` is the real broker `replicas[n - 1]`. Other brokers are not in the model.
  * 3. `down` and `cutOff` list real servers, also those outside the model. With KRaft, they decide whether there is a
  *    quorum.
@@ -135,11 +135,11 @@ export const losesMetadata = ({ layout, down }: PartitionRun, emptied: readonly 
     down.filter((server) => server.isEphemeral || emptied.includes(server)),
   )
 
-const returns: readonly ServerEventKind[] = ["comeBack", "comeBackLate"]
+const returns: readonly OutageEventKind[] = ["comeBack", "comeBackLate"]
 
 /** The run after an event. Undefined if that cannot happen. */
-export function applyServerEvent(run: PartitionRun, serverEvent: ServerEvent): PartitionRun | undefined {
-  const { does, servers, says, losesDisk } = serverEvent
+export function applyOutageEvent(run: PartitionRun, outageEvent: OutageEvent): PartitionRun | undefined {
+  const { does, servers, says, losesDisk } = outageEvent
   const isStop = does === "fail" || does === "shutDown"
   const isReturn = returns.includes(does)
   const changing = servers.filter((server) => run.down.includes(server) === isReturn)

@@ -3,9 +3,11 @@ import { faultLabel } from "../../commands/chaos/faults/names.ts"
 import {
   describeChaosReport,
   describeEffort,
+  describeOptionalProperties,
   describeRepeats,
   describeScope,
   descriptionOf,
+  unfiredTitle,
 } from "../../commands/chaos/report-text.ts"
 import type { RunEvidence } from "../../commands/chaos/types.ts"
 import type { ChaosPage, ChaosPageRun, CoverageTable } from "../../page/chaos/data.ts"
@@ -27,6 +29,7 @@ export function buildChaosPage(report: ReportOf, source: string, replayCommands:
     says: escapeControlCharacters(says),
     notes: [
       ...doubts.filter((reason) => reason !== says).map((reason) => `Also: ${reason}`),
+      ...describeOptionalProperties(report),
       ...describeScope(report),
       describeEffort(report),
     ].map(escapeControlCharacters),
@@ -35,7 +38,7 @@ export function buildChaosPage(report: ReportOf, source: string, replayCommands:
       ? failures.map((one, index) => describeFailedRun(one, replayCommands[index]))
       : describeUndecidedRuns(report, replayCommands),
     tallies: [propertyTally(report, failures), outputTally(report), faultTally(report)].filter(
-      ({ rows }) => rows.length > 0,
+      ({ rows }) => rows.length > 0 && (report.runs > 0 || failure),
     ),
   }
 }
@@ -93,14 +96,15 @@ function outputTally({ outputs = {} }: ReportOf): CoverageTable {
 }
 
 /** Faults that were never injected share a row for each cause. */
-function faultTally({ fired, unfired = {} }: ReportOf): CoverageTable {
+function faultTally(report: ReportOf): CoverageTable {
+  const { fired, unfired = {} } = report
   const injected = Object.keys(fired)
     .filter((kind) => fired[kind])
     .map((kind) => ({ name: faultLabel(kind), count: formatNumber(fired[kind] ?? 0), says: descriptionOf(kind) }))
   const others = [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
     name: kinds.map(([kind]) => faultLabel(kind)).join(", "),
     count: "0",
-    warning: `Never injected: ${cause}`,
+    warning: `${unfiredTitle(report)}: ${cause}`,
   }))
   return { heads: ["Fault", "Injected"], rows: [...injected, ...others] }
 }

@@ -9,7 +9,7 @@ import { kafkaFaults } from "./faults/table.ts"
 import { type ChaosProperty, isLiveness } from "./harm.ts"
 import { lockProperties } from "./locks/catalogue.ts"
 import { lockFaults } from "./locks/run/faults.ts"
-import type { ApplicationFailure, RunEvidence } from "./types.ts"
+import type { ApplicationFailure, OptionalPropertyFinding, RunEvidence } from "./types.ts"
 
 const described = new Map(
   Object.entries({ ...lockFaults, ...lockProperties, ...kafkaFaults, ...applicationProperties }),
@@ -49,13 +49,46 @@ const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
   ...(logs ? [`Full log: ${logs}`] : []),
 ]
 
-/** The faults that were never injected, by cause. */
-const unfiredLines = ({ unfired = {} }: ReportOf): readonly string[] =>
-  [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(
-    ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
+const formatFaults = (kinds: readonly string[]): string => kinds.map(faultLabel).join(", ")
+
+/** The runs that an interruption has stopped may have had any fault. */
+export const unfiredTitle = ({ isInterrupted }: ReportOf): string =>
+  isInterrupted ? "Not injected in a finished run" : "Never injected"
+
+/** The faults that were injected, and the others by cause. */
+function describeFaultCounts(report: ReportOf): readonly string[] {
+  const { fired, unfired = {}, isInterrupted } = report
+  const title = isInterrupted ? "Faults injected in finished runs" : "Faults injected"
+  const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
+    count > 0 ? `${faultLabel(kind)} ${count}` : [],
   )
+  if (injected.length === 0) return [`${title}: none`]
+  const others = [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(
+    ([cause, kinds]) => `${unfiredTitle(report)}: ${formatFaults(kinds.map(([kind]) => kind))} (${cause})`,
+  )
+  return [`${title}: ${injected.join(", ")}`, ...others]
+}
+
+function describeOptionalFinding(finding: OptionalPropertyFinding<string, string>): string {
+  const { property, outcome, runs, passedRuns, says, after, alsoAfter, line, option } = finding
+  const share = `${runs} of ${formatCount(passedRuns, "run")}`
+  if (outcome === "unjudged") return `Not judged: ${property} in ${share}, because ${says} (${option})`
+  const title = {
+    violated: `Would violate ${property} in ${share} (${option})`,
+    suspected: `May violate ${property} in ${share}, which is not confirmed (${option})`,
+    expected: `Expected crash in ${share}, because a record failed (${option} reports it too)`,
+  }[outcome]
+  const example = `${after.length > 0 ? `after ${formatFaults(after)}` : "before any fault"}, ${says}`
+  const others = alsoAfter.length > 0 ? `. Also seen after ${formatFaults(alsoAfter)}` : ""
+  return `${title}: ${example}${line === undefined ? "" : `, and has logged "${line}"`}${others}`
+}
+
+/** What the runs have shown about the properties that were not enabled. */
+export const describeOptionalProperties = ({ optionalProperties = [] }: ReportOf): readonly string[] =>
+  optionalProperties.map(describeOptionalFinding)
 
 export function describeRepeats({ repeats, reruns, confirmation }: FailureOf): string {
+  if (reruns === 0) return "No rerun has finished."
   if (confirmation === undefined) return `Reproduced in ${repeats} of ${formatCount(reruns, "rerun")}.`
   const control = confirmation.control ? ", and the control without faults passed" : ""
   return `Real servers showed it in ${repeats} of ${formatCount(reruns, "attempt")}${control}.`
@@ -102,36 +135,35 @@ export function describeScope({
 }
 
 export function describeChaosReport(report: ReportOf): ChaosReportText {
-  const { verdict, failure, doubts, checks, outputs = {}, fired, suspects = [], outOfTime } = report
+  const { verdict, failure, doubts, checks, outputs = {}, suspects = [], outOfTime } = report
   const effort = describeEffort(report)
   const asides = describeScope(report)
   if (failure) {
     const words = describeFailure(failure, ` ${effort}.`)
     return { ...words, remarks: [...words.remarks, ...suspects.map(({ reason }) => `Undecided: ${reason}`), ...asides] }
   }
-  const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
-    count > 0 ? `${faultLabel(kind)} ${count}` : [],
-  )
+  const counts = [
+    ...formatCounts("Checks", checks, "Nothing to check for", {
+      "nothing-lost": "it is about reported acknowledgements",
+    }),
+    ...formatCounts("Outputs", outputs, "Stayed empty"),
+    ...describeFaultCounts(report),
+  ]
   const hasSkippedOneLeader = checks["one-leader"] === 0
   const gaps = [
     ...(outOfTime ? [`time ran out after ${outOfTime.plansRun} of ${outOfTime.plans} plans`] : []),
     ...(hasSkippedOneLeader ? ["one-leader was not checked"] : []),
   ].join(", and ")
-  const held = `${hasSkippedOneLeader ? "leads-again" : "a property"}${gaps && `, but ${gaps}`}`
+  const held = hasSkippedOneLeader ? "no run violated leads-again" : "no checked property was violated"
   return {
     verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
-    says: doubts[0] ?? `no run violated ${held}. Random testing is not a proof`,
+    says: doubts[0] ?? `${held}${gaps && `, but ${gaps}`}. Random testing is not a proof`,
     story: [],
     remarks: [
       effort,
       ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
-      ...formatCounts("Checks", checks, "Nothing to check for", {
-        "nothing-lost": "it is about reported acknowledgements",
-      }),
-      ...formatCounts("Outputs", outputs, "Stayed empty"),
-      ...(injected.length > 0
-        ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]
-        : ["Faults injected: none"]),
+      ...describeOptionalProperties(report),
+      ...(report.runs > 0 ? counts : []),
       ...asides,
       ...logLines(report),
     ],

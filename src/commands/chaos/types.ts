@@ -193,6 +193,34 @@ export interface ProfileEntry {
   readonly flag?: string
 }
 
+/** What the runs that passed have shown about a property that was not enabled. It never changes the verdict. */
+export interface OptionalPropertyFinding<
+  Property extends string = ApplicationProperty,
+  Kind extends string = FaultKind,
+> {
+  readonly property: Property
+  /**
+   * - `violated`: these runs would have violated the property.
+   * - `expected`: they would have too, but in a way that the fault asks for, such as an exit after `fail`.
+   * - `suspected`: they point to a violation, but did not wait long enough to tell.
+   * - `unjudged`: they could not show whether it holds.
+   */
+  readonly outcome: "violated" | "expected" | "suspected" | "unjudged"
+  /** How many of the `passedRuns` had this outcome. */
+  readonly runs: number
+  readonly passedRuns: number
+  /** What one of these runs has shown, or why it could not judge. */
+  readonly says: string
+  /** The faults of that run. For a crash, only the last fault before it. */
+  readonly after: readonly Kind[]
+  /** The other faults after which, on their own or as the last one before a crash, a run had this outcome. */
+  readonly alsoAfter: readonly Kind[]
+  /** For a crash: the last error in the log of the instance, or else its last line. */
+  readonly line?: string | undefined
+  /** The option that checks the property, such as `--property never-crashes`. */
+  readonly option: string
+}
+
 /** The result of `testApplication`. */
 export interface ChaosReport extends FaultReport<ApplicationProperty, PlannedFault> {}
 
@@ -205,6 +233,10 @@ export interface FaultReport<Property extends string, Fault extends { readonly k
   readonly failure?: ShrunkFailure<Property, Fault>
   /** Further distinct failures. `failure` does the worst harm. */
   readonly otherFailures?: readonly ShrunkFailure<Property, Fault>[]
+  /** What the runs have shown about the properties that were not enabled. Missing if there is a `failure`. */
+  readonly optionalProperties?: readonly OptionalPropertyFinding<Property, Fault["kind"]>[]
+  /** Set if the check was stopped before its end. All counts then cover only the runs that had finished. */
+  readonly isInterrupted?: boolean
   /** What the verdict does not cover, and what Quorate has adapted to. */
   readonly notes?: readonly string[]
   /** The number of records in each output, over all runs. */

@@ -1,16 +1,25 @@
 import { formatCount } from "../../../support/text.ts"
 import { faultLabel } from "../faults/names.ts"
 import type { ApplicationFailure } from "../types.ts"
-import type {
-  FailedChaosRun,
-  FailureOf,
-  FaultPlanJob,
-  FaultPlanOf,
-  FinishedRun,
-  PropertyOf,
-  SearchSetup,
+import {
+  type FailedChaosRun,
+  type FailureOf,
+  type FaultPlanJob,
+  type FaultPlanOf,
+  type FinishedRun,
+  type PropertyOf,
+  type SearchSetup,
+  wasStopped,
 } from "./finished-run.ts"
 import type { PlanRunner } from "./runner.ts"
+
+/*
+ * Decides whether a run that has failed becomes a failure in the report. Its plan is shrunk, and then rerun beside a
+ * control without faults. A violation that a slow machine could explain (`mustRepeat`) needs a rerun that fails too,
+ * and a control that has finished. Any other violation stands even if no rerun repeats it.
+ *
+ * `runAll` passes on only finished runs. So after a stop, a missing result means "unknown", and never "passed".
+ */
 
 /** How to shrink and confirm one failure. */
 export interface ConfirmationPlan<Setup, Run extends FinishedRun> {
@@ -37,6 +46,12 @@ interface Unconfirmed<Run extends FinishedRun> {
 /** A failure is either confirmed or undecided. */
 type Confirmation<Run extends FinishedRun> = { readonly failure: FailureOf<Run> } | Unconfirmed<Run>
 
+/** One confirmation in progress. */
+interface Trial<Setup, Run extends FinishedRun> extends ConfirmationPlan<Setup, Run> {
+  /** The reruns that have finished so far, of all candidate plans. */
+  readonly finishedReruns: Run[]
+}
+
 /** A failure may depend on timing, so one run that passes does not refute it. */
 const triesMax = 3
 
@@ -50,7 +65,7 @@ const listSubsets = <Fault>(plan: readonly Fault[], size: number): Fault[][] =>
     ? [[]]
     : plan.flatMap((fault, at) => listSubsets(plan.slice(at + 1), size - 1).map((rest) => [fault, ...rest]))
 
-/** The faults of the first of these plans that violates the same property. None begins after the deadline. */
+/** Runs these plans until one violates the same property, and returns the faults that took effect in it. No run begins after the deadline. */
 async function findFailingPlan<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
@@ -73,8 +88,8 @@ async function findFailingPlan<Setup extends SearchSetup<Run>, Run extends Finis
 }
 
 /**
- * Plans that violate the same property, the simplest first. fast-check would try one candidate at a time, and each only once. But a
- * run takes seconds, and its timing varies.
+ * Returns plans that violate the same property, the simplest first. This does not use fast-check's shrinker, which tries one
+ * candidate at a time and each only once. A run takes seconds and its timing varies, so candidates run in parallel, and twice.
  */
 async function shrinkPlan<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
@@ -102,13 +117,28 @@ async function shrinkPlan<Setup extends SearchSetup<Run>, Run extends FinishedRu
   return [simpler, subset, fired].filter((plan) => plan !== undefined)
 }
 
+const describeSuspicion = ({ fired, violation }: FailedChaosRun<FinishedRun>): string =>
+  `after ${fired.map(({ kind }) => faultLabel(kind)).join(", ") || "no fault"}, ${violation.message}`
+
+/** Says what the finished reruns have shown, and gives no advice that would rest on the others. */
+function describeInterruption<Setup, Run extends FinishedRun>(trial: Trial<Setup, Run>): Unconfirmed<Run> {
+  const { found, finishedReruns } = trial
+  const repeats = finishedReruns.filter((result) => violatesSameProperty(result, found))
+  const outcome =
+    finishedReruns.length === 0
+      ? "before any rerun had finished"
+      : `after ${repeats.length} of ${formatCount(finishedReruns.length, "finished rerun")} had failed in the same way`
+  return { undecided: `${describeSuspicion(found)}. The confirmation was interrupted ${outcome}` }
+}
+
+/** Runs a plan again beside a control. Returns the finished reruns, unless the control makes the failure undecided. */
 async function rerun<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
-  { found: { violation }, changes, checkControl }: ConfirmationPlan<Setup, Run>,
+  { found: { violation }, changes, checkControl, finishedReruns }: Trial<Setup, Run>,
   plan: FaultPlanOf<Run>,
   rerunCount: number,
-): Promise<readonly Run[] | Unconfirmed<Run>> {
+): Promise<{ readonly runs: readonly Run[]; readonly lacksControl: boolean } | Unconfirmed<Run>> {
   const withoutFaults: FaultPlanJob<Setup, Run> = { plan: [], changes: changes.control }
   const jobs = [
     ...(plan.length > 0 ? [withoutFaults] : []),
@@ -116,6 +146,7 @@ async function rerun<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   ]
   const runs: Run[] = []
   let objection: Unconfirmed<Run> | undefined
+  let lacksControl = plan.length > 0
   runner.reportProgress(`${violation.property} may be violated; running ${formatCount(plan.length, "fault")} again`)
   await runner.runAll(
     setup,
@@ -123,17 +154,20 @@ async function rerun<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
     (result, job) => {
       const undecided = job === withoutFaults && checkControl(result)
       if (undecided) objection = { undecided, control: result }
-      if (job !== withoutFaults) runs.push(result)
+      if (job === withoutFaults) lacksControl = false
+      else runs.push(result)
       return objection !== undefined
     },
   )
-  return objection ?? runs
+  finishedReruns.push(...runs)
+  return objection ?? { runs, lacksControl }
 }
 
+/** Tries the candidate plans, the simplest first, until the reruns of one of them confirm the failure. */
 async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
-  trial: ConfirmationPlan<Setup, Run>,
+  trial: Trial<Setup, Run>,
   runsSoFar: number,
 ): Promise<Confirmation<Run>> {
   const { found, buildFailure } = trial
@@ -150,12 +184,14 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
   const { parallel = 1 } = setup
   let overload = ""
   for (const plan of replayed ? [replayed] : await shrinkPlan(setup, runner, trial)) {
+    if (setup.shouldStop?.()) break
     // With little parallelism, each further rerun makes the user wait longer.
-    const runs = await rerun(setup, runner, trial, plan, parallel <= 2 ? 2 : 4)
-    if ("undecided" in runs) return runs
+    const round = await rerun(setup, runner, trial, plan, parallel <= 2 ? 2 : 4)
+    if ("undecided" in round) return round
+    const { runs, lacksControl } = round
     const repeats = runs.filter((result) => violatesSameProperty(result, found))
     facts.reruns = runs.length
-    if (repeats[0] === undefined) continue
+    if (repeats[0] === undefined || (lacksControl && violation.mustRepeat)) continue
     const mayBeOverload = parallel > 1 && repeats.every((result) => result.violation.mustRepeat && result.isOverloaded)
     if (!mayBeOverload || (await failsAlone(setup, runner, trial, plan)))
       return { failure: { ...buildFailure(repeats[0]), ...facts, plan, repeats: repeats.length } }
@@ -166,32 +202,33 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
   const final = (await found.final) ?? found
   if (violatesSameProperty<Run>(final, found) && !final.violation.mustRepeat)
     return { failure: { ...buildFailure(final), ...facts, plan: final.fired, repeats: 0 } }
-  const faults = fired.map(({ kind }) => faultLabel(kind)).join(", ") || "no fault"
+  if (setup.shouldStop?.()) return describeInterruption(trial)
   const outcome =
     overload ||
     `That did not happen again in ${formatCount(facts.reruns, "rerun")}. It may be a rare race, or the application may need a longer --timeout`
-  return { undecided: `after ${faults}, ${violation.message}. ${outcome}` }
+  return { undecided: `${describeSuspicion(found)}. ${outcome}` }
 }
 
-/** Parallel runs can starve each other, which looks like a stall. */
+/** Whether a plan also fails with no other run beside it. Parallel runs can starve each other, which looks like a stall. */
 async function failsAlone<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
-  trial: ConfirmationPlan<Setup, Run>,
+  { found, changes, finishedReruns }: Trial<Setup, Run>,
   plan: FaultPlanOf<Run>,
 ): Promise<boolean> {
-  runner.reportProgress(
-    `${trial.found.violation.property} may be violated; the machine was busy, so one run goes alone`,
-  )
-  const asRerun = { ...trial, changes: { shrink: trial.changes.rerun ?? {} } }
-  const failing = await findFailingPlan(
+  runner.reportProgress(`${found.violation.property} may be violated; the machine was busy, so one run goes alone`)
+  const jobs = Array<FaultPlanJob<Setup, Run>>(triesMax).fill({ plan, changes: changes.rerun })
+  let hasRepeated = false
+  await runner.runAll(
     { ...setup, parallel: 1 },
-    runner,
-    asRerun,
-    Array(triesMax).fill(plan),
-    Number.POSITIVE_INFINITY,
+    () => jobs.shift(),
+    (result) => {
+      finishedReruns.push(result)
+      hasRepeated = violatesSameProperty(result, found)
+      return hasRepeated
+    },
   )
-  return failing !== undefined
+  return hasRepeated
 }
 
 /** Runs the faults of a run with shortened waits again, with the full waits. Returns the first run that fails in the same way. */
@@ -209,15 +246,16 @@ export async function repeatInFull<Setup extends SearchSetup<Run>, Run extends F
 }
 
 /**
- * Shrinks a failure, and runs it again beside a control. A stalled run keeps waiting meanwhile. Returns how
- * that run has ended, and no confirmation if it has got further after all.
+ * Shrinks a failure, and runs it again beside a control. If `found` is an early alarm, its run keeps waiting meanwhile.
+ * Returns how that run has ended, and the confirmation. There is none if the run has recovered or failed in another way.
  */
 export async function confirm<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
-  trial: ConfirmationPlan<Setup, Run>,
+  plan: ConfirmationPlan<Setup, Run>,
   runsSoFar = 1,
 ): Promise<readonly [final: Run, Confirmation<Run>?]> {
+  const trial: Trial<Setup, Run> = { ...plan, finishedReruns: [] }
   const { found } = trial
   let isObsolete = false
   const final: Promise<Run> = found.final ?? Promise.resolve(found)
@@ -231,5 +269,8 @@ export async function confirm<Setup extends SearchSetup<Run>, Run extends Finish
     })
   const shouldStop = (): boolean => isObsolete || setup.shouldStop?.() === true
   const confirmation = await reproduce({ ...setup, shouldStop }, runner, trial, runsSoFar).finally(() => final)
-  return violatesSameProperty(await final, found) ? [await final, confirmation] : [await final]
+  const ended = await final
+  // Reruns wait only briefly, so they cannot confirm an alarm whose own run might still have recovered.
+  if (wasStopped(ended)) return [ended, describeInterruption(trial)]
+  return violatesSameProperty(ended, found) ? [ended, confirmation] : [ended]
 }

@@ -31,7 +31,9 @@ const errorPattern = /error|exception|fatal|panic|fail(ed|ure)|refused|\bERR\b/i
 /** Stack frames, quoted source lines, and the settings that Java clients print. */
 const noise = /^\s*(at |File "|\.\.\. \d+|[\w.]+ = |\S+:\d+$|return |throw |\[Symbol\(|$)/
 
-/** Keeps both ends. */
+const quoteLine = (line: string): string => truncateLine(line.trim().replaceAll("\t", " "), 300)
+
+/** Drops items from the middle of a list that is too long, and puts `gap` in their place. */
 const shorten = <T>(all: readonly T[], most: number, gap: readonly T[] = []): readonly T[] =>
   all.length > most ? [...all.slice(0, most / 2), ...gap, ...all.slice(-most / 2)] : all
 
@@ -52,7 +54,17 @@ function selectExcerpt(run: RunDescription): readonly string[] {
     ...shorten(distinct, excerptMax - 2),
   ])
   const shown = chosen.size > 0 || !run.isStuck ? all.filter((one) => chosen.has(one)) : all.slice(-excerptMax)
-  return shown.map(({ source, line }) => `${source}: ${truncateLine(line.trim().replaceAll("\t", " "), 300)}`)
+  return shown.map(({ source, line }) => `${source}: ${quoteLine(line)}`)
+}
+
+/** An error that is further from the end of an instance's log than this is unlikely to be why it crashed. */
+const lastWordsMax = 10
+
+/** The line that best explains a crash: the last error near the end of the instance's log, or else its last line. */
+export function findLastWords({ lines }: FinishedRun["log"], instance: string): string | undefined {
+  const last = lines.filter(({ source, line }) => source === instance && !noise.test(line)).slice(-lastWordsMax)
+  const found = last.findLast(({ line }) => errorPattern.test(line)) ?? last.at(-1)
+  return found && quoteLine(found.line)
 }
 
 function buildTimeline(run: RunDescription): RunTimeline {

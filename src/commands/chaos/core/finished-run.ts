@@ -2,13 +2,23 @@ import type { ChaosProperty } from "../harm.ts"
 import type { ApplicationFailure, FaultReport, ShrunkFailure } from "../types.ts"
 import type { RunLog } from "./log.ts"
 
-/* This folder supervises instances, runs fault plans and shrinks failures. It knows neither Kafka nor ZooKeeper. */
+/* The types through which the shared search sees a run, whether that ran on Kafka or on ZooKeeper. */
 
 interface Fault {
   readonly kind: string
 }
 
-/** A run that has ended. It has passed if it has no violation and is not undecided. */
+/**
+ * One run of the application under one fault plan, with its verdict. The search, the confirmation of failures and the
+ * totals of a report are all built from these.
+ *
+ * Invariants:
+ * - At most one of `violation` and `undecided` is set. The run has passed if neither is.
+ * - A run that was stopped before its verdict is undecided, with the cause `stopped`. It is evidence neither for nor
+ *   against the application, so it must not be counted, and it neither confirms nor refutes a failure.
+ * - `fired` has the faults of `plan` that took effect, in order. Shrinking starts from `fired`.
+ * - A violation with `mustRepeat` could also come from a slow machine. It is reported only if a rerun repeats it.
+ */
 export interface FinishedRun {
   readonly plan: readonly Fault[]
   readonly fired: readonly Fault[]
@@ -79,6 +89,13 @@ export interface PlanRunRequest<Run extends FinishedRun> {
   readonly onStall?: ((provisional: Run) => void) | undefined
 }
 
+/** The verdict of a run that the user, or the end of the search, has cut short. */
+export const stoppedVerdict = {
+  violation: undefined,
+  undecided: { cause: "stopped", message: "the run was stopped" },
+} as const
+
+export const wasStopped = ({ undecided }: Pick<FinishedRun, "undecided">): boolean => undecided?.cause === "stopped"
 export const hasPassed = ({ violation, undecided }: Pick<FinishedRun, "violation" | "undecided">): boolean =>
   !violation && !undecided
 export const hasFailed = <Run extends FinishedRun>(result: Run): result is FailedChaosRun<Run> =>

@@ -6,7 +6,7 @@ import { formatCount } from "../../../support/text.ts"
 import { faultLabel } from "../faults/names.ts"
 import type { RealConfirmation, RealServers, RunEvidence } from "../types.ts"
 import type { FailedChaosRun, FaultPlanOf, FinishedRun, ReportOf, SearchSetup } from "./finished-run.ts"
-import { hasFailed } from "./finished-run.ts"
+import { hasFailed, wasStopped } from "./finished-run.ts"
 import type { PlanRunner } from "./runner.ts"
 
 /** What differs between real Kafka and real ZooKeeper. A run starts the servers that its setup has in `realServers`. */
@@ -19,11 +19,13 @@ export interface RealBackend<Setup, Run extends FinishedRun> {
 
 /** The runs of one plan on real servers. */
 export interface RealTrial<Run extends FinishedRun> {
+  /** The attempts that have finished. */
   readonly attempts: readonly Run[]
   /** The attempts that showed a violation. Empty unless it is confirmed. */
   readonly failures: readonly FailedChaosRun<Run>[]
   readonly control?: Run | undefined
-  readonly undecided?: { readonly message: string; readonly run: Run }
+  /** `run` shows the cause. An interrupted trial may have no such run. */
+  readonly undecided?: { readonly message: string; readonly run: Run | undefined }
 }
 
 /** Timing differs from run to run, so a failure gets several chances. Each one starts new servers. */
@@ -88,11 +90,21 @@ function findDoubt<Run extends FinishedRun>(attempts: readonly Run[]): Pick<Real
       },
     }
   const run = attempts.find(({ undecided }) => undecided) ?? attempts.at(-1)
-  if (run?.undecided?.cause === "stopped") return { undecided: { run, message: run.undecided.message } }
   if (run?.undecided) return { undecided: { run, message: `on real servers, ${run.undecided.message}` } }
   if (run === undefined || attempts.some(({ fired, plan }) => fired.length === plan.length)) return {}
   const causes = run.skipped.map(({ fault, cause }) => `${faultLabel(fault.kind)} (${cause})`)
   return { undecided: { run, message: `on real servers, not all faults took effect: ${causes.join(", ")}` } }
+}
+
+function describeInterruption<Run extends FinishedRun>(attempts: readonly Run[]): RealTrial<Run> {
+  const failures = attempts.filter(hasFailed)
+  const outcome =
+    attempts.length === 0
+      ? "before any attempt had finished"
+      : `after ${failures.length} of ${formatCount(attempts.length, "finished attempt")} had failed`
+  const [run] = failures
+  const message = `the runs on real servers were interrupted ${outcome}${run ? `: ${run.violation.message}` : ""}`
+  return { attempts, failures: [], undecided: { message, run } }
 }
 
 /** Runs a plan on real servers until it fails, and then a control without faults. */
@@ -110,14 +122,17 @@ export async function tryOnRealServers<Setup extends SearchSetup<Run>, Run exten
       `${release}, attempt ${attempts.length + 1} of at most ${attemptsMax}`,
       "starting the servers",
     )
-    attempts.push(await runner.runPlan(setup, { plan }))
+    const attempt = await runner.runPlan(setup, { plan })
+    if (!wasStopped(attempt)) attempts.push(attempt)
   }
   const failures = attempts.filter(hasFailed)
   const [found] = failures
-  if (found === undefined || !areConvincing(failures)) return { attempts, failures: [], ...findDoubt(attempts) }
+  if (found === undefined || !areConvincing(failures))
+    return setup.shouldStop?.() ? describeInterruption(attempts) : { attempts, failures: [], ...findDoubt(attempts) }
   if (plan.length === 0) return { attempts, failures }
   runner.reportProgress(`${release}, a control without faults`, "starting the servers")
   const control = await runner.runPlan(setup, { plan: [], changes: controlChanges(found) })
+  if (wasStopped(control)) return describeInterruption(attempts)
   const objection = control.violation ?? control.undecided
   if (objection === undefined) return { attempts, failures, control }
   const message = `on real servers, ${found.violation.message}, and the control without faults did not pass: ${objection.message}`

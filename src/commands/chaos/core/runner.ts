@@ -9,6 +9,7 @@ import {
   type PlanRunRequest,
   type ProvisionalRun,
   type SearchSetup,
+  wasStopped,
 } from "./finished-run.ts"
 import { withLogFolder } from "./log.ts"
 import { hasRoomForRun } from "./overload.ts"
@@ -81,7 +82,7 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
     )
     this.#open.delete(count)
     if (hasFailed(result) && result.fired.length > 0) this.#failedRuns.push(result)
-    if (count > 0 && (hasPassed(result) || (result.undecided?.cause === "stopped" && !hasStalled)))
+    if (count > 0 && (hasPassed(result) || (wasStopped(result) && !hasStalled)))
       rmSync(result.log.file, { force: true })
     return result
   }

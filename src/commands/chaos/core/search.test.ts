@@ -5,7 +5,14 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { formatChaosReport } from "../report-text.ts"
 import type { ConfirmationPlan } from "./confirm.ts"
-import type { FailedChaosRun, FinishedRun, ReportOf, SearchSetup } from "./finished-run.ts"
+import {
+  type FailedChaosRun,
+  type FinishedRun,
+  type ReportOf,
+  type SearchSetup,
+  stoppedVerdict,
+} from "./finished-run.ts"
+import type { OptionalObservation } from "./optional.ts"
 import { withRunner } from "./runner.ts"
 import { PlanSchedule } from "./schedule.ts"
 import { FaultSearch } from "./search.ts"
@@ -25,11 +32,17 @@ class ShortSearch extends FaultSearch<Setup, FinishedRun> {
     random: () => fc.constant(both),
     planAlone: (kind) => [{ kind }],
   })
-  protected readonly buildEvidence = () => ({})
+  protected readonly buildEvidence = ({ plan }: FinishedRun) => ({ logs: `${plan.length}-faults.log` })
+  protected readonly record = () => {}
   protected readonly describeProfile = () => []
   protected readonly explainInapplicable = () => undefined
   protected readonly isRequired = () => false
   protected readonly notes = () => []
+
+  protected override observeOptional({ fired }: FinishedRun): readonly OptionalObservation<FinishedRun>[] {
+    const crash = { property: "never-crashes", outcome: "violated", says: "it exits", line: "fatal" } as const
+    return fired.map(({ kind }) => ({ ...crash, after: [kind] }))
+  }
 
   protected planConfirmation(found: FailedChaosRun<FinishedRun>): ConfirmationPlan<Setup, FinishedRun> {
     return {
@@ -91,4 +104,78 @@ test("an early alarm claims no violation, and is withdrawn in one notice", async
 
 test("the first line of a pass says that the time ran out", async () => {
   expect(formatChaosReport(await search({}), 80)[0]).toMatch(/^✓ passed.*time ran out after 1 of 2 plans/)
+})
+
+test("a pass names an optional property that its runs would have violated", async () => {
+  const report = await search({})
+  expect(report).toMatchObject({ verdict: "passed", optionalProperties: [{ runs: 1, passedRuns: 2 }] })
+  expect(formatChaosReport(report, 200)).toContain(
+    '  Would violate never-crashes in 1 of 2 runs (--property never-crashes): after kill, it exits, and has logged "fatal". Also seen after pause',
+  )
+})
+
+interface Interruption {
+  /** The user interrupts the check during the first run for which this holds. */
+  stopsAt(plan: FinishedRun["plan"], setup: Setup): boolean
+  readonly violation?: Violation
+  readonly hasAlarm?: boolean
+  readonly real?: boolean
+}
+
+/** Only both faults together fail, and always on a busy machine. */
+function interrupt({ stopsAt, violation, hasAlarm, real }: Interruption): Promise<ReportOf> {
+  let isStopped = false
+  const shouldStop = () => isStopped
+  const setup: Setup = { plan: undefined, properties: [], kinds, requested: [], parallel: 2, real, shouldStop }
+  const backend = { chooseServers: () => ({ release: "kafka-4.4.0", count: 3 }), explainImpossible() {} }
+  return withRunner<Setup, FinishedRun, ReportOf>(
+    async (own, { plan, onStall }) => {
+      const result = { ...runOf(plan, plan.length === 2 ? violation : undefined), isOverloaded: true }
+      const isWaiting = hasAlarm && onStall
+      await nextTurn()
+      if (isWaiting) onStall(result)
+      const isChosen = stopsAt(plan, own)
+      // The runs beside the chosen one get time to finish.
+      for (let turn = 0; turn < (isChosen ? 20 : 1); turn += 1) await nextTurn()
+      isStopped ||= isChosen
+      while (isWaiting && !isStopped) await nextTurn()
+      return isStopped ? { ...result, ...stoppedVerdict } : result
+    },
+    setup,
+    (runner) => new ShortSearch({ setup, runs: [runOf([])], notes: [] }, runner).run(backend as never),
+  )
+}
+
+const isAlone: Interruption["stopsAt"] = (_, { parallel }) => parallel === 1
+const isControl: Interruption["stopsAt"] = (plan) => plan.length === 0
+const isShrinking: Interruption["stopsAt"] = (_, setup) => setup.isShrinking === true
+const isReal: Interruption["stopsAt"] = (_, setup) => "realServers" in setup
+
+test.each<[string, Interruption, string]>([
+  ["the run that goes alone", { violation: stall, stopsAt: isAlone }, "after 2 of 2 finished reruns had failed"],
+  ["the control", { violation: stall, stopsAt: isControl }, "after 2 of 2 finished reruns had failed"],
+  ["shrinking", { violation: stall, stopsAt: isShrinking }, "before any rerun had finished"],
+  ["the run of an early alarm", { violation: stall, hasAlarm: true, stopsAt: isAlone }, "after 2 of 2 finished reruns"],
+  ["an attempt on real servers", { violation: loss, real: true, stopsAt: isReal }, "before any attempt had finished"],
+  [
+    "the control on real servers",
+    { violation: loss, real: true, stopsAt: (...run) => isReal(...run) && isControl(...run) },
+    "after 1 of 1 finished attempt had failed",
+  ],
+])("an interruption of %s leaves a failure undecided, and blames nothing", async (_, interruption, says) => {
+  const { verdict, doubts, suspects } = await interrupt(interruption)
+  expect({ verdict, suspects }).toMatchObject({ verdict: "undecided", suspects: [{ plan: both }] })
+  expect(doubts[0]).toContain(`interrupted ${says}`)
+  expect(doubts.join()).not.toMatch(/--parallel|--timeout|rare race|did not pass/)
+})
+
+test("a loss stands after an interruption, and its report claims no rerun", async () => {
+  const text = formatChaosReport(await interrupt({ violation: loss, stopsAt: isShrinking }), 200).join("\n")
+  expect(text).toMatch(/^✗ violated.*No rerun has finished.*interrupted while it confirmed/s)
+})
+
+test("an interrupted search counts only finished runs, and shows no healthy run's log", async () => {
+  const report = await interrupt({ stopsAt: () => true })
+  expect(report).toMatchObject({ verdict: "undecided", isInterrupted: true, runs: 1, logs: undefined })
+  expect(formatChaosReport(report)).toContain("  Faults injected in finished runs: none")
 })

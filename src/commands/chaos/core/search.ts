@@ -17,7 +17,9 @@ import {
   type PropertyOf,
   type ReportOf,
   type SearchSetup,
+  wasStopped,
 } from "./finished-run.ts"
+import { type OptionalObservation, summarizeObservations } from "./optional.ts"
 import type { RealBackend, RealTrial } from "./real.ts"
 import { describeConfirmation, tryOnRealServers } from "./real.ts"
 import type { PlanRunner } from "./runner.ts"
@@ -37,6 +39,10 @@ export interface ChaosCalibration<Setup, Run> {
 const furtherNote =
   "The check stopped at the first failing plan. To look past it, pass --keep-going or --skip-fault NAME"
 
+const interruptedDoubt = "the check was interrupted, so this report covers only the runs that had finished"
+const interruptedNote =
+  "The check was interrupted while it confirmed a failure. Fewer faults may be enough, and the control without faults may not have finished"
+
 /** A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance. */
 const retriedCauses: readonly string[] = ["slow", "start", "harnessError"] satisfies UndecidedRunReason["cause"][]
 
@@ -50,7 +56,17 @@ const toRecord = <Name extends string, Value>(
   entries: Iterable<readonly [Name, Value]>,
 ): Partial<Record<Name, Value>> => Object.fromEntries(entries) as Partial<Record<Name, Value>>
 
-/** The search for failures of an application that has run without faults. */
+/**
+ * The search of one check, from the end of calibration to the report. It takes plans from the schedule, has each
+ * failing run confirmed, and adds up the runs. A subclass supplies what is specific to Kafka or to ZooKeeper.
+ *
+ * Invariants:
+ * - The verdict is `violated` only with a confirmed failure, and `passed` only if there is no doubt at all.
+ * - Faults are injected only while all runs in `calibration` have passed. Adding a failed run there ends the search.
+ * - The totals have each finished run of the calibration and of the schedule once. They have no stopped run, and no
+ *   run that only shrinks or confirms a failure.
+ * - What the runs show about optional properties never changes the verdict.
+ */
 export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends FinishedRun> {
   protected abstract readonly schedule: PlanSchedule<Setup, Run>
   /** How the second attempt at an undecided run differs from the first. */
@@ -67,6 +83,9 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   readonly #unconfirmed: (SuspectPlan<Run["plan"][number]> & { readonly failure: RunEvidence })[] = []
   /** The properties that need no follow-up after the current failure. */
   #examined = new Set<PropertyOf<Run>>()
+  /** For each run that has passed, what it has shown about the optional properties. */
+  readonly #observations: (readonly OptionalObservation<Run>[])[] = []
+  #isConfirmationInterrupted = false
   #servers: RealServers | undefined
   /** Seconds spent on confirming failures. They do not count against the default time limit. */
   #confirmSeconds = 0
@@ -78,6 +97,8 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   }
 
   protected abstract planConfirmation(found: FailedChaosRun<Run>): ConfirmationPlan<Setup, Run>
+  /** Takes each run that is counted, for the subclass's own totals. */
+  protected abstract record(result: Run): void
   protected abstract buildEvidence(result: Run): RunEvidence
   protected abstract describeProfile(): readonly ProfileEntry[]
   /** Why a kind of fault does not apply to the application. */
@@ -86,6 +107,11 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   protected abstract isRequired(property: PropertyOf<Run>): boolean
   /** `isComplete`: the search has come to its end without a failure. */
   protected abstract notes(isComplete: boolean): readonly string[]
+
+  /** What a run that has passed shows about the properties that the user has not enabled. Locks have none. */
+  protected observeOptional(_result: Run): readonly OptionalObservation<Run>[] {
+    return []
+  }
 
   async run(backend: RealBackend<Setup, Run>): Promise<ReportOf<Run>> {
     const { setup, runs } = this.calibration
@@ -100,8 +126,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
 
   async #replayOnRealServers(backend: RealBackend<Setup, Run>, plan: FaultPlanOf<Run>): Promise<void> {
     const { attempts, control, undecided } = await this.#tryOnRealServers(backend, { plan, shrunkFrom: plan.length })
-    for (const result of control ? [...attempts, control] : attempts) this.count({ ...result, undecided: undefined })
-    if (undecided) this.undecidedReasons.set(undecided.message, undecided.run)
+    for (const result of control ? [...attempts, control] : attempts) this.#count(result)
+    // The trial as a whole decides. One undecided attempt does not matter if another one has failed.
+    this.undecidedReasons.clear()
+    if (undecided?.run) this.undecidedReasons.set(undecided.message, undecided.run)
   }
 
   async #confirmOnRealServers(backend: RealBackend<Setup, Run>, failure: FailureOf<Run>): Promise<void> {
@@ -145,7 +173,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
 
   async #search(): Promise<void> {
     const { setup, runs } = this.calibration
-    for (const result of runs) this.count(result)
+    for (const result of runs) this.#count(result)
     const early = runs.find(hasFailed)
     if (early) await this.#examine(early)
     while (
@@ -159,8 +187,11 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     }
   }
 
-  protected count(result: Run): void {
+  #count(result: Run): void {
+    if (wasStopped(result)) return
     this.tally.add(result)
+    this.record(result)
+    if (hasPassed(result)) this.#observations.push(this.observeOptional(result))
     if (result.undecided) this.undecidedReasons.set(result.undecided.message, result)
   }
 
@@ -181,7 +212,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
         open.delete(job)
         if (result.undecided && retriedCauses.includes(result.undecided.cause) && !job.isRetry)
           this.schedule.add({ ...job, isRetry: true, changes: this.retryChanges })
-        else if (!result.final) this.count(result)
+        else if (!result.final) this.#count(result)
         if (hasFailed(result)) found = result
         return found !== undefined
       },
@@ -232,18 +263,20 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     setup.onFailure?.(trial.buildFailure(found))
     const [final, result] = await confirm(setup, this.#runner, trial, this.tally.runs - this.tally.runsWithoutFaults)
     if (result) this.#confirmSeconds += this.#runner.seconds - start
-    if (found.final) this.count(final)
+    if (found.final) this.#count(final)
     if (result === undefined) {
       this.hasRecovered = hasPassed(final)
       setup.onProgress?.(describeDroppedAlarm(final), "notice")
       if (hasFailed(final)) await this.#examine(final)
     } else if ("failure" in result) {
       this.#failures.push(result.failure)
+      this.#isConfirmationInterrupted ||= setup.shouldStop?.() === true
       this.schedule.avoid(result.failure.plan)
       // Such a failure would hide all others.
       if (result.failure.plan.length === 0) this.calibration = { ...this.calibration, runs: [...runs, found] }
     } else {
-      setup.onProgress?.(`That failure was not confirmed: ${result.undecided}`, "notice")
+      // After an interruption, the report follows at once and says the same.
+      if (!setup.shouldStop?.()) setup.onProgress?.(`That failure was not confirmed: ${result.undecided}`, "notice")
       if (result.control) this.handleFailedControl(result.control, result.undecided, found)
       else this.undecidedReasons.set(result.undecided, found)
     }
@@ -268,7 +301,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   #gaps(): readonly string[] {
     const { setup } = this.calibration
     const { unfired, checks } = this.tally
-    if (setup.shouldStop?.()) return ["the run was stopped"]
+    if (setup.shouldStop?.()) return [interruptedDoubt]
     if (this.#failures.length + this.#unconfirmed.length > 0 || !this.calibration.runs.every(hasPassed)) return []
     return [
       ...unfired
@@ -294,9 +327,13 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     )
   }
 
+  /** The run that shows why the check is undecided. Without one, the first run shows what the application does. */
   #undecidedEvidence(): RunEvidence {
-    const [shown = this.calibration.runs[0]] = this.undecidedReasons.values()
-    const { logs, excerpt, timeline } = this.#unconfirmed[0]?.failure ?? this.buildEvidence(shown)
+    const { setup, runs } = this.calibration
+    // A healthy run says nothing about an interrupted check.
+    const first = setup.shouldStop?.() && hasPassed(runs[0]) ? undefined : runs[0]
+    const [shown = first] = this.undecidedReasons.values()
+    const { logs, excerpt, timeline } = this.#unconfirmed[0]?.failure ?? (shown ? this.buildEvidence(shown) : {})
     return { logs, excerpt, timeline }
   }
 
@@ -314,6 +351,8 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       verdict: failure ? "violated" : verdictWithoutFailure,
       ...(failure ? { failure, otherFailures, logs: failure.logs } : doubts.length > 0 && this.#undecidedEvidence()),
       doubts,
+      ...(setup.shouldStop?.() && { isInterrupted: true }),
+      ...(!failure && { optionalProperties: summarizeObservations(this.#observations) }),
       servers: this.#servers,
       suspects: this.#suspects(),
       profile: this.describeProfile(),
@@ -322,6 +361,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       notes: [
         ...notes,
         ...this.notes(isComplete),
+        ...(this.#isConfirmationInterrupted ? [interruptedNote] : []),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
       ],
       checks: toRecord(tally.checks),

@@ -1,5 +1,6 @@
 import { timeoutSecondsMax } from "../core/injector.ts"
 import { secondsSince, usableSeconds } from "../core/overload.ts"
+import { autoCommitSeconds } from "./commits.ts"
 import { findCrashes, findRunningInstances, type RunEndReason } from "./events.ts"
 import { isOvertaken } from "./ledger.ts"
 import { completeSinks, computeRunState, type KafkaRunState } from "./run-state.ts"
@@ -19,8 +20,6 @@ import {
 export const crashesMax = 8
 /** The number of records that shows that an application is working. */
 export const recordsMin = 18
-/** Longer than the usual interval of automatic commits. */
-const autoCommitSeconds = 6
 /** Added to the wait for late outputs, because the measured gap can be almost 0. */
 const gapMarginSeconds = 2
 /** A producer cannot report that it is done, so this much silence without a pending send counts as done. */

@@ -94,6 +94,8 @@ export interface KafkaEventData extends LifecycleEventData, FaultEventData<Plann
   /** An application without commits was restarted, to see whether it reads the missing input `id` again. */
   probe: { id: string }
   end: { ending: RunEndReason }
+  /** After its end, the run has waited up to this long for commits that seemed to have stopped. See `commits.ts`. */
+  commitWait: { seconds: number }
 }
 
 export type KafkaEventKind = keyof KafkaEventData
@@ -138,6 +140,7 @@ export const noEvents = (): { [Kind in KafkaEventKind]: KafkaRunEvent<Kind>[] } 
   note: [],
   harnessError: [],
   end: [],
+  commitWait: [],
 })
 
 export const listUsed = ({ use }: KafkaRunEvents, how: KafkaEventData["use"]["how"]): readonly string[] =>

@@ -36,6 +36,8 @@ export interface ApplicationProfile {
   readonly failureCount: number
   /** The longest wait for an output, in seconds. */
   readonly longestGap: number
+  /** The longest time between two commits of a partition, in seconds. Undefined if the run was too short to show it. */
+  readonly longestCommitGap?: number | undefined
   /** Whether it fetches only when the end offsets have moved, as a micro-batch reader does. */
   readonly pollsOffsets: boolean
   /** Whether an instance exits if another one is running, as it does with a fixed port. */

@@ -1,6 +1,7 @@
 import { formatCount, formatList } from "../../../support/text.ts"
 import { describeExit, isFatalExit } from "../core/events.ts"
 import type { ApplicationProperty } from "../types.ts"
+import { listUncommitted } from "./commits.ts"
 import { formatContent } from "./differences.ts"
 import { awaitsReader, crashesMax } from "./ending.ts"
 import { findCrashes, isTopic, type RunEndReason, sinks } from "./events.ts"
@@ -138,16 +139,9 @@ function checkCatchesUp(run: KafkaRunState): RecordCheckResult {
 }
 
 function checkCommitsCatchUp(run: KafkaRunState): RecordCheckResult {
-  const { events, inputs, exempt } = run
+  const { events, inputs } = run
   // A commit during the final shutdown comes too late.
-  const committed = new Map(
-    events.commit
-      .filter(({ number }) => number < (events.end[0]?.number ?? 0))
-      .map(({ partition, to }) => [partition, to]),
-  )
-  const open = inputs.find(
-    ({ id, place }) => place && !exempt.has(id) && place.offset >= (committed.get(place.partition) ?? 0),
-  )
+  const [open] = listUncommitted(run, events.end[0]?.number ?? 0)
   return [
     inputs.filter(({ place }) => place).length,
     explainStall(run) && open

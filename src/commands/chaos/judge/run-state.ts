@@ -1,3 +1,4 @@
+import { findLongestCommitGap } from "./commits.ts"
 import { type ConsumerProgress, computeConsumerProgress } from "./consumption.ts"
 import { type BaselineDifference, compareWithBaseline } from "./differences.ts"
 import type { KafkaRunEvents } from "./events.ts"
@@ -48,5 +49,6 @@ export const learnProfile = (run: KafkaRunState): ApplicationProfile => ({
   complete: completeSinks(run),
   failureCount: run.failureCount,
   longestGap: findLongestGap(run),
+  longestCommitGap: findLongestCommitGap(run.events),
   pollsOffsets: run.events.atWork.some(({ isPolling }) => isPolling),
 })

@@ -1,5 +1,6 @@
 import { formatList } from "../../../support/text.ts"
 import { describeExit } from "../core/events.ts"
+import { stoppedVerdict } from "../core/finished-run.ts"
 import { timeoutSecondsMax } from "../core/injector.ts"
 import { compareHarm, isLiveness, propertyTraits } from "../harm.ts"
 import type { ApplicationProperty, FaultRun } from "../types.ts"
@@ -37,7 +38,7 @@ export const recordsHint = ({ spec }: KafkaRunState): string =>
 /** What makes the whole run unfit as evidence. */
 function findHarnessProblem({ events, spec, matches }: KafkaRunState): UndecidedRunReason | undefined {
   const ending = events.end[0]?.ending
-  if (ending === "stopped") return { cause: "stopped", message: "the run was stopped" }
+  if (ending === "stopped") return stoppedVerdict.undecided
   if (ending === "never-started")
     return {
       cause: "start",

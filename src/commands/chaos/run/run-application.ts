@@ -3,6 +3,7 @@ import type { ObservedRequest } from "../cluster/interface.ts"
 import { tickSeconds, waitUntil } from "../core/wait.ts"
 import { compactionMarker, dependencyTrigger } from "../faults/names.ts"
 import { KafkaSupervisor } from "../instances/supervisor.ts"
+import { chooseCommitWait, listUncommitted } from "../judge/commits.ts"
 import { decideEnd, findInputToProbe } from "../judge/ending.ts"
 import { listUsed, type RunEndReason } from "../judge/events.ts"
 import type { KafkaRunState } from "../judge/run-state.ts"
@@ -159,13 +160,26 @@ async function waitForEnd(
   return "stopped"
 }
 
-async function finish(
-  context: KafkaRunContext,
-  { supervisor, results, topics, traffic }: RunComponents,
-  ending: RunEndReason,
-): Promise<void> {
+/** Gives commits that seem to have stopped a few more seconds, so that a pass can tell them from late ones. */
+async function waitForCommits(context: KafkaRunContext, { members, traffic }: RunComponents): Promise<void> {
+  const { journal } = context
+  const seconds = chooseCommitWait(journal.runState, journal.now)
+  if (seconds === 0) return
+  function hasCommittedAll(): boolean {
+    members.skipForAbsent()
+    traffic.readCommits()
+    return listUncommitted(journal.runState, Number.POSITIVE_INFINITY).length === 0
+  }
+  await waitUntil(context, hasCommittedAll, seconds)
+  journal.add("commitWait", { seconds })
+}
+
+/** Ends the instances, and reads the final outputs and offsets. */
+async function finish(context: KafkaRunContext, parts: RunComponents, ending: RunEndReason): Promise<void> {
+  const { supervisor, results, topics, traffic } = parts
   const { setup, journal, cluster } = context
   journal.add("end", { ending })
+  if (ending === "caught-up") await waitForCommits(context, parts)
   // A graceful shutdown gives the application a last chance to write what it holds.
   const stop = (): Promise<void> =>
     supervisor.close(ending === "drained" || (ending === "caught-up" && !hasInputSource(setup)))

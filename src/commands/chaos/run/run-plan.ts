@@ -4,7 +4,7 @@ import type { StartedBrokers } from "../cluster/real/start.ts"
 import { startBrokers } from "../cluster/real/start.ts"
 import { startServedCluster } from "../cluster/served.ts"
 import { findLongestDelay } from "../core/events.ts"
-import type { FinishedRun, PlanRunRequest } from "../core/finished-run.ts"
+import { type FinishedRun, type PlanRunRequest, stoppedVerdict } from "../core/finished-run.ts"
 import type { RunLog } from "../core/log.ts"
 import { clusterLogSource } from "../core/log-hints.ts"
 import { wasOverloaded } from "../core/overload.ts"
@@ -81,7 +81,9 @@ async function executePlan(
     if (stalled) onStall(evaluate(stalled))
   })
   journal.seal()
-  return evaluate(journal.runState)
+  const result = evaluate(journal.runState)
+  // A stop also cuts the final shutdown and the last reads short, so outputs may only seem to be missing.
+  return context.setup.shouldStop?.() ? { ...result, ...stoppedVerdict, checks: {} } : result
 }
 
 /** Runs one plan on a new cluster. */

@@ -3,7 +3,7 @@ import { availableParallelism, cpus } from "node:os"
 import { QuorateError } from "../../../support/errors.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
 import { newUntestableError } from "../core/evidence.ts"
-import { hasPassed } from "../core/finished-run.ts"
+import { hasPassed, wasStopped } from "../core/finished-run.ts"
 import { readLogHints } from "../core/log-hints.ts"
 import type { PlanRunner } from "../core/runner.ts"
 import type { ChaosCalibration as CalibrationOf } from "../core/search.ts"
@@ -52,7 +52,7 @@ const markUndecided = (result: FinishedKafkaRun, message: string): FinishedKafka
 
 function examineFirstRun(first: FinishedKafkaRun): FinishedKafkaRun {
   checkTestable(first)
-  const unused = first.undecided?.cause !== "stopped" && findUnusedOption(first.runState)
+  const unused = !wasStopped(first) && findUnusedOption(first.runState)
   if (unused) return markUndecided(first, unused)
   return first.violation?.property === "only-what-was-sent" && hasInputSource(first.runState.spec)
     ? markUndecided(
@@ -78,6 +78,7 @@ async function runFirst(
   const fresh =
     events.end[0]?.ending === "drained" && history.length === 0 && namedSinks(setup).length > 0 && withFreshIds(setup)
   const second = fresh && (await runner.runPlan(fresh, { plan: [] }))
+  if (second && wasStopped(second)) return [setup, second]
   return fresh && second && second.runState.history.length > 0
     ? [fresh, examineFirstRun(second)]
     : [setup, examineFirstRun(first)]
@@ -153,6 +154,8 @@ async function isolateRuns(
   note?: string,
 ): Promise<Calibration> {
   const runs = await runFurther(setup, runner)
+  // Runs that did not finish have not shown that this way works, so no note may say why it was chosen.
+  if (setup.shouldStop?.() && runs.every(hasPassed)) return { setup, runs: [first, ...runs], notes: [] }
   const { undecided, violation } = runs.at(-1) ?? {}
   const shownNote = setup.idsAfter ? freshNote : note
   const notes = shownNote ? [shownNote] : []

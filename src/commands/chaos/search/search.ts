@@ -1,8 +1,11 @@
 import { applicationProperties } from "../catalogue.ts"
 import type { ConfirmationPlan } from "../core/confirm.ts"
+import { findLastWords } from "../core/evidence.ts"
 import { type FailedChaosRun, hasPassed } from "../core/finished-run.ts"
+import type { OptionalObservation } from "../core/optional.ts"
 import type { RealBackend } from "../core/real.ts"
 import { FaultSearch } from "../core/search.ts"
+import { observeOptionalProperties } from "../judge/optional.ts"
 import { namedSinks } from "../judge/specification.ts"
 import { computeWaits } from "../judge/waits.ts"
 import { buildKafkaEvidence, buildKafkaFailure } from "../report/evidence.ts"
@@ -48,8 +51,17 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return { ...(await super.run(backend)), outputs: Object.fromEntries(this.#outputs) }
   }
 
-  protected override count(result: FinishedKafkaRun): void {
-    super.count(result)
+  protected override observeOptional({
+    runState,
+    log,
+  }: FinishedKafkaRun): readonly OptionalObservation<FinishedKafkaRun>[] {
+    return observeOptionalProperties(runState).map(({ instance, ...seen }) => ({
+      ...seen,
+      line: instance && findLastWords(log, instance),
+    }))
+  }
+
+  protected record(result: FinishedKafkaRun): void {
     for (const { output } of result.runState.stored)
       this.#outputs.set(output.sink, (this.#outputs.get(output.sink) ?? 0) + 1)
   }

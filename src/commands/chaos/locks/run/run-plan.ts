@@ -1,6 +1,6 @@
 import { formatCount } from "../../../../support/text.ts"
 import { findLongestDelay } from "../../core/events.ts"
-import type { FinishedRun, PlanRunRequest } from "../../core/finished-run.ts"
+import { type FinishedRun, type PlanRunRequest, stoppedVerdict } from "../../core/finished-run.ts"
 import { secondsSince, wasOverloaded } from "../../core/overload.ts"
 import { EventRecorder } from "../../core/recorder.ts"
 import { withRunContext } from "../../core/run-context.ts"
@@ -85,9 +85,7 @@ async function executePlan(
   const result = evaluate(context.limits())
   // Only a stall might have ended if the run had gone on.
   const isFinal = result.violation !== undefined && result.violation.property !== "leads-again"
-  return setup.shouldStop?.() && !isFinal
-    ? { ...result, violation: undefined, undecided: { cause: "stopped", message: "the run was stopped" } }
-    : result
+  return setup.shouldStop?.() && !isFinal ? { ...result, ...stoppedVerdict } : result
 }
 
 /** Runs one plan on a new ensemble. */

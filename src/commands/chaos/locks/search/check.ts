@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os"
 import { formatSeconds } from "../../core/events.ts"
 import { newUntestableError } from "../../core/evidence.ts"
+import { wasStopped } from "../../core/finished-run.ts"
 import { readLogHints } from "../../core/log-hints.ts"
 import { prepareRealServers, reportObstacle } from "../../core/real.ts"
 import { type PlanRunner, withRunner } from "../../core/runner.ts"
@@ -42,10 +43,8 @@ async function calibrate(
 ): Promise<ChaosCalibration<LockSetup, LockRun>> {
   runner.reportProgress("a first run without faults")
   const first = await runner.runPlan(given, { plan: [] })
-  const obstacle =
-    first.undecided &&
-    first.undecided.cause !== "stopped" &&
-    explainUntestable(first.events, readLogHints(first.log), given.port)
+  if (wasStopped(first)) return { setup: given, runs: [first], notes: [] }
+  const obstacle = first.undecided && explainUntestable(first.events, readLogHints(first.log), given.port)
   if (obstacle) throw newUntestableError(obstacle, buildLockEvidence(first))
   const own = learnLimits(first.events, given)
   const session = hasOwnTimeouts(given) ? own.session : Math.min(own.session, sessionSeconds)

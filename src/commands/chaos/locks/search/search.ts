@@ -35,8 +35,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
   readonly #lateErrors = new Map<string, string | undefined>()
   #laggingRuns = 0
 
-  protected override count(result: LockRun): void {
-    super.count(result)
+  protected record(result: LockRun): void {
     this.#hasRevocation ||= result.events.revocation.length > 0
     const hasLagged = result.events.lag.length > 0
     if (hasLagged) this.#laggingRuns += 1
@@ -97,7 +96,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
       notes.push(
         `In ${formatCount(this.#laggingRuns, "run")}, the machine was so busy that the servers responded late. Clients can then lose their connections without a fault. To avoid that, lower --parallel`,
       )
-    if (elected && !this.#hasRevocation)
+    if (elected && !this.#hasRevocation && this.tally.runs > 0)
       notes.push(
         `${revoked ? "No leader printed a line that matches" : "There is no"} --revoked, so only an exit ended a term`,
       )

@@ -1,0 +1,56 @@
+import { groupBy } from "../../../support/collections.ts"
+import type { KafkaRunEvent, KafkaRunEvents } from "./events.ts"
+import type { InputRecordEvent } from "./ledger.ts"
+import type { KafkaRunState } from "./run-state.ts"
+
+/*
+ * Notices a consumer that has stopped committing, although `commits-catch-up` is not enabled.
+ *
+ * A run ends as soon as each input has its output. A healthy consumer has often not committed by then, and waiting for it
+ * in every run would slow the check down. So a run waits only if there is a sign of trouble: the last commit was
+ * rejected, or a commit is overdue at the pace that the application showed without faults.
+ */
+
+/** Longer than the usual interval of automatic commits. */
+export const autoCommitSeconds = 6
+/** A commit is overdue after this multiple of the usual gap. The margin is for gaps of almost 0. */
+const overdue = { gaps: 2, marginSeconds: 0.5 }
+
+/** The longest time between two commits of one partition. Undefined if no partition was committed twice. */
+export function findLongestCommitGap({ commit }: KafkaRunEvents): number | undefined {
+  const gaps = [...groupBy(commit, ({ partition }) => partition).values()].flatMap((same) =>
+    same.slice(1).map(({ at }, index) => at - (same[index]?.at ?? at)),
+  )
+  return gaps.length > 0 ? gaps.reduce((most, gap) => Math.max(most, gap)) : undefined
+}
+
+/** The inputs that no commit has covered before the event with this number. */
+export function listUncommitted(
+  { events, inputs, exempt }: KafkaRunState,
+  before: number,
+): readonly InputRecordEvent[] {
+  const committed = new Map(
+    events.commit.filter(({ number }) => number < before).map(({ partition, to }) => [partition, to]),
+  )
+  return inputs.filter(
+    ({ id, place }) => place && !exempt.has(id) && place.offset >= (committed.get(place.partition) ?? 0),
+  )
+}
+
+/** The rejected commits since a committed offset last changed. */
+export function listRejectedCommits({ error, commit }: KafkaRunEvents): readonly KafkaRunEvent<"error">[] {
+  const lastCommit = commit.at(-1)?.number ?? -1
+  return error.filter(({ api, number }) => api.endsWith("OffsetCommit") && number > lastCommit)
+}
+
+/** How many seconds a run that has caught up should still wait for commits. It is 0 without a sign of trouble. */
+export function chooseCommitWait(run: KafkaRunState, now: number): number {
+  const { events, spec, stored } = run
+  const uncommitted = new Set(listUncommitted(run, Number.POSITIVE_INFINITY).map(({ id }) => id))
+  if (uncommitted.size === 0 || events.fault.length === 0) return 0
+  const gap = spec.profile?.longestCommitGap
+  const dueSeconds = gap === undefined ? undefined : overdue.gaps * gap + overdue.marginSeconds
+  const oldest = stored.find(({ ids }) => ids.some((id) => uncommitted.has(id)))
+  const isOverdue = dueSeconds !== undefined && oldest !== undefined && now - oldest.output.at > dueSeconds
+  return isOverdue || listRejectedCommits(events).length > 0 ? autoCommitSeconds : 0
+}

@@ -1,6 +1,8 @@
 import { parse } from "../input/arguments.ts"
 import { clusterFlags } from "../serve/options.ts"
 
+/* The flags of `quorate chaos`. `options.ts` turns their text into the options of the library. */
+
 const text = { type: "string" } as const
 const texts = { type: "string", multiple: true } as const
 const toggle = { type: "boolean" } as const

@@ -5,6 +5,8 @@ import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { version } from "../../support/version.ts"
 
+/* Writes the bug report of `--markdown`, for a failure that real servers have confirmed. */
+
 /** A failure, with the command and the file that repeat it. */
 export interface ReportedFailure extends FailureOf {
   readonly replay: string

@@ -4,6 +4,11 @@ import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { truncateLine } from "../../support/text.ts"
 
+/*
+ * Lays out the timeline of a run for the HTML page: one row for each event, with its log lines, and a bar for each
+ * instance and each lasting fault.
+ */
+
 type Event = Omit<RunTimelineEntry, "kind"> & Pick<TimelineRow, "kind">
 
 /** A pause of this many seconds gets its own row, because rows are not to scale. */

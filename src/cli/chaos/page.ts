@@ -16,7 +16,12 @@ import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatNumber } from "../../support/text.ts"
 import { layOutTimeline } from "./page-rows.ts"
 
-/** The page of a report. `replayCommands` has one command for each failure and then each undecided plan, in the report's order. */
+/* Turns a report into the data that the page of `--html` draws. */
+
+/**
+ * The page of a report. `replayCommands` has one command for each failure and then each undecided plan, in the report's
+ * order.
+ */
 export function buildChaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
   const { failure, otherFailures = [], doubts } = report
   const { verdict, says } = describeChaosReport(report)

@@ -6,6 +6,8 @@ import { flagError } from "../../support/option-error.ts"
 import { formatList } from "../../support/text.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
 
+/* Reads the file of `--replay`, and builds the command that a report prints for replaying a failure. */
+
 const faultFlags = ["fault", "skip-fault", "keep-going"] as const
 const searchFlags = [...faultFlags, "runs", "budget", "seed", "save"]
 const unsavedFlags = ["config", "port", "parallel", "real", "release", ...unsavedOptions.map(toFlagName)]

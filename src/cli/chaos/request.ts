@@ -18,6 +18,8 @@ import { parseOptions, readRecordSet } from "./options.ts"
 import { readSavedOptions, replayArguments, withoutSearch } from "./replay.ts"
 import { chooseSystem } from "./systems.ts"
 
+/* Merges the flags, a saved failure and the config file into one checked request. */
+
 /** A check as the user has asked for it. */
 export interface ChaosRequest {
   readonly command: readonly string[]

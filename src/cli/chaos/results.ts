@@ -11,6 +11,8 @@ import { formatBugReport } from "./markdown.ts"
 import { buildChaosPage } from "./page.ts"
 import type { ChaosRequest } from "./request.ts"
 
+/* Writes all results of a check: saved plans, the text or JSON report, JUnit XML, the HTML page and the bug report. */
+
 /** The new file of a plan, if it has one, and the command that replays it. */
 interface Replayable {
   readonly saved: string | undefined
@@ -19,7 +21,10 @@ interface Replayable {
 
 type ReplayableFailure = FailureOf & Replayable
 
-/** Saves each failure and undecided plan, and prints or writes the report in each requested format. Returns whether all files were written. */
+/**
+ * Saves each failure and undecided plan, and prints or writes the report in each requested format. Returns whether all
+ * files were written.
+ */
 export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): boolean {
   const { values, shownCommand: source, argumentsToReplay } = request
   const shouldSave = values.replay === undefined || values.save !== undefined

@@ -14,6 +14,11 @@ import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
 import { chooseSystem } from "./systems.ts"
 
+/*
+ * Runs `quorate chaos`: reads the request, runs the check with a progress line, writes the results and picks the exit
+ * code.
+ */
+
 export async function runChaos(words: readonly string[], flags: ChaosValues, io: Io): Promise<number> {
   const request = parseChaosRequest(words, flags, (message) => io.err(`note: ${escapeControlCharacters(message)}`))
   noteRelease(request.values.kafka, io)
@@ -61,7 +66,10 @@ async function withProgress(command: readonly string[], options: UncheckedChaosO
   }
 }
 
-/** Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose file. */
+/**
+ * Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose
+ * file.
+ */
 async function withEffectiveSettings(options: UncheckedChaosOptions, io: Io): Promise<UncheckedChaosOptions> {
   const { set } = options
   if (set === undefined) return options

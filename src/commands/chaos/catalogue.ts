@@ -1,3 +1,5 @@
+/* The properties that can be checked on Kafka. Their checks are in `judge/properties.ts`. */
+
 export const applicationProperties = {
   "nothing-lost": { isDefault: true, description: "Each record that the application saw acknowledged is stored" },
   "at-least-once": { isDefault: true, description: "Each input is processed at least once" },

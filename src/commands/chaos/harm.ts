@@ -1,6 +1,8 @@
 import type { LockProperty } from "./locks/types.ts"
 import type { ApplicationProperty } from "./types.ts"
 
+/* Ranks the properties by the harm of a violation, so that a report leads with the worst failure. */
+
 /** A property on Kafka or on ZooKeeper. */
 export type ChaosProperty = ApplicationProperty | LockProperty
 
@@ -8,7 +10,7 @@ export type ChaosProperty = ApplicationProperty | LockProperty
 const harms = ["loss", "split-brain", "wrong-output", "duplicate", "stall", "crash"] as const
 
 interface PropertyTraits {
-  /** What a violation costs. */
+  /** The kind of harm that a violation does. */
   readonly harm: (typeof harms)[number]
   /** Whether a longer wait could have turned a violation into a pass. */
   readonly dependsOnWait: boolean

@@ -4,6 +4,8 @@ import type { ChaosOptions } from "./options/types.ts"
 import { formatChaosReport } from "./report-text.ts"
 import type { Application, ChaosReport, FaultName, FaultPlan, FaultRun } from "./types.ts"
 
+/* The library's entry points. Each checks its options, and then runs the search inside `withSafeguards`. */
+
 /**
  * Tests a producer or consumer on in-memory clusters under random faults, and shrinks a failure to the smallest set of
  * faults that still fails. Resolves with the report whatever its verdict; `assertApplication` throws instead.

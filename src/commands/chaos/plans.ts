@@ -6,6 +6,8 @@ import { findUnmetPrecondition, kafkaFaults, resolveFaultKinds } from "./faults/
 import type { ChaosOptions } from "./options/types.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
+/* Generates the random fault plans for Kafka. The fixed plans that run before them are in `search/coverage.ts`. */
+
 /** Requests that an application makes again and again. It makes the others when it starts, or after a fault. */
 const recurringRequests = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 
@@ -90,9 +92,11 @@ export function faultPlans(
       .map((parts) => parts.flat())
   const own = some(inFamily("application", "clean", "dependency", "on request"), 2)
   const ofCluster = some(inFamily("cluster"), 3)
-  // A producer has no offsets that a restart could get wrong. Its bugs are in its retries.
+  // A producer has no offsets that a restart could get wrong. Its bugs are in its retries, so it gets more cluster
+  // faults.
   if (!requests.includes("Fetch")) return fc.oneof(own, { arbitrary: ofCluster, weight: 4 }, some(kinds, 4))
-  // A commit says that work is done. A kill right after it shows whether that is so.
+  // By committing an offset, the application claims that the record is done. A kill right after the commit tests that
+  // claim.
   const commits = requests.filter((api) => api === "OffsetCommit" || api === "EndTxn")
   const killAtCommit =
     kinds.includes("kill") && commits.length > 0
@@ -112,7 +116,8 @@ export function faultPlans(
     own,
     { arbitrary: ofCluster, weight: 2 },
     some(kinds, 4),
-    // A slow record keeps work unfinished while the next fault comes, and a restart makes the first requests again.
+    // A slow record is still unfinished when the next fault comes. After a restart, the next fault can hit the requests
+    // that an application sends only at its start.
     after(["slow", "dependency-slow"], own),
     after(["slow", "dependency-slow"], killAtCommit),
     after(["fail", "poison", "dependency-down", "dependency-drop"], some(kinds, 1)),

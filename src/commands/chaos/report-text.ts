@@ -11,6 +11,8 @@ import { lockProperties } from "./locks/catalogue.ts"
 import { lockFaults } from "./locks/run/faults.ts"
 import type { ApplicationFailure, OptionalPropertyFinding, RunEvidence } from "./types.ts"
 
+/* Puts a finished report into sentences. The terminal, the HTML page and the errors of the library share them. */
+
 const described = new Map(
   Object.entries({ ...lockFaults, ...lockProperties, ...kafkaFaults, ...applicationProperties }),
 )
@@ -137,10 +139,10 @@ export function describeScope({
 export function describeChaosReport(report: ReportOf): ChaosReportText {
   const { verdict, failure, doubts, checks, outputs = {}, suspects = [], outOfTime } = report
   const effort = describeEffort(report)
-  const asides = describeScope(report)
+  const scope = describeScope(report)
   if (failure) {
-    const words = describeFailure(failure, ` ${effort}.`)
-    return { ...words, remarks: [...words.remarks, ...suspects.map(({ reason }) => `Undecided: ${reason}`), ...asides] }
+    const text = describeFailure(failure, ` ${effort}.`)
+    return { ...text, remarks: [...text.remarks, ...suspects.map(({ reason }) => `Undecided: ${reason}`), ...scope] }
   }
   const counts = [
     ...formatCounts("Checks", checks, "Nothing to check for", {
@@ -164,7 +166,7 @@ export function describeChaosReport(report: ReportOf): ChaosReportText {
       ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
       ...describeOptionalProperties(report),
       ...(report.runs > 0 ? counts : []),
-      ...asides,
+      ...scope,
       ...logLines(report),
     ],
   }

@@ -1,5 +1,10 @@
 import type { applicationProperties } from "./catalogue.ts"
 
+/*
+ * The public types of plans and reports. Their field names are released, so some keep older words: `promise` is a
+ * property, `story` a timeline, `cure` a fix, and `says` a message.
+ */
+
 /** A fault type, as results and saved files name it. `quorate help chaos` describes each. */
 export type FaultKind =
   | "kill"
@@ -40,7 +45,10 @@ export type ApplicationPromise = ApplicationProperty
 /** A fault, and when to inject it. */
 export interface PlannedFault<Name extends FaultName = FaultKind> {
   readonly kind: Name
-  /** The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request through a proxy. */
+  /**
+   * The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request
+   * through a proxy.
+   */
   readonly at: string
   /** Which occurrence of `at` triggers the fault, counted from the previous fault. 1 is the next one. */
   readonly count: number
@@ -55,7 +63,9 @@ export interface PlannedFault<Name extends FaultName = FaultKind> {
 /** The faults of one run, in order. */
 export type FaultPlan<Name extends FaultName = FaultKind> = readonly PlannedFault<Name>[]
 
-/** The argument of the function that starts an application instance. The id of a record is its key, unless keys repeat. */
+/**
+ * The argument of the function that starts an application instance. The id of a record is its key, unless keys repeat.
+ */
 export interface ApplicationContext {
   readonly brokers: string[]
   readonly bootstrapServers: string
@@ -111,7 +121,7 @@ export interface RunTimeline {
   readonly log: readonly (RunLogLine & { readonly isRelevant: boolean })[]
 }
 
-/** What shows the cause of a verdict other than `passed`. */
+/** The log and the timeline that explain a verdict other than `passed`. */
 export interface RunEvidence {
   /** The file with the full log of the run. Its folder has the logs of the other runs that did not pass. */
   readonly logs?: string | undefined
@@ -255,7 +265,7 @@ export interface FaultReport<Property extends string, Fault extends { readonly k
   readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */
   readonly fired: Readonly<Partial<Record<Fault["kind"], number>>>
-  /** Not counting those that shrink and confirm a failure. */
+  /** The number of finished runs, without those that only shrink or confirm a failure. */
   readonly runs: number
   /** How many of the `runs` had no fault. */
   readonly runsWithoutFaults?: number

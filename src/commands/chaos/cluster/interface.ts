@@ -11,12 +11,20 @@ import type {
   Undo,
 } from "../../../serve/index.ts"
 
+/*
+ * The one interface through which a run uses Kafka. `served.ts` implements it on the model, and `real/` on real
+ * brokers.
+ */
+
 export type ClusterPartition = PartitionStatus & { readonly topic: string; readonly index: number }
 
 /** A request of the application. Only the model could make up an error for it. */
 export type ObservedRequest = Omit<CaughtRequest, "fail">
 
-/** Real brokers take time until a fault is in place, and until they have recovered from it. The model is always `steady`. */
+/**
+ * Real brokers take time until a fault is in place, and until they have recovered from it. The model is always
+ * `steady`.
+ */
 export type FaultPhase = "injecting" | "recovering" | "steady"
 
 /** The faults that both the model and real brokers have. A promise resolves when its fault is in place. */
@@ -51,7 +59,9 @@ export interface ChaosCluster extends Pick<ServedCluster, "brokers" | "timeouts"
   /** What real brokers cannot do. */
   readonly model?: Pick<ServedCluster, "inject" | "expire" | "drain">
   watch(watcher: (request: ObservedRequest, moment: Moment) => void): Undo
-  /** Makes the following reads final. It aborts open transactions, which would hide the committed records behind them. */
+  /**
+   * Makes the following reads final. It aborts open transactions, which would hide the committed records behind them.
+   */
   finish(): Promise<unknown>
   /** Opens ports for one instance, so that its requests carry this name. */
   listen(name: string): Promise<Pick<ServedListener, "brokers" | "close">>
@@ -60,7 +70,9 @@ export interface ChaosCluster extends Pick<ServedCluster, "brokers" | "timeouts"
   brokerState(broker: number): ClusterStatus["brokers"][number] | undefined
   /** Writes a record once, however long faults delay it, and returns its offset. Undefined if the run cannot go on. */
   produce(topic: string, record: NewRecord): Promise<number | undefined>
-  /** What a `read_committed` consumer sees from these offsets on, in base64. Nothing while a partition has no leader. */
+  /**
+   * What a `read_committed` consumer sees from these offsets on, in base64. Nothing while a partition has no leader.
+   */
   records(topic: string, from?: readonly number[]): readonly StoredRecord[]
   /** Nothing while the group has no coordinator. */
   committedOffsets(

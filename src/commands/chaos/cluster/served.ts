@@ -6,6 +6,8 @@ import type { ChaosCluster, ClusterFaults } from "./interface.ts"
 import { explainRefusal } from "./refusals.ts"
 import { brokerSettings, initialTopics } from "./settings.ts"
 
+/* Implements `ChaosCluster` with the in-memory cluster of `quorate serve`. */
+
 /** What a partition holds, or nothing while it has no leader. */
 function unlessLeaderless<T>(read: () => readonly T[]): readonly T[] {
   try {

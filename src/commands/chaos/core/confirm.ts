@@ -32,7 +32,10 @@ export interface ConfirmationPlan<Setup, Run extends FinishedRun> {
   checkControl(control: Run): string | undefined
   /** Plans with shorter or more common faults, which are reported instead if they fail in the same way. */
   simplify?(plan: FaultPlanOf<Run>): readonly FaultPlanOf<Run>[]
-  /** Whether such a plan has failed for the same reason as `found`. Other faults can hit another bug with the same symptom. */
+  /**
+   * Whether such a plan has failed for the same reason as `found`. Other faults can hit another bug with the same
+   * symptom.
+   */
   hasSameCause?(result: FailedChaosRun<Run>): boolean
   buildFailure(result: FailedChaosRun<Run>): ApplicationFailure<PropertyOf<Run>>
 }
@@ -65,7 +68,10 @@ const listSubsets = <Fault>(plan: readonly Fault[], size: number): Fault[][] =>
     ? [[]]
     : plan.flatMap((fault, at) => listSubsets(plan.slice(at + 1), size - 1).map((rest) => [fault, ...rest]))
 
-/** Runs these plans until one violates the same property, and returns the faults that took effect in it. No run begins after the deadline. */
+/**
+ * Runs these plans until one violates the same property, and returns the faults that took effect in it. No run begins
+ * after the deadline.
+ */
 async function findFailingPlan<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
@@ -88,8 +94,9 @@ async function findFailingPlan<Setup extends SearchSetup<Run>, Run extends Finis
 }
 
 /**
- * Returns plans that violate the same property, the simplest first. This does not use fast-check's shrinker, which tries one
- * candidate at a time and each only once. A run takes seconds and its timing varies, so candidates run in parallel, and twice.
+ * Returns plans that violate the same property, the simplest first. This does not use fast-check's shrinker, which
+ * tries one candidate at a time and each only once. A run takes seconds and its timing varies, so candidates run in
+ * parallel, and twice.
  */
 async function shrinkPlan<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
@@ -209,7 +216,9 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
   return { undecided: `${describeSuspicion(found)}. ${outcome}` }
 }
 
-/** Whether a plan also fails with no other run beside it. Parallel runs can starve each other, which looks like a stall. */
+/**
+ * Whether a plan also fails with no other run beside it. Parallel runs can starve each other, which looks like a stall.
+ */
 async function failsAlone<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
@@ -231,7 +240,10 @@ async function failsAlone<Setup extends SearchSetup<Run>, Run extends FinishedRu
   return hasRepeated
 }
 
-/** Runs the faults of a run with shortened waits again, with the full waits. Returns the first run that fails in the same way. */
+/**
+ * Runs the faults of a run with shortened waits again, with the full waits. Returns the first run that fails in the
+ * same way.
+ */
 export async function repeatInFull<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,
   runner: PlanRunner<Setup, Run>,
@@ -247,7 +259,8 @@ export async function repeatInFull<Setup extends SearchSetup<Run>, Run extends F
 
 /**
  * Shrinks a failure, and runs it again beside a control. If `found` is an early alarm, its run keeps waiting meanwhile.
- * Returns how that run has ended, and the confirmation. There is none if the run has recovered or failed in another way.
+ * Returns how that run has ended, and the confirmation. There is none if the run has recovered or failed in another
+ * way.
  */
 export async function confirm<Setup extends SearchSetup<Run>, Run extends FinishedRun>(
   setup: Setup,

@@ -1,7 +1,9 @@
 import type { RunTimelineEntry } from "../types.ts"
 import { describeExit, type EventsByKind, isFatalExit, type LifecycleEventData } from "./events.ts"
 
-/** An event in words. `number` is its place among the events. */
+/* The timeline entries that runs on Kafka and on ZooKeeper have in common. */
+
+/** An event as a sentence on the timeline. `number` is the number of that event, by which entries are sorted. */
 export type NumberedTimelineEntry = RunTimelineEntry & { readonly number: number }
 
 export const newEntry = (

@@ -1,9 +1,11 @@
+/* The journal events that runs on Kafka and on ZooKeeper have in common. */
+
 /** The events that every run has. */
 export interface LifecycleEventData {
   start: { instance: string }
-  /** Its first request, or its open port. */
+  /** The instance has sent its first request, or has opened its HTTP port. */
   up: { instance: string }
-  /** It has printed the line of the option `ready`. */
+  /** The instance has printed a line that matches `--ready`. */
   ready: { instance: string }
   exit: {
     instance: string
@@ -11,13 +13,16 @@ export interface LifecycleEventData {
     restarts: boolean
     error?: string | undefined
   }
-  /** `isFailure`: duplicates are to be expected from now on. */
+  /**
+   * A remark for the timeline. `isFailure` marks an unplanned failure, after which `clean-rebalance` accepts
+   * duplicates.
+   */
   note: { message: string; instance: string; isFailure?: boolean }
-  /** The thread of the servers got no processor time for so long. */
+  /** Quorate's own thread, which runs the in-memory servers, was blocked for this long. Slow real servers count too. */
   lag: { seconds: number }
-  /** All cores were busy for so long. */
+  /** All cores of the machine were busy for this long. */
   saturation: { seconds: number }
-  /** Quorate could not observe all that it needs. */
+  /** Quorate itself has failed to observe or to control the run, which makes the run undecided. */
   harnessError: { message: string }
 }
 
@@ -25,7 +30,7 @@ export interface LifecycleEventData {
 export interface FaultEventData<Fault> {
   /** Only a fault that took effect. `seconds` is the length of a delay or an outage. */
   fault: { fault: Fault; message?: string | undefined; lanes: readonly string[]; seconds?: number | undefined }
-  /** `of` is the number of the fault's event. */
+  /** A fault is over. `of` is the number of its `fault` event. */
   recovery: { of: number }
   skip: { fault: Fault; cause: string }
 }

@@ -6,7 +6,12 @@ import type { ApplicationFailure, RunEvidence, RunLogLine, RunTimeline } from ".
 import type { NumberedTimelineEntry } from "./entries.ts"
 import type { FinishedRun } from "./finished-run.ts"
 
-/** A run in words, from which its timeline and its log excerpt are made. Times are in seconds. */
+/* Builds what a report shows of a run: its timeline, the excerpt of its log, and the numbered story of a failure. */
+
+/**
+ * What Kafka's or ZooKeeper's side must say about a run, so that its timeline and its log excerpt can be built. Times
+ * are in seconds.
+ */
 export interface RunDescription
   extends Pick<FinishedRun, "log" | "violation">,
     Pick<RunTimeline, "lanes" | "record" | "seconds"> {
@@ -15,7 +20,10 @@ export interface RunDescription
   readonly endedAt: number
   /** Whether the last lines of the log are worth showing if it has no errors. */
   readonly isStuck: boolean
-  /** Whether an error in this line can bear on the failure. By default, each one since the first fault can. */
+  /**
+   * Whether an error in this log line could be a cause of the failure. By default, any error since the first fault
+   * could.
+   */
   readonly mayExplain?: ((line: RunLogLine) => boolean) | undefined
   /** Whether a line names the affected record. */
   names(line: string): boolean
@@ -37,7 +45,10 @@ const quoteLine = (line: string): string => truncateLine(line.trim().replaceAll(
 const shorten = <T>(all: readonly T[], most: number, gap: readonly T[] = []): readonly T[] =>
   all.length > most ? [...all.slice(0, most / 2), ...gap, ...all.slice(-most / 2)] : all
 
-/** The lines about the record and the distinct errors since the first fault, or else the last lines of a run that got stuck. */
+/**
+ * The lines about the record and the distinct errors since the first fault, or else the last lines of a run that got
+ * stuck.
+ */
 function selectExcerpt(run: RunDescription): readonly string[] {
   const all = run.log.lines.filter(
     ({ source, line }) => !noise.test(line) && !(run.violation && source.startsWith("--")),

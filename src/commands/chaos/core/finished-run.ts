@@ -41,7 +41,10 @@ export type PropertyOf<Run extends FinishedRun> = NonNullable<Run["violation"]>[
 export type FailureOf<Run extends FinishedRun = FinishedRun> = ShrunkFailure<PropertyOf<Run>, Run["plan"][number]>
 export type ReportOf<Run extends FinishedRun = FinishedRun> = FaultReport<PropertyOf<Run>, Run["plan"][number]>
 
-/** With `final`, the run has stalled and still waits. It may yet catch up. */
+/**
+ * A run that may not have ended. If `final` is set, this is an early alarm: the run has stalled but keeps waiting, and
+ * `final` gives its real result.
+ */
 export type ProvisionalRun<Run> = Run & { readonly final?: Promise<Run> }
 export type FailedChaosRun<Run extends FinishedRun> = ProvisionalRun<Run> & {
   readonly violation: NonNullable<Run["violation"]>
@@ -76,7 +79,7 @@ export interface FaultPlanJob<Setup, Run extends FinishedRun> {
   readonly isRetry?: boolean
 }
 
-/** What the runner asks of one run. */
+/** What `PlanRunner` passes to the function that performs one run. */
 export interface PlanRunRequest<Run extends FinishedRun> {
   readonly plan: FaultPlanOf<Run>
   /** The value of `{run}`. */

@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { InstanceHost, RunningInstance } from "./launch.ts"
 
+/* Runs an application that the user has passed as a function, in Quorate's own process. */
+
 /** How long a function that stops an instance may take after the verdict. */
 const disposeMs = 30_000
 
@@ -10,12 +12,18 @@ export interface InstanceLifecycle {
 }
 
 interface FunctionOptions {
-  /** What to call an application that must run until it is stopped. */
+  /**
+   * Set if the function must return a function that stops the instance. It is the noun for the error message, such as
+   * "a consumer".
+   */
   readonly service?: string
   beforeStop?(): Promise<void>
 }
 
-/** Nobody can kill a function. So a killed instance is cut off: its requests and its work wait until the verdict, and its reports do not count. */
+/**
+ * Starts one instance. A function cannot be killed, so a killed instance is cut off instead: its requests and its work
+ * are held until the verdict, and its reports are ignored.
+ */
 export function startFunction(
   start: (life: InstanceLifecycle) => unknown,
   host: InstanceHost,

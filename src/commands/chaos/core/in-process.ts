@@ -4,10 +4,12 @@ import { hasGroups, startGroup } from "../../../wire/process-group.ts"
 import { parseJson } from "../judge/fields.ts"
 import type { InstanceHost, RunningInstance } from "./launch.ts"
 
+/* Runs an application that is a command, as a child process, and picks its JSON reports out of what it prints. */
+
 /** Takes a line with the field `quorate`, as data and as text. */
 type OnReport = (data: Readonly<Record<string, unknown>>, line: string) => void
 
-/** Each try parses the rest of the line, so a line full of braces needs a limit. */
+/** How many opening braces may come before a report. Each one costs an attempt to parse the rest of the line. */
 const prefixBracesMax = 32
 
 /** A logger may put a prefix before a report, and that prefix may have braces of its own. */

@@ -1,9 +1,12 @@
 import type { FaultEventData, LifecycleEventData } from "./events.ts"
 import type { EventRecorder } from "./recorder.ts"
 
+/* Steps through the plan of one run. The caller decides when a fault is due, and the fault tables say what it does. */
+
 /**
- * A longer timeout is not waited for, and is skipped only for a fault that the user has named. Such outages are rare, and sinks such as
- * Flink's rely on that to resume a transaction.
+ * A run does not wait for a session or transaction timeout above this many seconds. It skips such a timeout only if the
+ * user has named the fault, because so long an outage is rare, and sinks such as Flink's rely on that to resume a
+ * transaction.
  */
 export const timeoutSecondsMax = 300
 
@@ -13,9 +16,12 @@ export interface PreparedFault {
   readonly lanes: readonly string[]
   /** For how long it delays the application or cuts it off. */
   readonly seconds?: number | undefined
-  /** Comes first, and returns the cause if the fault has not taken effect after all. */
+  /**
+   * For a fault that may fail to take effect. It runs before the fault is recorded, and returns the cause if it has
+   * failed.
+   */
   attempt?(): Promise<string | undefined>
-  /** Does the fault, and undoes it. */
+  /** Injects the fault, and resolves when the fault has been undone. */
   act?(): unknown
 }
 

@@ -1,10 +1,12 @@
+/* The contract between a run and one instance of the application. `in-process.ts` and `in-function.ts` implement it. */
+
 /** What an instance reports to its run. */
 export interface InstanceHost {
   readonly env: NodeJS.ProcessEnv
   print(line: string): void
-  /** It has ended, with an error or without. */
+  /** The instance has ended. `error` is undefined after a clean exit. */
   ended(error: string | undefined): void
-  /** It cannot be tested at all. */
+  /** Ends the whole check with a usage error, because the application cannot be tested like this. */
   refuse(message: string): void
   /** Holds its requests back, until the returned function is called. */
   silence(): () => void

@@ -1,6 +1,9 @@
 import type { RunLog } from "./log.ts"
 
-/* Words in a log may choose the advice, and never the verdict. */
+/*
+ * Looks for well-known errors in the application's log. They only choose the advice in a message, and never the
+ * verdict.
+ */
 
 /** How runtimes, Spring, Quarkus, Kafka Streams and embedded stores say that another process is in the way. */
 const conflictPattern =

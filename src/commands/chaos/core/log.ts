@@ -11,7 +11,10 @@ const linesKept = 20_000
 const lineLengthMax = 500
 const bytesMax = 256 * 2 ** 20
 
-/** All that the processes of one run print: whole in a file, and shortened in memory for the report. Both have secrets masked. */
+/**
+ * All that the processes of one run print: whole in a file, and shortened in memory for the report. Both have secrets
+ * masked.
+ */
 export class RunLog {
   readonly lines: RunLogLine[] = []
   /** The requests of the application, for a bug report. */
@@ -47,7 +50,7 @@ export class RunLog {
     this.write(source, line)
   }
 
-  /** Only to the file. */
+  /** Writes a line to the file, without keeping it in memory for the report. */
   write(source: string, line: string): void {
     if (this.#descriptor === undefined) return
     const isFull = this.#bytes > bytesMax

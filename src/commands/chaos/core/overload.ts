@@ -5,13 +5,19 @@ import type { TimerClock } from "../../../wire/clock.ts"
 import type { EventsByKind, LifecycleEventData } from "./events.ts"
 import type { EventRecorder } from "./recorder.ts"
 
-/* Parallel runs can overload the machine. That is recorded, so that the application is not blamed for it. */
+/*
+ * Measures the load of the machine. An overloaded machine makes a healthy application look stuck, so waits count only
+ * the time that the application could use, and further runs start only while there is room.
+ */
 
 const sampleSeconds = 0.5
 /** If timers are later than this, so are responses, and clients begin to time out. */
 const lagSecondsMin = 0.5
 const saturatedShare = 0.95
-/** A second in which all cores are busy counts only half. It must count at all, because a stuck application may spin. */
+/**
+ * A second in which all cores are busy counts as half a usable second. If it counted as none, a run would wait for ever
+ * for a stuck application that spins.
+ */
 const saturationCost = 0.5
 /** A wait of which less than this share was usable says little about the application. */
 const usableShareMin = 0.75

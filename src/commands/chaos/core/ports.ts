@@ -3,6 +3,8 @@ import { reservePorts } from "../../../wire/ports.ts"
 import type { TemplateOptions } from "../options/placeholders.ts"
 import { isExtraPort, listTemplates, namesInBraces } from "../options/placeholders.ts"
 
+/* Finds free ports for the placeholders and the listeners of a run. */
+
 /** A port that stays free between two instances. It is reserved until the run ends. */
 export async function freePort(defer: (cleanUp: () => unknown) => void): Promise<number> {
   const { ports, release } = await reservePorts(1)
@@ -39,11 +41,17 @@ export const isListening = (port: number): Promise<boolean> =>
     socket.on("error", () => resolve(false))
   })
 
-/** A client that a function has failed to close keeps dialling its ports. It must not reach a later run. */
+/**
+ * The addresses of earlier runs. A client that a function has failed to close keeps connecting to them, and must not
+ * reach a later run.
+ */
 const formerPorts: string[] = []
 const formerPortsKept = 2000
 
-/** Each instance has ports of its own, which tell whose a request is. */
+/**
+ * Opens a listener on addresses that no recent run has used. Each instance has its own listener, which tells who has
+ * sent a request.
+ */
 export async function unusedListener<Listener extends { close(): Promise<void> }>(
   open: () => Promise<Listener>,
   addressesOf: (listener: Listener) => readonly string[],

@@ -9,6 +9,8 @@ import type { FailedChaosRun, FaultPlanOf, FinishedRun, ReportOf, SearchSetup } 
 import { hasFailed, wasStopped } from "./finished-run.ts"
 import type { PlanRunner } from "./runner.ts"
 
+/* The shared part of `--real`: downloads the servers, runs a plan on them until it fails, and then runs a control. */
+
 /** What differs between real Kafka and real ZooKeeper. A run starts the servers that its setup has in `realServers`. */
 export interface RealBackend<Setup, Run extends FinishedRun> {
   /** Starts nothing. Throws if the release or an option cannot work on real servers. */
@@ -35,7 +37,10 @@ const shownRequests = { beforeFault: 8, afterFault: 25, last: 8 }
 
 const stopPollMs = 100
 
-/** Waits for a download or a start of servers. If the check is stopped, their processes are ended, which makes `work` reject. */
+/**
+ * Waits for a download or a start of servers. If the check is stopped, their processes are ended, which makes `work`
+ * reject.
+ */
 export function closeServersOnStop<Result>(work: Promise<Result>, shouldStop?: () => boolean): Promise<Result> {
   const timer = setInterval(() => shouldStop?.() && closeAllServers(), stopPollMs)
   return work.finally(() => clearInterval(timer))

@@ -5,7 +5,7 @@ const eventsMax = 200_000
 
 type Lists<Data> = { [Kind in keyof Data]: StampedEvent<Data[Kind]>[] }
 
-/** The append-only record of one run. The parts of a run share no other state. */
+/** The journal: the append-only list of events of one run. The judge sees nothing else of a run. */
 export class EventRecorder<Data extends LifecycleEventData> {
   readonly #events: Lists<Data>
   readonly #advice: string
@@ -29,7 +29,7 @@ export class EventRecorder<Data extends LifecycleEventData> {
     return (performance.now() - this.#start) / 1000
   }
 
-  /** What a function does while it is disposed of is no part of the run. */
+  /** Ignores all further events, such as those that an application causes while it is cleaned up after the verdict. */
   seal(): void {
     this.#isSealed = true
   }

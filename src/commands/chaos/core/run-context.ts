@@ -13,6 +13,8 @@ import { recordOverload } from "./overload.ts"
 import { ExtraPorts, freePort } from "./ports.ts"
 import type { EventRecorder } from "./recorder.ts"
 
+/* Sets up and cleans up what each run needs: its log, its clock, its temporary folder and its ports. */
+
 /** What the parts of any run work with. */
 export interface ChaosRunContext {
   readonly setup: Pick<
@@ -31,7 +33,10 @@ export interface ChaosRunContext {
   defer(cleanUp: () => unknown): void
 }
 
-/** `{dir}` is inserted into shell commands without quotes. With a space in it, `rm -rf {dir}/state` would remove another folder. */
+/**
+ * `{dir}` is inserted into shell commands without quotes. With a space in it, `rm -rf {dir}/state` would remove another
+ * folder.
+ */
 function chooseTemporaryFolder(): string {
   const folder = resolve(tmpdir())
   if (process.platform !== "win32") return /^[\p{L}\w./+-]+$/u.test(folder) ? folder : "/tmp"
@@ -42,7 +47,10 @@ function chooseTemporaryFolder(): string {
   )
 }
 
-/** Gives one run its context. Only its log is left afterwards. An error takes precedence over the verdict. */
+/**
+ * Performs one run in a new context, and then removes all but its log. If an error was passed to `fail`, it is thrown
+ * in place of the verdict.
+ */
 export async function withRunContext<Run extends FinishedRun>(
   { setup, journal }: Pick<ChaosRunContext, "setup" | "journal"> & { readonly setup: TemplateOptions },
   { run, logFolder }: PlanRunRequest<Run>,

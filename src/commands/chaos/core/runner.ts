@@ -15,9 +15,9 @@ import { withLogFolder } from "./log.ts"
 import { hasRoomForRun } from "./overload.ts"
 import { RunThrottle } from "./throttle.ts"
 
-type RunPlan<Setup, Run extends FinishedRun> = (setup: Setup, order: PlanRunRequest<Run>) => Promise<Run>
+type RunPlan<Setup, Run extends FinishedRun> = (setup: Setup, request: PlanRunRequest<Run>) => Promise<Run>
 
-/** Concurrent checks in one process must not get the same `{run}`. */
+/** The last value of `{run}`. It is global, because concurrent checks in one process must not get the same one. */
 let runs = 0
 
 /** Runs the plans of one check, and keeps the logs of the first run and of those that did not pass. */
@@ -28,7 +28,7 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
   readonly #onProgress: Setup["onProgress"]
   /** The runs that are under way, the oldest first. */
   readonly #open = new Set<number>()
-  /** A number of parallel runs that the user has chosen is obeyed. The default is only an upper bound. */
+  /** Whether a run must wait for room on the machine. It need not if the user has set `--parallel`. */
   readonly #isThrottled: boolean
   readonly #failedRuns: FailedChaosRun<Run>[] = []
   #count = 0
@@ -54,7 +54,10 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
     this.#line = line
   }
 
-  /** The runs that have failed after a fault since the last call, whatever they were run for. */
+  /**
+   * Returns the runs that have failed after a fault since the last call, including those that were run to shrink or
+   * confirm another failure.
+   */
   takeFailedRuns(): readonly FailedChaosRun<Run>[] {
     return this.#failedRuns.splice(0)
   }
@@ -87,7 +90,11 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
     return result
   }
 
-  /** Runs jobs concurrently. Once `isEnough` returns true, or a job throws, the others are stopped and not counted. */
+  /**
+   * Runs jobs concurrently, and passes each finished run to `isEnough`. Once that returns true, or a job throws, the
+   * other runs are stopped and not passed on. With `takesStalls`, a stalled run is passed on at once, as an early
+   * alarm.
+   */
   async runAll(
     setup: Setup,
     next: () => FaultPlanJob<Setup, Run> | undefined,
@@ -111,15 +118,18 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
       return true
     }
     const throttle = this.#isThrottled ? new RunThrottle(hasRoomForRun) : undefined
-    async function lane(): Promise<void> {
+    async function runJobs(): Promise<void> {
       let hasRun = true
       while (hasRun) hasRun = await (throttle ? throttle.run(runNextJob) : runNextJob())
     }
-    for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, lane)))
+    for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, runJobs)))
       if (result.status === "rejected") throw result.reason
   }
 
-  /** A run that has been returned as provisional goes on, although the others are stopped. */
+  /**
+   * Resolves when the run ends or raises an early alarm. After an alarm the run keeps going, even when the runs beside
+   * it are stopped.
+   */
   #untilStall(setup: Setup, job: FaultPlanJob<Setup, Run>, shouldStop: () => boolean): Promise<ProvisionalRun<Run>> {
     return new Promise((resolve, reject) => {
       let isReturned = false

@@ -7,6 +7,8 @@ import type { UncheckedChaosOptions } from "../options/saved.ts"
 import { createSecretMask, findSecrets, maskError, maskReport } from "../options/secrets.ts"
 import type { ProgressCallback } from "./finished-run.ts"
 
+/* Protects the user's machine and secrets during a check. */
+
 interface GuardedSetup extends TemplateOptions {
   readonly zookeeper?: number
   readonly onFailure?: ((failure: never) => void) | undefined
@@ -29,7 +31,10 @@ export function warnOfInheritedAddresses(
   )
 }
 
-/** Runs a check so that neither a process nor a secret gets out of it. Masking comes after the verdict. */
+/**
+ * Runs a check, kills every process that it has left behind, and masks secrets in all that it reports. Masking comes
+ * after the verdict, so it cannot change that.
+ */
 export async function withSafeguards<Setup extends GuardedSetup, Report>(
   setup: Setup,
   check: (setup: Setup) => Promise<Report>,

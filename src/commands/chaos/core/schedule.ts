@@ -9,7 +9,10 @@ export interface PlanSource<Run extends FinishedRun> {
   readonly kinds: readonly FaultKindOf<Run>[]
   /** These run first, in order. */
   readonly fixed: readonly FaultPlanOf<Run>[]
-  /** So many plans run however long they take. A busy machine should make a default check longer, and not much weaker. */
+  /**
+   * This many plans run even after the time is up. A busy machine should make a default check longer, and not much
+   * weaker.
+   */
   readonly plansMin: number
   readonly randomCount: number
   /** After so many seconds, a default check begins no more runs. */
@@ -26,12 +29,18 @@ const drawsMax = 100
 /** A given plan runs at least so often, however slow the application is. */
 const replaysMin = 2
 
-/** Decides which plans a check runs: the fixed ones, then random ones, and then the fault types that have not taken effect. */
+/**
+ * Decides which plans a check runs: the fixed ones, then random ones, and then the fault types that have not taken
+ * effect.
+ */
 export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRun> {
   readonly #setup: Setup
   readonly #source: PlanSource<Run>
   #queue: FaultPlanOf<Run>[] = []
-  /** Runs that were interrupted, or get a second chance. No limit applies to them. */
+  /**
+   * Jobs whose run was stopped for another run's failure, or that get a second attempt. They do not count against
+   * `--runs` or the time limit.
+   */
   readonly #again: FaultPlanJob<Setup, Run>[] = []
   readonly #seen = new Set(["[]"])
   readonly #retried = new Set<FaultKindOf<Run>>()
@@ -55,7 +64,10 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     return `run ${this.#begun} of ${runs ?? (budget ? `as many as fit into ${budget} s` : `at most ${this.#total}`)}`
   }
 
-  /** For a schedule that has ended. With a budget, random plans never run out, so only the fixed ones count. */
+  /**
+   * How many plans have run, if the time ran out first. Read it after the search. With `--budget`, random plans never
+   * run out, so only the fixed ones count.
+   */
   get outOfTime(): ReportOf["outOfTime"] {
     const { runs, budget } = this.#setup
     const plans = runs ?? (budget ? this.#begun + this.#queue.length : this.#total)
@@ -63,7 +75,7 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     return this.#begun > 0 && hasPlansLeft ? { plansRun: this.#begun, plans } : undefined
   }
 
-  /** What a limit has left out. */
+  /** Notes for the report on the plans that the time or `--runs` has left out. */
   get notes(): readonly string[] {
     const { runs, budget } = this.#setup
     // A replay on real servers takes no plan from here.
@@ -101,7 +113,10 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     }
   }
 
-  /** Gives each of these types one run of its own, and returns whether any plan is left. `--runs` makes an exception only for named types. */
+  /**
+   * Gives each fault type that has never taken effect one run of its own, and returns whether it has added any. With
+   * `--runs`, only the types that `--fault` names get such an extra run.
+   */
   retry(unfired: readonly FaultKindOf<Run>[]): boolean {
     const { plan, runs, budget, requested } = this.#setup
     if (plan || budget) return false
@@ -115,7 +130,10 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     return due.length > 0
   }
 
-  /** Later plans will not have all faults of this failure, which would hide other failures. */
+  /**
+   * Keeps later plans from containing all faults of this failure. They would only fail in the same way, and so hide
+   * other failures.
+   */
   avoid(plan: FaultPlanOf<Run>): void {
     this.#failures.push(plan)
     const waiting = this.#queue.splice(0)

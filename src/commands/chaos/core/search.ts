@@ -46,7 +46,7 @@ const interruptedNote =
 /** A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance. */
 const retriedCauses: readonly string[] = ["slow", "start", "harnessError"] satisfies UndecidedRunReason["cause"][]
 
-/** What became of a run that raised an early alarm, and then did not fail in that way. */
+/** Tells the user why an early alarm is withdrawn. */
 function describeDroppedAlarm({ violation, undecided }: FinishedRun): string {
   const other = violation ?? undecided
   return other ? `That run ended differently: ${other.message}` : "That run recovered in time, so it is no failure"
@@ -71,17 +71,17 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   protected abstract readonly schedule: PlanSchedule<Setup, Run>
   /** How the second attempt at an undecided run differs from the first. */
   protected readonly retryChanges: Partial<Setup> = {}
-  protected readonly tally: RunTotals<Run>
+  protected readonly totals: RunTotals<Run>
   /** The reasons why the check is undecided, each with the run that shows it. */
   protected readonly undecidedReasons = new Map<string, Run>()
   protected calibration: ChaosCalibration<Setup, Run>
-  /** Whether a run has caught up after a stall. Then the next stall is not worth an early look. */
+  /** Whether a run has caught up after an early alarm. Later stalls then raise no alarm, since they may recover too. */
   protected hasRecovered = false
   readonly #runner: PlanRunner<Setup, Run>
   readonly #failures: FailureOf<Run>[] = []
   /** The failures of the model that real servers have not shown. */
   readonly #unconfirmed: (SuspectPlan<Run["plan"][number]> & { readonly failure: RunEvidence })[] = []
-  /** The properties that need no follow-up after the current failure. */
+  /** The properties whose violation has been examined already, so that `#followUp` takes each one only once. */
   #examined = new Set<PropertyOf<Run>>()
   /** For each run that has passed, what it has shown about the optional properties. */
   readonly #observations: (readonly OptionalObservation<Run>[])[] = []
@@ -93,7 +93,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   constructor(calibration: ChaosCalibration<Setup, Run>, runner: PlanRunner<Setup, Run>) {
     this.calibration = calibration
     this.#runner = runner
-    this.tally = new RunTotals(calibration.setup)
+    this.totals = new RunTotals(calibration.setup)
   }
 
   protected abstract planConfirmation(found: FailedChaosRun<Run>): ConfirmationPlan<Setup, Run>
@@ -183,13 +183,13 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     ) {
       const found = await this.#nextFailure()
       if (found) await this.#examineWithOthers(found)
-      else if (!this.schedule.retry(this.tally.unfired)) break
+      else if (!this.schedule.retry(this.totals.unfired)) break
     }
   }
 
   #count(result: Run): void {
     if (wasStopped(result)) return
-    this.tally.add(result)
+    this.totals.add(result)
     this.record(result)
     if (hasPassed(result)) this.#observations.push(this.observeOptional(result))
     if (result.undecided) this.undecidedReasons.set(result.undecided.message, result)
@@ -222,7 +222,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     return found
   }
 
-  /** The runs that shrink a failure, or go beside it, can violate other properties. Each of those is followed up, the worst first. */
+  /**
+   * Examines a failing run. The runs that shrink it, or that ran beside it, can violate other properties. Each of those
+   * is then followed up, the worst first.
+   */
   async #examineWithOthers(found: FailedChaosRun<Run>): Promise<void> {
     this.#examined = new Set(this.#failures.map(({ promise }) => promise))
     await this.#examine(found)
@@ -236,7 +239,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     }
   }
 
-  /** Confirming takes minutes, so a lesser harm than a confirmed one only has its plan saved. */
+  /**
+   * Confirms a violation of another property. That takes minutes, so one that is less harmful than a confirmed failure
+   * is only reported as undecided, with its plan.
+   */
   async #followUp(seen: FailedChaosRun<Run>): Promise<void> {
     const { setup } = this.calibration
     const { property, message, mustRepeat } = seen.violation
@@ -244,7 +250,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     if (setup.keepGoing || this.#failures.every(({ promise }) => compareHarm(property, promise) < 0)) {
       const found = this.isConclusive(seen) ? seen : await repeatInFull(setup, this.#runner, seen)
       if (found) return this.#examine(found)
-      // The shortened waits explain it.
+      // The stall did not repeat with the full waits, so the short waits of shrinking had caused it.
       if (mustRepeat && !setup.shouldStop?.()) return
     }
     this.undecidedReasons.set(`another run seemed to violate ${property}, which is not confirmed: ${message}`, seen)
@@ -261,7 +267,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     const start = this.#runner.seconds
     const trial = this.planConfirmation(found)
     setup.onFailure?.(trial.buildFailure(found))
-    const [final, result] = await confirm(setup, this.#runner, trial, this.tally.runs - this.tally.runsWithoutFaults)
+    const [final, result] = await confirm(setup, this.#runner, trial, this.totals.runs - this.totals.runsWithoutFaults)
     if (result) this.#confirmSeconds += this.#runner.seconds - start
     if (found.final) this.#count(final)
     if (result === undefined) {
@@ -272,7 +278,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       this.#failures.push(result.failure)
       this.#isConfirmationInterrupted ||= setup.shouldStop?.() === true
       this.schedule.avoid(result.failure.plan)
-      // Such a failure would hide all others.
+      // A failure that needs no fault would occur in every run. Adding it to the calibration ends the search.
       if (result.failure.plan.length === 0) this.calibration = { ...this.calibration, runs: [...runs, found] }
     } else {
       // After an interruption, the report follows at once and says the same.
@@ -294,13 +300,13 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       this.calibration.setup.shouldStop?.()
         ? "the check ended early"
         : "it needs more --runs or --budget"
-    return this.explainInapplicable(kind) ?? this.tally.causes.get(kind) ?? ended
+    return this.explainInapplicable(kind) ?? this.totals.causes.get(kind) ?? ended
   }
 
-  /** What a check without a failure has left untried. */
+  /** The doubts that come from what the check has not tried, such as a requested fault that never took effect. */
   #gaps(): readonly string[] {
     const { setup } = this.calibration
-    const { unfired, checks } = this.tally
+    const { unfired, checks } = this.totals
     if (setup.shouldStop?.()) return [interruptedDoubt]
     if (this.#failures.length + this.#unconfirmed.length > 0 || !this.calibration.runs.every(hasPassed)) return []
     return [
@@ -339,7 +345,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
 
   #report(): ReportOf<Run> {
     const { setup, runs, notes } = this.calibration
-    const tally = this.tally
+    const { totals } = this
     const [failure, ...otherFailures] = this.#failures.toSorted((one, other) => compareHarm(one.promise, other.promise))
     const doubts = [
       ...new Set([...this.#unconfirmed.map(({ reason }) => reason), ...this.undecidedReasons.keys(), ...this.#gaps()]),
@@ -357,20 +363,20 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       suspects: this.#suspects(),
       profile: this.describeProfile(),
       outOfTime: isComplete ? this.schedule.outOfTime : undefined,
-      longestDelay: tally.longestDelay,
+      longestDelay: totals.longestDelay,
       notes: [
         ...notes,
         ...this.notes(isComplete),
         ...(this.#isConfirmationInterrupted ? [interruptedNote] : []),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
       ],
-      checks: toRecord(tally.checks),
-      fired: toRecord(tally.fired),
+      checks: toRecord(totals.checks),
+      fired: toRecord(totals.fired),
       unfired: toRecord(
-        tally.unfired.map((kind) => [kind, hasSearched ? this.#causeOf(kind) : "the check ended early"]),
+        totals.unfired.map((kind) => [kind, hasSearched ? this.#causeOf(kind) : "the check ended early"]),
       ),
-      runs: tally.runs,
-      runsWithoutFaults: tally.runsWithoutFaults,
+      runs: totals.runs,
+      runsWithoutFaults: totals.runsWithoutFaults,
       seed: setup.seed ?? 1,
       seconds: this.#runner.seconds,
     }

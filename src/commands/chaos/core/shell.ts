@@ -11,6 +11,8 @@ import {
 import type { ChaosRunContext } from "./run-context.ts"
 import { waitUntil } from "./wait.ts"
 
+/* Runs the user's shell commands: those of `--before-run`, `--load` and `--results`. */
+
 /** An error message quotes only the end of the output, because the log has all of it. */
 const errorTail = { lines: 3, lineLength: 200 }
 
@@ -23,7 +25,9 @@ interface ShellOptions {
   onLine?(line: string): void
 }
 
-/** Runs the shell command of an option such as `--before-run`. Returns why it failed, with its last lines, or undefined. */
+/**
+ * Runs the shell command of an option such as `--before-run`. Returns why it failed, with its last lines, or undefined.
+ */
 export async function runShell(
   context: ChaosRunContext,
   option: string,
@@ -61,7 +65,8 @@ export async function runBeforeRun(context: ChaosRunContext): Promise<void> {
   const { beforeRun, shouldStop } = context.setup
   if (!beforeRun) return
   const daemons = new DescendantTracker()
-  // Any other daemon may serve several runs, so it lives until the check ends.
+  // A daemon that uses the run's folder or ports ends with the run. Any other may serve several runs, so it lives until
+  // the check ends.
   if (usesRunResources(beforeRun)) context.defer(() => daemons.kill())
   const error = await runShell(context, "--before-run", beforeRun, { env: daemons.env })
   if (error && !shouldStop?.()) throw new QuorateError("USAGE", escapeControlCharacters(error))

@@ -27,7 +27,10 @@ export abstract class Supervisor<Instance extends SupervisedInstance> {
   readonly #context: ChaosRunContext
   #isClosed = false
 
-  /** `release` frees what ended functions still wait for. */
+  /**
+   * `release` is called during the cleanup. It answers the requests that stopped functions still wait for, so that they
+   * can end.
+   */
   constructor(context: ChaosRunContext, release?: () => void) {
     this.#context = context
     context.defer(async () => {

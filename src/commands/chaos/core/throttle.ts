@@ -1,7 +1,10 @@
-/** Runs mostly wait, so this many always fit. */
+/** A run spends most of its time waiting, so this many runs may always go in parallel, whatever the load. */
 export const parallelRunsMin = 2
 
-/** Lets further runs begin only while the machine has room. They begin one by one, so that each measurement sees the last start. */
+/**
+ * Lets further runs begin only while the machine has room. They begin one by one, so that each measurement sees the
+ * last start.
+ */
 export class RunThrottle {
   readonly #hasRoom: () => Promise<boolean>
   #running = 0

@@ -12,7 +12,7 @@ export class RunTotals<Run extends FinishedRun> {
   longestDelay = 0
   readonly checks: Map<PropertyOf<Run>, number>
   readonly fired: Map<FaultKindOf<Run>, number>
-  /** Why each kind was last skipped. */
+  /** For each fault type, why it was skipped the last time. */
   readonly causes = new Map<FaultKindOf<Run>, string>()
 
   constructor(setup: SearchSetup<Run>) {

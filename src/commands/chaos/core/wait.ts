@@ -2,7 +2,10 @@ import type { ChaosRunContext } from "./run-context.ts"
 
 export const tickSeconds = 0.1
 
-/** Waits for a condition, and returns whether it holds. The time stretches if this thread is busy. */
+/**
+ * Waits for a condition, and returns whether it holds. It returns early if the run is stopped. It counts ticks and not
+ * clock time, so a busy thread makes it wait longer.
+ */
 export async function waitUntil(
   { setup, clock }: ChaosRunContext,
   holds: () => boolean,

@@ -11,6 +11,11 @@ import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./def
 import { delaySeconds, downSeconds } from "./definition.ts"
 import { compactionMarker } from "./names.ts"
 
+/*
+ * The faults that hit brokers and partitions. The default ones stay within what Kafka is built to survive, so that a
+ * lost record is the application's bug. A fault is skipped, with the cause, if it would go beyond that.
+ */
+
 /** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
 const unreplicatedSeconds = 0.25
 
@@ -19,7 +24,10 @@ type BrokerImpact = "brief" | "stays down" | "loses data"
 const brokersOf = ({ cluster }: KafkaRunContext): readonly number[] => cluster.brokers.map((_, index) => index + 1)
 const allLanes = (context: KafkaRunContext): readonly string[] => brokersOf(context).map((broker) => `broker ${broker}`)
 
-/** Keeps faults for some time, or until the run ends, and then undoes just these. `next` begins right before that. */
+/**
+ * Keeps faults in place for some time, or until the run ends, and then undoes them. `next` injects a further fault just
+ * before that, so that the two overlap.
+ */
 async function keepFaults(
   { clock, journal }: KafkaRunContext,
   seconds: number,
@@ -45,7 +53,10 @@ function explainUnsafeCluster(context: KafkaRunContext): string | undefined {
   return context.cluster.faults.isReplicationHeld() ? "another fault was holding replication back" : undefined
 }
 
-/** Why the application cannot do without a broker. The topics that it creates itself often have one replica, and can be offline for a moment. */
+/**
+ * Why this broker must not fail now, or undefined if it may. Topics that the application creates itself often have one
+ * replica, so those may go offline during a brief fault.
+ */
 function explainBrokerNeeded(context: KafkaFaultContext, broker: number, impact: BrokerImpact): string | undefined {
   const { setup, cluster, supervisor } = context
   const isVital = (topic: string): boolean =>
@@ -149,7 +160,8 @@ export const clusterFaults = {
     moment: "received",
     prepare: moveCoordinators,
   },
-  // Other leaders go on, so that a commit can still cover a write that is about to be lost.
+  // Only this broker stops replicating. The others continue, so the application can still commit an offset whose output
+  // is about to be lost.
   "crash-broker": {
     description: "a broker crashes before its last writes are replicated, and restarts",
     family: "cluster",

@@ -9,6 +9,8 @@ import type { TopicReader } from "../run/topics.ts"
 import type { FaultKind, PlannedFault } from "../types.ts"
 import type { FaultFamily } from "./names.ts"
 
+/* What a row of Kafka's fault table contains, and what it gets to work with. */
+
 /** What has triggered a fault. It is empty if the trigger was a finished record, or did not come. */
 export interface FaultOccasion {
   readonly request?: ObservedRequest | undefined
@@ -19,7 +21,7 @@ export interface FaultOccasion {
   readonly isWork?: boolean
 }
 
-/** Where a fault strikes. */
+/** The run, and the request, instance or broker that the fault is to hit. */
 export interface KafkaFaultContext extends KafkaRunContext, FaultOccasion {
   readonly fault: PlannedFault
   readonly supervisor: KafkaSupervisor
@@ -43,7 +45,7 @@ export interface KafkaFault extends FaultDefinition<KafkaFaultContext> {
   readonly needsSignal?: boolean
   /** Whether a plan may set its length. */
   readonly takesSeconds?: boolean
-  /** Where the first plans inject it, if not at one of the first writes. */
+  /** Overrides its trigger in the fixed plans. By default, they inject a fault at one of the first writes. */
   readonly firstAt?: Partial<Pick<PlannedFault, "at" | "count">>
 }
 

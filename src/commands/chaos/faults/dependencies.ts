@@ -2,6 +2,8 @@ import type { PreparedFault } from "../core/injector.ts"
 import type { ProxyExchange } from "../run/proxy.ts"
 import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 
+/* The faults that hit a database or another dependency behind `--proxy`. */
+
 const needsProxy = { triggers: ["dependency"], otherwise: "no request goes through a --proxy" }
 
 const onExchange =

@@ -5,6 +5,8 @@ import { describeTimeout, isLongTimeout } from "../run/members.ts"
 import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 import { delaySeconds, downSeconds, needsGroup } from "./definition.ts"
 
+/* The faults that hit the application's own instances, their group sessions and their transactions. */
+
 /** The gap between an instance and its replacement, as under a supervisor. */
 const restartMs = 200
 

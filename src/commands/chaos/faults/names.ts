@@ -1,5 +1,7 @@
 import type { FaultKind, FaultName } from "../types.ts"
 
+/* The names of faults and triggers. Two faults have an older id in JSON than the name that users read. */
+
 const labels = [
   ["lose-answer", "lose-response"],
   ["delay-answer", "delay-response"],
@@ -12,7 +14,10 @@ export const faultLabel = <Name extends string>(name: Name) => labels.find(([id]
 export const faultId = (name: FaultName): FaultKind =>
   (labels.find(([, label]) => label === name)?.[0] ?? name) as FaultKind
 
-/** Random plans mostly stay within a family. `clean` faults must cause no duplicates, and `on request` ones are off by default. */
+/**
+ * Random plans mostly stay within a family. `clean` faults must cause no duplicates, and `on request` ones are off by
+ * default.
+ */
 export type FaultFamily = "application" | "clean" | "cluster" | "dependency" | "on request"
 
 /** A marker in the list of requests, for an application that uses a compacted topic. It triggers no fault. */

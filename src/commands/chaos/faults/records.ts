@@ -3,7 +3,10 @@ import type { ObservedRequest } from "../cluster/interface.ts"
 import type { PreparedFault } from "../core/injector.ts"
 import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 
-/* These faults hit a call of `work`. In an application that never calls it, a record is slow or fails where it is written. */
+/*
+ * The faults that make one record slow or fail. They hit the application's call of `work`. If it never makes that call,
+ * they delay or reject one of its Produce requests instead.
+ */
 
 const noRecord = "no record was being processed"
 
@@ -12,7 +15,10 @@ function describeWrite({ instance }: KafkaFaultContext, request: ObservedRequest
   return `a write by ${instance?.name} to ${topic}`
 }
 
-/** The call itself throws or waits, and has its own event on the timeline. */
+/**
+ * A fault in a call of `work` needs no action or message here: `KafkaTriggers.work` throws or waits, and records its
+ * own event.
+ */
 const atWork = ({ isWork, instance }: KafkaFaultContext, more?: Partial<PreparedFault>): PreparedFault | string =>
   isWork && instance ? { lanes: [instance.name], ...more } : noRecord
 

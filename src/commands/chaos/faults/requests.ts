@@ -1,6 +1,8 @@
 import type { KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 import { delaySeconds } from "./definition.ts"
 
+/* The faults that lose or delay one Kafka request or its response. */
+
 const noRequest = "its request did not come"
 
 const lose =

@@ -6,6 +6,8 @@ import type { KafkaRunContext } from "../run/context.ts"
 import type { ApplicationContext } from "../types.ts"
 import type { ApplicationInstance } from "./instance.ts"
 
+/* Connects one instance to its run on Kafka. */
+
 export interface KafkaInstanceHost extends InstanceHost, Omit<ApplicationContext, "crash" | "env"> {
   /** Waits until a consumer in this thread can be stopped safely. */
   untilSteady(): Promise<void>
@@ -60,8 +62,9 @@ const waitMsMax = 6000
 const stepMs = 20
 
 /**
- * A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops forever, which would freeze the test runner. So
- * before a function is stopped, this waits until it has made some fetches in a row, without a fault and without looking for brokers.
+ * A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops forever, which would freeze the test
+ * runner. So before a function is stopped, this waits until it has made some fetches in a row, without a fault and
+ * without looking for brokers.
  */
 async function untilSteady(
   { cluster, clock, journal }: KafkaRunContext,

@@ -1,6 +1,9 @@
 import type { SupervisedInstance } from "../core/supervisor.ts"
 
-/** Slot 1 is the instance that is always meant to run, and slot 2 an added one. */
+/**
+ * One instance on Kafka, from its start to its exit. Its `slot` is 1 for the main instance and its replacements, and 2
+ * for the one that the fault `second-instance` adds.
+ */
 export interface ApplicationInstance extends SupervisedInstance {
   /** Whether it has sent a request, or opened its port. */
   isUp?: boolean
@@ -14,6 +17,6 @@ export interface ApplicationInstance extends SupervisedInstance {
   startsUntil: number
   /** Whether its sessions and transactions run their full time after it has ended. */
   keepsTimeouts?: boolean
-  /** Its requests and its work wait for these. */
+  /** While the instance is cut off, its requests and its calls of `work` wait for these promises. */
   readonly holds: Set<Promise<void>>
 }

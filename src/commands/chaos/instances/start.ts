@@ -9,6 +9,11 @@ import type { RunningInstance } from "../core/launch.ts"
 import type { ApplicationContext } from "../types.ts"
 import type { KafkaInstanceHost } from "./host.ts"
 
+/*
+ * Starts an instance on Kafka, as a command or as a function, and gives it a way to report its records and to call
+ * `work`.
+ */
+
 const reports = ["sent", "acknowledged", "failed", "processed"] as const
 
 /** `work` for a process: a request to this URL with the id at its end. The URL cannot be guessed. */
@@ -27,7 +32,7 @@ async function openWorkPort(host: KafkaInstanceHost): Promise<{ readonly url: st
   return { url: `http://${formatAddress(address)}${path}`, close }
 }
 
-/** A command prints its reports. */
+/** Starts a command, which prints its reports as JSON lines. */
 export async function startCommand(command: readonly string[], host: KafkaInstanceHost): Promise<RunningInstance> {
   const work = await openWorkPort(host)
   const running = startProcess(command, { ...host, env: { ...host.env, QUORATE_WORK_URL: work.url } }, (data, line) => {
@@ -42,7 +47,7 @@ export async function startCommand(command: readonly string[], host: KafkaInstan
   return { ...running, dispose: work.close }
 }
 
-/** A function calls the methods of its argument. */
+/** Starts a function, which reports by calling the methods of its argument. */
 export function startWithContext(
   start: (context: ApplicationContext) => unknown,
   host: KafkaInstanceHost,

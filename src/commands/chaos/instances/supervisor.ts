@@ -14,14 +14,19 @@ import { startCommand, startWithContext } from "./start.ts"
 
 /** How long an instance still counts as starting after its first request, because it must join its group. */
 const joinSeconds = 15
-/** How long an instance must poll offsets to be at work. An ordinary consumer asks for them too, but then it fetches. */
+/**
+ * How long an instance must poll offsets to be at work. An ordinary consumer asks for them too, but then it fetches.
+ */
 const pollSeconds = { unknown: 5, known: 2 }
 
 type Work = (instance: ApplicationInstance, id: string) => Promise<void>
 
 /** The instances of the application in one run on Kafka. */
 export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
-  /** An application that has always begun at broker 1 may have no other address. */
+  /**
+   * Whether the application is known to have the address of a broker other than 1. Until then, broker 1 must not stay
+   * down.
+   */
   knowsAllBrokers: boolean
   readonly #senders = new WeakMap<object, ApplicationInstance | undefined>()
   readonly #context: KafkaRunContext
@@ -45,7 +50,10 @@ export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
     )
   }
 
-  /** On a fixed port, nothing tells the instances apart. Otherwise the main listener is that of the user's commands. */
+  /**
+   * The instance that has sent a request, by its listener. A request on the main listener comes from one of the user's
+   * commands, and has none. With `--port`, all share one listener, so the newest instance is assumed.
+   */
   senderOf({ listener, body }: ObservedRequest): ApplicationInstance | undefined {
     if (!this.#context.setup.port) return this.all.find(({ name }) => name === listener)
     // A fetch can outlive its sender.

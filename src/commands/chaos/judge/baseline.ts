@@ -4,7 +4,12 @@ import type { RecordLedger } from "./ledger.ts"
 import type { OutputBaseline, SinkBaseline } from "./profile.ts"
 import { isDeadLetter, isEvidence, type RunSpecification } from "./specification.ts"
 
-/** Stands for the input that an output belongs to. */
+/*
+ * Learns the baseline for `--expect baseline`: which fields of the outputs are the same in all runs without faults, and
+ * can therefore be required of runs with faults. `differences.ts` does the comparison.
+ */
+
+/** A pseudo-field, whose value is the id of the input that an output belongs to. */
 export const inputField = "its input"
 
 /** The order within an array can depend on the order of processing, so it is not compared. */
@@ -47,7 +52,7 @@ const signatures = (outputs: readonly MatchedOutput[], fields: readonly string[]
 const countDistinct = (outputs: readonly MatchedOutput[], fields: readonly string[]): number =>
   new Set(signatures(outputs, fields)).size
 
-/** Takes each candidate with which the runs still agree. */
+/** Adds the candidate fields one by one, and keeps each with which all runs still have the same set of outputs. */
 function findStableFields(candidates: readonly string[], runs: Runs): readonly string[] {
   const stable: string[] = []
   for (const field of candidates)
@@ -55,7 +60,10 @@ function findStableFields(candidates: readonly string[], runs: Runs): readonly s
   return stable
 }
 
-/** Ids from a sequence. They agree if inputs always come in one order, but a rollback or a restart leaves gaps. */
+/**
+ * Whether a field holds ids from a database sequence. These agree between runs without faults, but a rollback or a
+ * restart leaves gaps, so they are not compared.
+ */
 function isSerial(outputs: readonly MatchedOutput[], field: string): boolean {
   if (!(isIdField(field) || field === "column 1") || !isNumber(outputs, field)) return false
   const values = new Set(valuesIn(outputs, field))
@@ -85,7 +93,8 @@ function chooseComparedFields(
   hasCache: boolean,
 ): ComparedFields {
   const [outputs = []] = runs
-  // A serial number agrees as a set, but would then rule out the fields that say what an output is. So numbers come last.
+  // Numeric fields are tried last. A serial number has the same set of values in each run, but is paired with other
+  // records each time. Once it was chosen, no meaningful field could be added.
   const numbers = wanted.filter((field) => field !== "key" && isNumber(outputs, field))
   const candidates = [...wanted.filter((field) => !numbers.includes(field)), ...numbers]
   const stable = findStableFields(isTraced ? [inputField, ...candidates] : candidates, runs)
@@ -139,7 +148,10 @@ function learnSinkBaseline(sink: string, ledgers: readonly RecordLedger[], spec:
   return { sink, outputs, isTraced, ...compared, leftOut, isDrifting }
 }
 
-/** Learns the specification from runs without faults on the same input. For dead letters, it records only which inputs they contain. */
+/**
+ * Learns the baseline from runs without faults on the same input. For a dead-letter topic, it records only which inputs
+ * that contains.
+ */
 export const learnBaseline = (ledgers: readonly RecordLedger[], spec: RunSpecification): OutputBaseline =>
   [...new Set(ledgers.flatMap(({ stored }) => stored.map(({ output }) => output.sink)))]
     .filter((sink) => isEvidence(spec, sink))

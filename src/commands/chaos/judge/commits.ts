@@ -1,4 +1,3 @@
-import { groupBy } from "../../../support/collections.ts"
 import type { KafkaRunEvent, KafkaRunEvents } from "./events.ts"
 import type { InputRecordEvent } from "./ledger.ts"
 import type { KafkaRunState } from "./run-state.ts"
@@ -15,14 +14,6 @@ import type { KafkaRunState } from "./run-state.ts"
 export const autoCommitSeconds = 6
 /** A commit is overdue after this multiple of the usual gap. The margin is for gaps of almost 0. */
 const overdue = { gaps: 2, marginSeconds: 0.5 }
-
-/** The longest time between two commits of one partition. Undefined if no partition was committed twice. */
-export function findLongestCommitGap({ commit }: KafkaRunEvents): number | undefined {
-  const gaps = [...groupBy(commit, ({ partition }) => partition).values()].flatMap((same) =>
-    same.slice(1).map(({ at }, index) => at - (same[index]?.at ?? at)),
-  )
-  return gaps.length > 0 ? gaps.reduce((most, gap) => Math.max(most, gap)) : undefined
-}
 
 /** The inputs that no commit has covered before the event with this number. */
 export function listUncommitted(

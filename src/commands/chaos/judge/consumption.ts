@@ -5,6 +5,11 @@ import type { InputRecordEvent, RecordLedger } from "./ledger.ts"
 import { isOwnInput } from "./ledger.ts"
 import { isDeadLetter, type RunSpecification } from "./specification.ts"
 
+/*
+ * Works out from fetches and commits which inputs the application has moved past. An input without an output is lost if
+ * it has been passed, and may only be late otherwise.
+ */
+
 /** How far the application has got in its topics. */
 export interface ConsumerProgress {
   isCommitted(record: Pick<InputRecordEvent, "place">): boolean
@@ -29,7 +34,8 @@ export function computeConsumerProgress(
   const inner = listUsed(events, "commits").filter((topic) => !isDeadLetter(spec, topic))
   const isCommitted = ({ place }: Pick<InputRecordEvent, "place">): boolean =>
     !place || place.offset < (committed.get(place.partition) ?? 0)
-  // Heartbeats never end. Those that come after the last input was committed cannot stand for it.
+  // An application may write heartbeats to its own input for ever. One that was written after the last input was
+  // committed cannot be a retry of an input, so it is no backlog.
   const lastInput = inputs.at(-1)?.place
   const doneAt = events.commit.find(
     ({ partition, to }) => partition === lastInput?.partition && to > lastInput.offset,
@@ -50,7 +56,7 @@ export function computeConsumerProgress(
   const starts = new Map<string, number>()
   for (const { instance, partition, from } of events.fetch)
     if (living.includes(instance)) starts.set(partition, Math.min(from, starts.get(partition) ?? from))
-  /** The running instances began to read behind it, as they do without a committed offset and with `latest`. */
+  /** Whether the running instances began to read after this input, as they do with `latest` and no committed offset. */
   const isSkipped = ({ place }: InputRecordEvent): boolean =>
     place !== undefined && place.offset < (starts.get(place.partition) ?? 0)
   // A micro-batch reader that finds nothing new after its restart does not fetch at all.

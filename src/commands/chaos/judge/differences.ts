@@ -8,17 +8,22 @@ import type { RecordLedger } from "./ledger.ts"
 import type { SinkBaseline } from "./profile.ts"
 import { isDeadLetter, type RunSpecification } from "./specification.ts"
 
+/* Compares the outputs of a run with the baseline that `baseline.ts` has learnt, and describes the first difference. */
+
 /** How a run differs from the baseline. */
 export interface BaselineDifference {
   readonly message: string
   readonly id?: string | undefined
   /** An output is absent. */
   readonly isLoss?: boolean
-  /** A value has not got as far as it should. Duplicates explain neither this nor a loss. */
+  /** A value is an earlier or a lower one than it should be. Duplicates explain neither this nor a loss. */
   readonly isBehind?: boolean
 }
 
-/** Text in quotes, the output of Kafka's IntegerSerializer or LongSerializer as a number, and other bytes in hexadecimal. */
+/**
+ * Text in quotes, the output of Kafka's IntegerSerializer or LongSerializer as a number, and other bytes in
+ * hexadecimal.
+ */
 function formatData(data: string | null): string {
   if (data === null || !isBinary(data)) return JSON.stringify(data)
   // Avro and Protobuf records are recognised best by the words in them.
@@ -167,7 +172,8 @@ export function compareWithBaseline(
       .filter(({ key }) => !cleanedKeys.has(key))
       .map(({ id }) => id),
   )
-  // If inputs have dropped out for a good reason, values may differ. All that remains to check is that the others have arrived.
+  // If an input has legitimately no output, as a dead letter has none, aggregates may differ from the baseline. Then
+  // only the arrival of the other inputs is checked.
   const isReduced =
     ledger.failureCount > failureCount ||
     cleanedKeys.size > 0 ||

@@ -16,6 +16,11 @@ import {
   repeatWait,
 } from "./waits.ts"
 
+/*
+ * Decides when a run is over, and why. The run asks several times a second. It ends as soon as the application has
+ * caught up, and otherwise after one of the waits in `waits.ts`.
+ */
+
 /** This many exits in a row, without a fault and without progress, count as a crash loop. */
 export const crashesMax = 8
 /** The number of records that shows that an application is working. */
@@ -41,7 +46,7 @@ function hasProducedEnough({ events }: KafkaRunState, quietSeconds: number): boo
   )
 }
 
-/** Without faults, nobody knows yet which outputs are due. So the run waits until no more come. */
+/** Ends a calibration run. It is not known yet which outputs to expect, so the run waits until no more come. */
 function decideEndWithoutFaults(run: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
   const { spec, inputs, missing, matches } = run
   const complete = completeSinks(run)
@@ -67,7 +72,10 @@ function decideEndWithoutFaults(run: KafkaRunState, quietSeconds: number): RunEn
     : undefined
 }
 
-/** For how long outputs could have come, and have not. An open transaction or a retry may still deliver some. */
+/**
+ * How long the application has been free to write outputs, and has written none. The time of an open transaction or a
+ * retry does not count, since those may still deliver some.
+ */
 function measureDrainTime(run: KafkaRunState, now: number): number {
   const since = Math.max(
     quietSince(run),
@@ -77,7 +85,10 @@ function measureDrainTime(run: KafkaRunState, now: number): number {
   return usableSeconds(run.events, since, now)
 }
 
-/** An instance that keeps its own offsets may begin before the committed ones, so nothing is lost before it has begun. */
+/**
+ * Whether a running instance has yet to begin reading. It may keep its own offsets and start before the committed ones,
+ * so no input counts as lost until then.
+ */
 export const awaitsReader = ({ events, spec }: KafkaRunState): boolean =>
   spec.input.length > 0 &&
   findRunningInstances(events).some(({ instance }) => !events.atWork.some((one) => one.instance === instance))
@@ -155,7 +166,10 @@ export function decideEnd(run: KafkaRunState, now: number): RunEndReason | undef
   return isRecovering ? undefined : decideEndByTime(run, quietSeconds)
 }
 
-/** The run as if it had ended, once it has stalled for the timeout. The run itself waits longer. */
+/**
+ * The state for an early alarm: a copy of the run that has ended as stalled. Undefined until the run has made no
+ * progress for the timeout.
+ */
 export function asStalled(run: KafkaRunState, now: number): KafkaRunState | undefined {
   const spec: RunSpecification = { ...run.spec, waits: "briefly" }
   if (now - quietSince(run) <= spec.timeout || decideEnd({ ...run, spec }, now) !== "stalled") return undefined
@@ -165,7 +179,10 @@ export function asStalled(run: KafkaRunState, now: number): KafkaRunState | unde
   )
 }
 
-/** An input that a consumer without commits has left behind. It is lost if the consumer does not read it again after a restart. */
+/**
+ * An input that a consumer without commits has left behind. It is lost if the consumer does not read it again after a
+ * restart.
+ */
 export function findInputToProbe(run: KafkaRunState, now: number): string | undefined {
   const { events, spec } = run
   const isOver = events.fault.length > 0 && events.faultsEnded.length > 0 && events.inputEnded.length > 0

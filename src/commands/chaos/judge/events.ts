@@ -1,7 +1,9 @@
 import type { EventsByKind, FaultEventData, LifecycleEventData, StampedEvent } from "../core/events.ts"
 import type { FaultKind, PlannedFault } from "../types.ts"
 
-/* What a run records. Everything in this folder is a pure function of these events. */
+/*
+ * The events that a run on Kafka records. Everything in this folder is a pure function of these events and the options.
+ */
 
 /** A record, a row or a log line. Binary data has one character for each byte. */
 export interface RecordContent {
@@ -59,7 +61,10 @@ export interface KafkaEventData extends LifecycleEventData, FaultEventData<Plann
   }
   /** No more inputs come. */
   inputEnded: { isCutShort?: boolean }
-  /** `slot` is unique within a sink. `claims` is the result of the option `match`. */
+  /**
+   * A record, row or log line has appeared in a sink. `slot` identifies it within that sink. `claims` is the input's
+   * id, if the application or the option `match` has stated it.
+   */
   output: RecordContent & {
     sink: string
     slot: string
@@ -76,7 +81,10 @@ export interface KafkaEventData extends LifecycleEventData, FaultEventData<Plann
   report: { what: "sent" | "acknowledged" | "failed"; id: string; instance: string }
   /** A fault makes the application's call of `work` slow, or fail. */
   work: { id: string; instance: string; fault: FaultKind }
-  /** The application does something for the first time. */
+  /**
+   * The application does something for the first time, such as reading the topic `name`. With `trigger`, it sends the
+   * request `name`. With `lacks`, it asks for a missing topic. With `calls`, it calls `work` or a dependency.
+   */
   use: { how: "trigger" | "reads" | "writes" | "commits" | "lacks" | "calls"; name: string }
   /** The first write to a topic with these settings. `acks` is -1 for all. */
   producer: { topic: string; acks: number; isIdempotent: boolean }
@@ -89,7 +97,10 @@ export interface KafkaEventData extends LifecycleEventData, FaultEventData<Plann
   faultsEnded: object
   /** An instance has begun to read its input. With `isPolling`, it has only asked for the end offsets so far. */
   atWork: { instance: string; isPolling: boolean }
-  /** Once a second, while a coordinator's timeout may hold the application up. It began at `since`, and is `seconds` long. */
+  /**
+   * Once a second, while a coordinator's timeout may hold the application up. It began at `since`, and is `seconds`
+   * long.
+   */
   waiting: { isTransaction: boolean; since: number; seconds: number; timeout: string }
   /** An application without commits was restarted, to see whether it reads the missing input `id` again. */
   probe: { id: string }

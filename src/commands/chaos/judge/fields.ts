@@ -1,7 +1,15 @@
 import { cached } from "../../../support/collections.ts"
 import { type IdCandidate, type RecordContent, sinks } from "./events.ts"
 
-/** The parts of a record by name, such as `key`, `order.id`, `column 2` or `word 3`. A field in an array has several values. */
+/*
+ * Splits a record, row or log line into named fields without knowing its schema. Matching and the baseline work on
+ * these fields.
+ */
+
+/**
+ * The parts of a record by name, such as `key`, `order.id`, `column 2` or `word 3`. A field in an array has several
+ * values.
+ */
 export type RecordFields = ReadonlyMap<string, readonly string[]>
 
 const depthMax = 20
@@ -59,7 +67,10 @@ export const parseFields = (content: RecordContent & { readonly sink?: string })
     return fields
   })
 
-/** The ids in binary data that follow their length. Protobuf writes that as it is, and Avro doubled. The next byte may look like text. */
+/**
+ * Finds the strings in binary data by their length prefix, which Protobuf writes as it is and Avro doubles. Searching
+ * for printable text would not do, because the byte after a string may be printable too.
+ */
 export const findBinaryStrings = (field: string, data: string): readonly IdCandidate[] =>
   [1, 2].flatMap((unit) => {
     const found: IdCandidate[] = []

@@ -4,6 +4,10 @@ import { type KafkaRunEvent, type KafkaRunEvents, sinks } from "./events.ts"
 import { buildIdIndex, type InputIdIndex, matchOutputs, type SinkMatches } from "./matching.ts"
 import { isCheckedSink, isDeadLetter, type RunSpecification, regularSinks, requiredSinks } from "./specification.ts"
 
+/*
+ * Sets the inputs of a run against its outputs: which sinks each input has reached, and which inputs are still missing.
+ */
+
 export type InputRecordEvent = KafkaRunEvent<"input">
 
 /** An input, and the sinks that it should have reached. */
@@ -23,7 +27,10 @@ export interface RecordLedger {
   readonly matches: ReadonlyMap<string, SinkMatches>
   /** For each id, the judged sinks that hold it. */
   readonly sinksOf: ReadonlyMap<string, ReadonlySet<string>>
-  /** The inputs that need no regular output: those that always fail, those that compaction has removed, and dead letters. */
+  /**
+   * The inputs that need no regular output: those that always fail, those that compaction has removed, and dead
+   * letters.
+   */
   readonly exempt: ReadonlySet<string>
   /** The number of dead letters. Duplicates count once, if they name their input. */
   readonly failureCount: number
@@ -39,7 +46,7 @@ function findMissingSinks(
   const required = requiredSinks(spec)
   const isAccepted = input.outcome === "accepted"
   if (has === undefined) return isAccepted ? (required.length > 0 ? required : regularSinks(spec)) : undefined
-  // A request that failed may have no effect, but not half of it.
+  // A failed HTTP request may reach no sink at all. But if it has reached one required sink, it must reach the others.
   if (has.has(sinks.reports) || !(isAccepted || required.some((sink) => has.has(sink)))) return undefined
   const lacking = required.filter(
     (sink) => !has.has(sink) && (isAccepted || matches.get(sink)?.canTrace(input) !== false),
@@ -47,7 +54,7 @@ function findMissingSinks(
   return lacking.length > 0 ? lacking : undefined
 }
 
-/** A sink that only faults bring into use is one for failures, whatever its name. */
+/** Whether a sink holds failed records: it is a dead-letter topic, or it got no output in the runs without faults. */
 export const isForFailures = (spec: RunSpecification, sink: string): boolean =>
   isDeadLetter(spec, sink) || spec.profile?.links.has(sink) === false
 
@@ -110,6 +117,8 @@ export function isOvertaken({ inputs, sinksOf }: RecordLedger, id: string): bool
   return last !== undefined && sinksOf.has(last.id) && !sinksOf.has(id)
 }
 
-/** A record such as a heartbeat, which the application has written to its own input, and which is no retry of an input. */
+/**
+ * A record such as a heartbeat, which the application has written to its own input, and which is no retry of an input.
+ */
 export const isOwnInput = ({ input }: RunSpecification, { output, ids }: MatchedOutput): boolean =>
   ids.length === 0 && input.includes(output.sink)

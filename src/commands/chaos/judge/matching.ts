@@ -2,8 +2,11 @@ import { cached, groupBy } from "../../../support/collections.ts"
 import type { IdCandidate, KafkaRunEvent } from "./events.ts"
 import { findBinaryStrings, isBinary, isIdField, isNumeric, isSmallNumber, parseFields, searchedMax } from "./fields.ts"
 
-/* Which input does an output belong to? A link pairs a field of the inputs with a field of the outputs that has the same
- * value. The link that identifies the most inputs wins, so a quantity of 1 is not taken for the id 1. */
+/*
+ * Finds the input that each output belongs to, without knowing the application. A link is a pair of an input field and
+ * an output field that have equal values, such as `key → orderId`. The link that identifies the most inputs wins, so a
+ * quantity of 1 is not mistaken for the id 1.
+ */
 
 type Output = KafkaRunEvent<"output">
 
@@ -25,7 +28,7 @@ interface Link {
 }
 
 export interface SinkMatches {
-  /** Several for the result of a join, or for a batch. */
+  /** The ids of an output's inputs. The result of a join and a batch have several. */
   idsOf(output: Output): readonly string[]
   /** False if the outputs have only an id that the input lacks, as when the response to a request was lost. */
   canTrace(input: IdentifiedInput): boolean
@@ -33,7 +36,10 @@ export interface SinkMatches {
   readonly links: readonly string[]
   /** Two fields that identify inputs equally well, and disagree. */
   readonly rivals: readonly string[] | undefined
-  /** Whether only small numbers in a field without a telling name are the same. They could be counts. */
+  /**
+   * Whether the best link rests only on small numbers, in a field that is not named like an id. They could be counts
+   * that match by chance.
+   */
   readonly isGuess: boolean
 }
 
@@ -116,7 +122,7 @@ function findLinks(outputs: readonly Output[], index: InputIdIndex): readonly Li
 
 const isReliable = (link: Link): boolean => !link.isNumeric || isIdField(link.to) || link.from === link.to
 
-/** Higher is better, and an earlier criterion decides. */
+/** The scores of a link. Links are compared by the first score, then by the second, and so on. Higher is better. */
 function rankLink(link: Link): readonly number[] {
   const all = [...link.ids.values()].flat()
   const breadth = all.length / link.ids.size
@@ -132,7 +138,10 @@ function rankLink(link: Link): readonly number[] {
 const disagree = (one: Link, other: Link): boolean =>
   [...one.ids].some(([output, ids]) => other.ids.get(output)?.some((id) => !ids.includes(id)))
 
-/** Matches the outputs of one sink. Links from calibration come first, because after a loss a wrong link could look better. */
+/**
+ * Matches the outputs of one sink. Links from calibration come first, because after a loss a wrong link could look
+ * better.
+ */
 export function matchOutputs(
   outputs: readonly Output[],
   index: InputIdIndex,

@@ -9,6 +9,8 @@ import type { KafkaRunState } from "./run-state.ts"
 import { hasInputSource, namedSinks } from "./specification.ts"
 import { recordsHint } from "./verdict.ts"
 
+/* Explains why a first run without faults has shown nothing, and names the option that would help. */
+
 const addressHint =
   "KAFKA_BOOTSTRAP_SERVERS has a comma-separated list of brokers.\nFor another variable pass --env NAME={brokers}, for a single address --env NAME={broker}, and for a fixed address --port 9092"
 
@@ -71,7 +73,10 @@ function diagnoseProcessing(run: KafkaRunState): string | undefined {
     : undefined
 }
 
-/** Why an application that has done nothing in a run without faults cannot be tested with these options. Lines after the first belong below the log. */
+/**
+ * Why an application that has done nothing in a run without faults cannot be tested with these options. Lines after the
+ * first belong below the log.
+ */
 export function explainUntestable(run: KafkaRunState, hints: LogHints = {}): string | undefined {
   const { events, spec, stored, sinksOf } = run
   const hasWorked = hasInputSource(spec)
@@ -84,7 +89,7 @@ export function explainUntestable(run: KafkaRunState, hints: LogHints = {}): str
   return events.up.length === 0 ? hints.refusal : `${obstacle}\nAlso, ${hints.refusal}`
 }
 
-/** A part of the options that a run without faults has not used. */
+/** Describes an option that had no effect in a run without faults, and is therefore probably wrong. */
 export function findUnusedOption({ events, spec, stored }: KafkaRunState): string | undefined {
   const input = spec.input.find((topic) => !listUsed(events, "reads").includes(topic))
   if (input) return `the application never read ${input}. Check --input`

@@ -8,7 +8,8 @@ import type { KafkaRunState } from "./run-state.ts"
 
 /*
  * Judges a run that has passed by the properties that the user has not enabled, so that a pass can say what it saw.
- * `violated` and `expected` mean that the property's own check fails on these very events. Nothing here changes a verdict.
+ * `violated` and `expected` mean that the property's own check fails on these very events. Nothing here changes a
+ * verdict.
  */
 
 export interface KafkaObservation extends Pick<OptionalPropertyFinding, "property" | "outcome" | "says" | "after"> {

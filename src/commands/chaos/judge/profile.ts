@@ -1,5 +1,7 @@
 import type { MatchedOutput } from "./events.ts"
 
+/* What calibration learns about an application, and later runs are judged by. */
+
 /** What the runs without faults agree on, for one sink. */
 export interface SinkBaseline {
   readonly sink: string
@@ -17,7 +19,10 @@ export interface SinkBaseline {
   /** Fields that depend on the order of processing, but reach the same maximum, as a running total does. */
   readonly totals: readonly string[]
   readonly leftOut: readonly string[]
-  /** Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody resets. */
+  /**
+   * Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody
+   * resets.
+   */
   readonly isDrifting: boolean
 }
 

@@ -17,6 +17,8 @@ import {
 import { hasInputSource, namedSinks } from "./specification.ts"
 import { computeWaits } from "./waits.ts"
 
+/* The check of each property on Kafka. A check returns how many records it has examined, and the first violation. */
+
 const describeRecords = ([id, ...more]: readonly string[], message: string): RecordFinding | undefined =>
   id === undefined
     ? undefined
@@ -44,7 +46,8 @@ export function findLostInputs(run: KafkaRunState): readonly MissingInput[] {
   const written = new Set(
     history.flatMap(({ output, ids }) => (isTopic(output.sink) ? ids.map((id) => `${output.sink} ${id}`) : [])),
   )
-  // The last query can show the first half of a failed request, and then nobody has waited for the second.
+  // The final query of `--results` can be the first to show one half of a failed request. The run has not waited for
+  // the other half then, so it is not counted as lost.
   const awaited = missing.filter(({ input }) => input.outcome === "accepted" || events.end[0]?.ending !== "caught-up")
   return awaited.filter(
     (gap) => isPassed(gap.input) || gap.sinks.some((sink) => written.has(`${sink} ${gap.input.id}`)),
@@ -81,7 +84,8 @@ function checkAtLeastOnce(run: KafkaRunState): RecordCheckResult {
 function checkOnlyWhatWasSent({ events, spec, inputs, stored, history }: KafkaRunState): RecordCheckResult {
   // Any output could stem from a record that the application has made up, and written to its own input.
   if (history.some((one) => isOwnInput(spec, one))) return [0]
-  // Acknowledgements alone do not say all that was sent, and a failed request does not say which id it got.
+  // An output is unexplained only if all that was sent is known. A producer must report its sends for that, and the id
+  // that a service gave to a failed request is unknown.
   const isKnown = hasInputSource(spec)
     ? !events.input.some(({ outcome }) => outcome === "unknown") &&
       !inputs.some(({ topic, outcome }) => !topic && outcome === "offered")

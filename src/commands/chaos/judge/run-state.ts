@@ -1,4 +1,4 @@
-import { findLongestCommitGap } from "./commits.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { type ConsumerProgress, computeConsumerProgress } from "./consumption.ts"
 import { type BaselineDifference, compareWithBaseline } from "./differences.ts"
 import type { KafkaRunEvents } from "./events.ts"
@@ -40,6 +40,14 @@ function findLongestGap({ events, stored }: KafkaRunState): number {
     .map(({ at }) => at)
     .filter((at) => at <= (events.end[0]?.at ?? at))
   return times.reduce((most, at, index) => Math.max(most, at - (times[index - 1] ?? at)), 0)
+}
+
+/** The longest time between two commits of one partition. Undefined if no partition was committed twice. */
+function findLongestCommitGap({ commit }: KafkaRunEvents): number | undefined {
+  const gaps = [...groupBy(commit, ({ partition }) => partition).values()].flatMap((same) =>
+    same.slice(1).map(({ at }, index) => at - (same[index]?.at ?? at)),
+  )
+  return gaps.length > 0 ? gaps.reduce((most, gap) => Math.max(most, gap)) : undefined
 }
 
 export const learnProfile = (run: KafkaRunState): ApplicationProfile => ({

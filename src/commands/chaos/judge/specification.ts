@@ -2,13 +2,18 @@ import type { ChaosSetup } from "../options/resolved.ts"
 import { sinks } from "./events.ts"
 import type { ApplicationProfile } from "./profile.ts"
 
+/* Derives from the options which sinks are checked, and which of them each input must reach. */
+
 /** What a run is judged by. */
 export interface RunSpecification
   extends Pick<ChaosSetup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
     Pick<ChaosSetup, "expect" | "properties" | "idField" | "ignore" | "allowOvercount">,
     Pick<ChaosSetup, "timeout" | "startTimeout" | "lossTimeout" | "deliveryTimeout" | "slow" | "ready"> {
   readonly profile?: ApplicationProfile | undefined
-  /** A run that repeats a known failure need not wait as long as one that may find it. */
+  /**
+   * `briefly` is for reruns of a known failure, which need not wait as long as the run that found it. `long` is for the
+   * second attempt at an undecided run.
+   */
   readonly waits?: "briefly" | "long" | undefined
   /** A run that examines a stall must not end it with a restart. */
   readonly skipsProbe?: boolean | undefined
@@ -32,7 +37,10 @@ export const regularSinks = (spec: RunSpecification): readonly string[] =>
 export const isCheckedSink = (spec: RunSpecification, sink: string): boolean =>
   sink === sinks.reports || namedSinks(spec).includes(sink) || isDeadLetter(spec, sink)
 
-/** The log counts only if it is the only sink, because a kill can come between a write and its log line. */
+/**
+ * Whether a sink can show a loss or a duplicate. The log can only if it is the only sink, because a kill may come
+ * between a write and its log line.
+ */
 export const isEvidence = (spec: RunSpecification, sink: string): boolean =>
   sink !== sinks.log || regularSinks(spec).length === 1
 

@@ -12,6 +12,11 @@ import type { RecordFinding } from "./sequences.ts"
 import { hasInputSource, isCheckedSink, mainSinks } from "./specification.ts"
 import { lateOutputWait } from "./waits.ts"
 
+/*
+ * Gives the verdict on a run that has ended. It takes the worst violation of an enabled property, unless something
+ * other than a bug could explain that. The run is then undecided, and the message names the option that settles it.
+ */
+
 export interface ApplicationViolation extends RecordFinding {
   readonly property: ApplicationProperty
   /** Whether a slow machine or an unlucky start could look the same, so that it counts only if it repeats. */

@@ -4,9 +4,10 @@ import type { KafkaRunState } from "./run-state.ts"
 import type { RunSpecification } from "./specification.ts"
 import { hasInputSource } from "./specification.ts"
 
-/* How long a run waits for the application. */
-
-// Waits without progress are fractions or multiples of `timeout`, so that one option scales all of them.
+/*
+ * How long a run waits for the application, and what counts as progress. Each wait is a fraction or a multiple of
+ * `timeout`, so that one option scales all of them.
+ */
 
 /** An application that has committed all its inputs has little left to do, so this is the shortest wait. */
 const drainWait = (timeout: number): number => timeout / 6
@@ -67,7 +68,10 @@ function findLatestNewKeyTime<T extends { readonly at: number }>(all: readonly T
   return latest
 }
 
-/** When the application last made progress. Repeated outputs and commits do not count, or a retry loop would never end a run. */
+/**
+ * When the application last made progress. Repeated outputs and commits do not count, or a retry loop would never end a
+ * run.
+ */
 function findLastProgress({ events, spec, history, inputs }: KafkaRunState): number {
   if (!hasInputSource(spec))
     return latestTime([...events.faultsEnded, ...events.report.filter(({ what }) => what === "acknowledged")])
@@ -86,7 +90,8 @@ function findLastProgress({ events, spec, history, inputs }: KafkaRunState): num
       ({ partition, to }) => `${partition} ${Math.min(to, ends.get(partition) ?? 0)}`,
     ),
   )
-  // Other outputs can be aggregates or updates, but also heartbeats that never end.
+  // An output that names no new input may be an aggregate, which is progress, or a heartbeat that never ends. So such
+  // outputs extend the run by at most one timeout.
   const other = history.findLast(
     ({ output, ids }) => (ids.length === 0 || spec.expect === "baseline") && output.at < certain + spec.timeout,
   )
@@ -111,7 +116,10 @@ export function findLastRetry(run: KafkaRunState): number {
   )
 }
 
-/** When such a timeout was last seen running. One that began long after the last progress is not the cause, and could recur forever. */
+/**
+ * When a matching coordinator timeout was last seen running. One that began long after the last progress is ignored: it
+ * did not cause the stall, and new ones could keep the run waiting for ever.
+ */
 export function findLastWait(run: KafkaRunState, isMeant: (wait: KafkaRunEvent<"waiting">) => boolean): number {
   const deadline = progressAt(run) + stallWait(run.spec.timeout)
   return latestTime(run.events.waiting.filter((wait) => wait.since < deadline && isMeant(wait)))

@@ -1,3 +1,5 @@
+/* The properties that are checked on ZooKeeper. All of them are always enabled. */
+
 export const lockProperties = {
   "one-leader": { description: "No two instances keep leading at the same time" },
   "leads-again": { description: "Some instance leads again once faults stop" },

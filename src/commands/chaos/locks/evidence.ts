@@ -14,6 +14,8 @@ import type { LockSetup } from "./resolved.ts"
 import type { LockRun } from "./run/run-plan.ts"
 import type { LockProperty } from "./types.ts"
 
+/* Turns the events of a run on ZooKeeper into timeline entries, for `core/evidence.ts`. */
+
 /** Recipes put a random id into the names of their nodes. */
 const shortenIds = (says: string): string => says.replace(/([\da-f]{4})[\da-f-]{27,31}[\da-f]/g, "$1…")
 
@@ -29,7 +31,10 @@ function describeWork(events: LockEvents): readonly NumberedTimelineEntry[] {
   })
 }
 
-/** An application that polls or takes turns creates many nodes. Those that a fault found or left matter. */
+/**
+ * Describes only the nodes that existed at a fault or at the end, because an application that polls or takes turns
+ * creates many.
+ */
 function describeNodes(events: LockEvents): readonly NumberedTimelineEntry[] {
   const nodesAt = ({ number }: LockEvent<"fault">): readonly LockEvent<"node">[] =>
     findRemainingNodes(events.node.filter((one) => one.number < number))
@@ -66,7 +71,7 @@ function describeSilenceEnds({ fault, recovery }: LockEvents): readonly Numbered
 const formatRequest = ({ api, path, error }: LockEvent<"request">): string =>
   [api, path, error && `(${error})`].filter(Boolean).join(" ")
 
-/** What each instance holds, and where it has stopped. */
+/** For a stall: the last request of each instance, and the nodes that it still owns. */
 function describeStall(events: LockEvents, at: number): readonly NumberedTimelineEntry[] {
   const end = { at, number: Number.MAX_SAFE_INTEGER }
   const lastRequests = new Map(events.request.filter(({ path }) => !isInternal(path)).map((one) => [one.instance, one]))

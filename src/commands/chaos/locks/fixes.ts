@@ -5,7 +5,14 @@ import type { LeaderOverlap } from "./judge/overlaps.ts"
 import { isReleased, type LeadershipTerm } from "./judge/terms.ts"
 import type { LockSetup } from "./resolved.ts"
 
-/** The usual fix for each bug that events can show. `conformance/locks/programs/advised.py` has each bug and its fix. */
+/*
+ * Chooses "the usual fix" for a failure on ZooKeeper, by matching its events against known bugs of lock recipes. It
+ * never affects the verdict.
+ */
+
+/**
+ * The usual fix for each bug that events can show. `conformance/locks/programs/advised.py` has each bug and its fix.
+ */
 export const lockFixes = {
   "weak-token":
     "Use the czxid of the lock node as the token. Versions and sequence numbers start again when a node or its parent is recreated.",
@@ -36,7 +43,10 @@ const filterOwn = <Event extends { readonly instance: string }>(
   name: string,
 ): readonly Event[] => all.filter(({ instance }) => instance === name)
 
-/** Whether an instance has missed the response to its claim, and began to lead only in a later session, which found the node. */
+/**
+ * Whether an instance has missed the response to its claim, and began to lead only in a later session, which found the
+ * node.
+ */
 function hasAdoptedNode({ instance, session }: LeadershipTerm, events: LockEvents): boolean {
   const changes = filterOwn(events.node, instance).filter((one) => one.session === session)
   const claim = changes.findLast(({ isOwned }) => isOwned)
@@ -130,7 +140,10 @@ function diagnose({ property, overlap }: LockViolation, events: LockEvents): Loc
 const readyHint =
   "If a standby needs time before it can take over, pass --ready with a log line that shows when it can."
 
-/** The usual fix, if the events show a known bug. A stall after a removal names `--ready`, because a standby may bid before it can lead. */
+/**
+ * The usual fix, if the events show a known bug. A stall after a removal names `--ready`, because a standby may bid
+ * before it can lead.
+ */
 export function suggestLockFix(
   violation: LockViolation,
   events: LockEvents,

@@ -8,6 +8,8 @@ import type { LockSetup } from "./resolved.ts"
 import { lockFaultNames, lockFaults } from "./run/faults.ts"
 import type { LockApplication, LockFaultKind, LockOptions } from "./types.ts"
 
+/* Checks the user's options for ZooKeeper, and turns them into a `LockSetup`. */
+
 const kind = z.enum(lockFaultNames)
 const ordinal = z.int().min(1)
 const { shape } = optionsSchema

@@ -38,7 +38,9 @@ export interface LockFault {
   readonly kind: LockFaultKind
   /** The instance that it hits. Default: the one whose request or report triggers it. */
   readonly on?: number | "waiter" | "all" | undefined
-  /** The trigger: a request, counted from the previous fault. Default: the first report after recovery from that fault. */
+  /**
+   * The trigger: a request, counted from the previous fault. Default: the first report after recovery from that fault.
+   */
   readonly at?: LockTrigger | undefined
   /** Injects it together with the previous fault. */
   readonly withPrevious?: boolean | undefined
@@ -52,7 +54,10 @@ export interface LockContext extends Pick<ApplicationContext, "env" | "crash"> {
   leading(token?: number | bigint | string): void
 }
 
-/** A command such as `["python3", "app.py"]`, or a function that starts one instance and returns a function that stops it. */
+/**
+ * A command such as `["python3", "app.py"]`, or a function that starts one instance and returns a function that stops
+ * it.
+ */
 export type LockApplication = readonly string[] | ((context: LockContext) => unknown)
 
 type SharedOption =

@@ -5,10 +5,15 @@ import type { TemplateOptions } from "./placeholders.ts"
 import { findSimilarPlaceholder, listCommandWords, mentions, namesInBraces, proxyNames } from "./placeholders.ts"
 import type { ChaosSetup } from "./resolved.ts"
 
+/* Finds options that are valid one by one, but contradict each other or could have no effect. */
+
 type OptionName = keyof ChaosSetup | "command" | "leading" | "elected" | "revoked"
 type Conflicts = Iterable<readonly [option: OptionName, says: string]>
 
-/** The command line replaces the option with its flag, or with its line in a file. */
+/**
+ * An error about an option of the library. The command line reports it under the flag's name, or at its line in the
+ * config file.
+ */
 export const optionError = (option: OptionName, message: string): QuorateError => new OptionError(option, message)
 
 /** Throws if options contradict each other, or if one of them could have no effect. */

@@ -4,6 +4,8 @@ import { formatAddress } from "../../../wire/url.ts"
 import type { ChaosSetup } from "./resolved.ts"
 import { brokerVariables, instanceVariables, runVariables, zooKeeperVariables } from "./variables.ts"
 
+/* Fills in placeholders such as `{brokers}`, and builds the environment of the instances and the user's commands. */
+
 /** What the placeholders stand for, for one instance or command in one run. */
 export interface PlaceholderValues {
   readonly brokers: readonly string[]
@@ -100,7 +102,9 @@ const codeFlag = "(?:-[a-zA-Z]?[cepr]|--eval|--print|eval)"
 const beforeCode = new RegExp(`${interpreter} (?:.* )?${codeFlag}$`)
 const embeddedCode = new RegExp(String.raw`^--eval=.*|${interpreter} (?:-\S+ )*${codeFlag} (["']).*\1`, "s")
 
-/** Escapes the braces of inline programs, as after `node -e` or `python -c`, so that `fillPlaceholders` restores them. */
+/**
+ * Escapes the braces of inline programs, as after `node -e` or `python -c`, so that `fillPlaceholders` restores them.
+ */
 export function escapeInlineCode(command: readonly string[]): readonly string[] {
   const escaped = (code: string): string =>
     code.replaceAll(braces, (all, twice?: string, once = "") =>
@@ -113,7 +117,10 @@ export function escapeInlineCode(command: readonly string[]): readonly string[] 
   )
 }
 
-/** The names of inherited variables that seem to hold the address of another Kafka or ZooKeeper, and that nothing replaces. */
+/**
+ * The names of inherited variables that seem to hold the address of another Kafka or ZooKeeper, and that nothing
+ * replaces.
+ */
 export function findInheritedAddresses(
   env: Readonly<Record<string, string>>,
   isOnZooKeeper: boolean,

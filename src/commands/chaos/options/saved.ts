@@ -11,6 +11,10 @@ import type { RecordData } from "./records/record.ts"
 import { dataOptions, recordsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
+/*
+ * Writes and reads the file of a saved failure, for `--replay`. The format is released, so its field names must stay.
+ */
+
 const format = "quorate-chaos/1"
 
 /** A saved failure holds only the names of these, so that a file never starts a program or reveals a password. */

@@ -5,6 +5,8 @@ import { propertyNames } from "../catalogue.ts"
 import { dependencyTrigger, faultId, faultLabel } from "../faults/names.ts"
 import { faultNames, kafkaFaults } from "../faults/table.ts"
 
+/* The schemas that check the options for Kafka, from the library and from a saved failure. */
+
 export const recordsMax = 10_000
 const proxiesMax = 9
 export const expectations = ["any-output", "each-output", "baseline"] as const

@@ -4,6 +4,8 @@ import { isMap } from "../../../support/text.ts"
 import type { TemplateOptions } from "./placeholders.ts"
 import { listCommandWords, listTemplates } from "./placeholders.ts"
 
+/* Finds the passwords and tokens in the options, and masks them in logs, reports and errors. */
+
 /** Replaces the secrets in a text with `***`. */
 export type SecretMask = (text: string) => string
 
@@ -31,7 +33,9 @@ const notSecret = /^(true|false|yes|no|on|off|none|null|\d{0,3}|\$[A-Z_]+|\$?\{[
 /** A shorter secret occurs in other text by chance, so it is masked only after `=` or `:`. */
 const distinctLength = 4
 
-/** The fields of a report that quote the application. Verdicts, property names, plans and paths must stay as they are. */
+/**
+ * The fields of a report that quote the application. Verdicts, property names, plans and paths must stay as they are.
+ */
 const textFields = [
   "says",
   "story",

@@ -10,6 +10,8 @@ import type { ChaosSetup } from "./resolved.ts"
 import { optionsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
+/* Turns the user's options for Kafka into a `ChaosSetup`. */
+
 const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
   plan.map((fault) => ({ ...fault, kind: faultId(fault.kind) }))
 

@@ -66,7 +66,10 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly keepGoing?: boolean | undefined
   /** Runs only this plan, such as `failure.plan` of an earlier report. */
   readonly plan?: FaultPlan<FaultName> | undefined
-  /** Runs `plan` on real servers. Without one, it searches on the model, and confirms each failure there. Needs Java 17 and Maven. */
+  /**
+   * Runs `plan` on real servers. Without one, it searches on the model, and confirms each failure there. Needs Java 17
+   * and Maven.
+   */
   readonly real?: boolean | undefined
   /** The release of the real servers, such as "3.9.1". Default: the one that the model follows. */
   readonly release?: string | undefined
@@ -84,7 +87,9 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly outage?: number | undefined
   /** How long to wait for progress after the last fault. Default: 30. */
   readonly timeout?: number | undefined
-  /** How long after its commit an input may still get its output. Default: from 5 to 30, depending on the application. */
+  /**
+   * How long after its commit an input may still get its output. Default: from 5 to 30, depending on the application.
+   */
   readonly lossTimeout?: number | undefined
   /** How long a producer may keep retrying a write before it counts as stuck. Default: 300. */
   readonly deliveryTimeout?: number | undefined

@@ -1,3 +1,5 @@
+/* The environment variables that Quorate sets by default, with their placeholders. */
+
 const allSetTo = (value: string, names: readonly string[]): Readonly<Record<string, string>> =>
   Object.fromEntries(names.map((name) => [name, value]))
 

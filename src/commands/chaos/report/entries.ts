@@ -5,6 +5,8 @@ import { buildIdIndex, matchOutputs } from "../judge/matching.ts"
 import type { KafkaRunState } from "../judge/run-state.ts"
 import { coversInput, findSkips } from "./trace.ts"
 
+/* Turns the events of a run on Kafka into timeline entries. Of the records, only those that show the failure appear. */
+
 const laneOf = (broker: number | undefined): string | undefined =>
   broker === undefined ? undefined : `broker ${broker}`
 
@@ -59,7 +61,10 @@ function describeSkips(
     )
 }
 
-/** How an input got to the application. A commit of its own offset matters only for a duplicate. */
+/**
+ * The entries for an input, its fetches and the commits past it. Unless it is lost, a commit that stops just before it
+ * is shown too, since that explains a duplicate.
+ */
 function describeInput(
   { events, inputs }: KafkaRunState,
   id: string,

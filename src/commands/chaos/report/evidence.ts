@@ -12,6 +12,8 @@ import { suggestFix } from "./fixes.ts"
 import type { RecordTrace } from "./trace.ts"
 import { traceRecord } from "./trace.ts"
 
+/* Describes a run on Kafka for `core/evidence.ts`, which builds its timeline and its log excerpt. */
+
 /** An error bears on a failure if its instance crashed, or had the record at the time. In a stall, any error may. */
 function mayExplain({ run: { events }, property, fetches, taken }: RecordTrace, { source, at }: RunLogLine): boolean {
   if (events.exit.some((one) => one.instance === source && (!one.isRequested || isFatalExit(one)))) return true

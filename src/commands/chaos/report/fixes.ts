@@ -3,7 +3,15 @@ import { isCheckedSink } from "../judge/specification.ts"
 import type { FaultKind } from "../types.ts"
 import { coversInput, endedAbruptly, findFaultOnRecord, listErrors, type RecordTrace } from "./trace.ts"
 
-/** A bug in an application. `conformance/chaos/advice.release.test.ts` has a program with each, and checks that its fix works. */
+/*
+ * Chooses "the usual fix" of a report, by matching the events around the affected record against known bugs. It never
+ * affects the verdict.
+ */
+
+/**
+ * A bug in an application. `conformance/chaos/advice.release.test.ts` has a program with each, and checks that its fix
+ * works.
+ */
 interface FailureCause {
   fits(trace: RecordTrace): boolean
   readonly fix: string
@@ -41,7 +49,10 @@ function findHandlerFailure(trace: RecordTrace): number | undefined {
   return (work ?? findFaultOnRecord(trace, dependencyFailures))?.number
 }
 
-/** Whether the application itself dropped the record. Otherwise Kafka may have stored its output, and has lost or aborted it. */
+/**
+ * Whether the application itself dropped the record. Otherwise Kafka may have stored its output, and has lost or
+ * aborted it.
+ */
 function isUnwritten(trace: RecordTrace): boolean {
   const { isLoss, outputs, run } = trace
   const isRemoved = run.events.removal.some(({ sink, slot }) =>
@@ -93,7 +104,10 @@ function swallowsError(trace: RecordTrace): boolean {
   return failure !== undefined && failure < (trace.commit?.number ?? Number.POSITIVE_INFINITY)
 }
 
-/** Whether the instance that had the record lost a transaction, and then committed past the record without fetching it again. */
+/**
+ * Whether the instance that had the record lost a transaction, and then committed past the record without fetching it
+ * again.
+ */
 function continuesAfterAbort({ run: { events }, taken, commit, outputs }: RecordTrace): boolean {
   if (taken === undefined || commit?.instance !== taken.instance || outputs.some(({ sink }) => isTopic(sink)))
     return false
@@ -122,7 +136,9 @@ function ignoresAfterRebalance(trace: RecordTrace): boolean {
   )
 }
 
-/** Whether the record's own offset was committed, and each commit in its partition named a record that was done already. */
+/**
+ * Whether the record's own offset was committed, and each commit in its partition named a record that was done already.
+ */
 function commitsOwnOffset({ run: { events, inputs, history }, input }: RecordTrace): boolean {
   const commits = events.commit.filter(({ partition }) => partition === input?.place?.partition)
   function isOneShort({ partition, to, number }: KafkaRunEvent<"commit">): boolean {
@@ -280,7 +296,10 @@ export const failureCauses = {
 
 export type FailureCauseName = keyof typeof failureCauses
 
-/** Fixes for a loss rely on redelivery. A group that starts at the latest offset gets none until its first commit. */
+/**
+ * Whether the consumer may start at the latest offset. The fixes for a loss rely on redelivery, and such a consumer
+ * gets none before its first commit.
+ */
 function mayResetToLatest(trace: RecordTrace): boolean {
   const { latest, fetch } = trace.run.events
   const [first] = fetch

@@ -13,6 +13,8 @@ import {
 } from "../judge/specification.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
 
+/* The notes at the end of a report on Kafka, which say what its verdict covers. */
+
 const formatSome = (names: readonly string[]): string =>
   formatList(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
 

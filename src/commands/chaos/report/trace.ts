@@ -5,17 +5,25 @@ import type { KafkaRunState } from "../judge/run-state.ts"
 import type { ApplicationViolation } from "../judge/verdict.ts"
 import type { ApplicationProperty, FaultKind } from "../types.ts"
 
+/*
+ * Collects the events about the one record that shows a violation. The timeline and the choice of a fix start from
+ * these.
+ */
+
 /** The events about the record that shows a violation. */
 export interface RecordTrace {
   readonly run: KafkaRunState
   readonly property: ApplicationProperty
   readonly isLoss: boolean
-  /** Undefined if the outputs name no input. The trace is then about the last records that were fetched before the first fault. */
+  /**
+   * Undefined if the outputs name no input. The trace is then about the last records that were fetched before the first
+   * fault.
+   */
   readonly id: string | undefined
   readonly input: InputRecordEvent | undefined
   /** The record that overtook it, or its partner in a join. */
   readonly partner: string | undefined
-  /** When an instance last took it on: by a fetch, an HTTP request, or a reported send. */
+  /** The last event by which an instance got the record: a fetch, an HTTP request, or a reported send. */
   readonly taken: Pick<KafkaRunEvent<"start">, "instance" | "number" | "at"> | undefined
   readonly fetches: readonly KafkaRunEvent<"fetch">[]
   readonly outputs: readonly KafkaRunEvent<"output">[]
@@ -46,7 +54,7 @@ function findJoinPartner({ inputs }: KafkaRunState, input: InputRecordEvent | un
   return partners.sort((one, other) => distance(one) - distance(other))[0]?.id
 }
 
-function findTaking({ events, inputs }: KafkaRunState, id: string | undefined): RecordTrace["taken"] {
+function findLastDelivery({ events, inputs }: KafkaRunState, id: string | undefined): RecordTrace["taken"] {
   if (id === undefined)
     return events.fetch.findLast(({ from, to, number }) => from < to && number < (events.fault[0]?.number ?? 0))
   const input = inputs.find((one) => one.id === id)
@@ -65,7 +73,7 @@ export function traceRecord(run: KafkaRunState, violation: ApplicationViolation)
   const isDifferent = property === "same-as-baseline"
 
   const input = inputs.find((one) => one.id === id)
-  const taken = findTaking(run, id)
+  const taken = findLastDelivery(run, id)
   const isLoss =
     property === "at-least-once" ||
     property === "nothing-lost" ||

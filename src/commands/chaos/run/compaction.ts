@@ -4,6 +4,10 @@ import { listUsed } from "../judge/events.ts"
 import type { KafkaRunContext } from "./context.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 
+/*
+ * Carries out the fault `compact`, and records which inputs it has removed before the application could process them.
+ */
+
 /** The application's topics that are configured for compaction, by the user or by the application. */
 export function compactedTopics(context: KafkaRunContext): readonly string[] {
   if (/false/i.test(`${context.setup.set?.["log.cleaner.enable"]}`)) return []
@@ -11,7 +15,10 @@ export function compactedTopics(context: KafkaRunContext): readonly string[] {
   return [...new Set(partitions.map(({ topic }) => topic))]
 }
 
-/** A record that the application has sent to its own group may stand for any input, so no exemption would fit its removal. */
+/**
+ * Why a topic must not be compacted now. An uncommitted record that the application has written for its own group could
+ * be the retry of any input. If it were removed, the judge would not know which input to exempt.
+ */
 function explainNotCompactable(
   { cluster, journal: { events, runState } }: KafkaRunContext,
   topic: string,

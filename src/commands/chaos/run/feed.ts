@@ -6,6 +6,8 @@ import type { InputPacer } from "./pace.ts"
 import { partitionsOf } from "./partitions.ts"
 import { decodeContent } from "./topics.ts"
 
+/* Writes the inputs to the cluster, and records each in the journal. */
+
 async function write(
   { cluster, journal }: KafkaRunContext,
   { id, topic, relativeMs, ...record }: PlacedRecord,

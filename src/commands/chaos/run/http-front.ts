@@ -12,11 +12,19 @@ import type { KafkaRunContext } from "./context.ts"
 import type { InputPacer } from "./pace.ts"
 import { decodeContent } from "./topics.ts"
 
+/*
+ * An HTTP proxy between `--load` and the service. Each request with data is an input, and its response says whether the
+ * service has accepted it.
+ */
+
 export const inputsMax = 10_000
 
 type Reply = Pick<IncomingMessage, "statusCode" | "headers"> & { readonly body: Buffer }
 
-/** Like a load balancer, it waits for a service that is restarting. Undefined if the connection breaks. */
+/**
+ * Forwards a request to the service. Like a load balancer, it waits for a service that is restarting. Undefined if the
+ * connection breaks.
+ */
 async function forward(
   { placeholders: { port }, journal, clock, setup }: KafkaRunContext,
   { method, url: path, headers }: IncomingMessage,
@@ -59,13 +67,18 @@ function classifyStatus(
   id: string,
   status: number,
 ): KafkaEventData["input"]["outcome"] {
-  // A form is answered with a redirect, but after a fault that may lead to an error page.
+  // A service may respond to a form with a redirect. After a fault, that could lead to an error page, so it counts as
+  // success only without faults.
   if (status < 300 || (journal.events.fault.length === 0 && (status === 302 || status === 303))) return "accepted"
-  // Some services answer 400 to any error.
+  // Some services respond with 400 to any error. So after a fault, a 4xx status is a rejection only if the request was
+  // also rejected without faults.
   return status < 500 && (journal.events.fault.length === 0 || setup.profile?.rejected.has(id)) ? "rejected" : "unknown"
 }
 
-/** Opens the port at which `--load` reaches the service. It paces the requests, and records those that carry data as inputs. */
+/**
+ * Opens the port at which `--load` reaches the service. It paces the requests, and records those that carry data as
+ * inputs.
+ */
 export async function openHttpFront(context: KafkaRunContext, pace: InputPacer): Promise<number> {
   const { journal, setup } = context
   /** The retry of a failed request is the same input. */

@@ -5,19 +5,30 @@ import type { InputRecord } from "../options/types.ts"
 import type { KafkaRunSetup } from "./context.ts"
 import { decodeContent } from "./topics.ts"
 
+/*
+ * Chooses the inputs of a run: their ids, keys, partitions, timestamps and order. `pace.ts` decides when each is
+ * written.
+ */
+
 export type GivenRecord = InputRecord<string | Uint8Array | null> & { readonly partition?: number }
 export type PlacedRecord = GivenRecord & {
   readonly id: string
   readonly topic: string
   readonly partition: number
-  /** Its timestamp, counted from the start of the input. Faults hold inputs back, which must not move them into another window. */
+  /**
+   * Its timestamp, counted from the start of the input. Faults hold inputs back, which must not move them into another
+   * window.
+   */
   readonly relativeMs: number
 }
 
 /** The number of partitions of a topic. */
 type PartitionCount = (topic: string) => number
 
-/** Two records of one partition follow each other, so that a consumer gets several in one poll. */
+/**
+ * Inputs come in bursts of this size, with two records for each of three partitions, so that a consumer gets several in
+ * one poll.
+ */
 export const burstSize = 6
 /** The number of inputs for each topic, when every run needs the same inputs. */
 const fixedCount = 60
@@ -35,7 +46,10 @@ export const burstSizeFor = (total: number): number => Math.max(burstSize, Math.
 const scheduledMs = (position: number, size: number): number =>
   burstMs * Math.floor(position / size) + Math.min(position % size, burstMs)
 
-/** Given timestamps end at the start of the input, because brokers reject those from the future. A missing one is that of the record before. */
+/**
+ * Given timestamps end at the start of the input, because brokers reject those from the future. A missing one is that
+ * of the record before.
+ */
 function relativeTimes(records: readonly GivenRecord[]): readonly number[] {
   const given = records.flatMap(({ timestamp }) => timestamp ?? [])
   if (given[0] === undefined) return records.map((_, position) => scheduledMs(position, burstSizeFor(records.length)))
@@ -101,8 +115,9 @@ function placeRecords(
 }
 
 /**
- * Faults change the order in which partitions are read. The runs without faults do so too, so that the baseline leaves out what
- * depends on it. Given records keep the order of their topics, because a table must be filled before a stream is joined with it.
+ * Reorders the inputs of a calibration run by partition. Faults change the order in which partitions are read, so the
+ * baseline must not contain anything that depends on it. With `keepsTopics`, the order between topics stays, because a
+ * table must be filled before a stream is joined with it.
  */
 function interleave(
   records: readonly PlacedRecord[],

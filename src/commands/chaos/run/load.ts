@@ -46,8 +46,9 @@ function capture(cluster: ChaosCluster): () => readonly GivenRecord[] {
 }
 
 /**
- * Runs the user's `--load` command. It is not under test, so it produces to a cluster of its own, without faults. Its records are
- * then fed like those of a file. Returns whether it gave up early, as it may when a fault makes a request fail.
+ * Runs the user's `--load` command. It is not under test, so it produces to a cluster of its own, without faults. Its
+ * records are then fed like those of a file. Returns whether it gave up early, as it may when a fault makes a request
+ * fail.
  */
 export async function runLoad(context: KafkaRunContext, pace: InputPacer, command: string): Promise<boolean> {
   const { setup, journal, cluster, defer } = context

@@ -4,6 +4,12 @@ import { timeoutSecondsMax } from "../core/injector.ts"
 import type { ApplicationInstance } from "../instances/instance.ts"
 import type { KafkaRunContext } from "./context.ts"
 
+/*
+ * Handles the session and transaction timeouts of the coordinators. One that waits for a dead or paused instance is
+ * skipped on the model, and waited out on real brokers. Any other is recorded, so that its time does not count as a
+ * stall.
+ */
+
 /** The member ids, or the transactional id, that a timeout is waiting for. */
 const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds
 
@@ -45,7 +51,9 @@ export class MemberTracker {
     if (api === "EndTxn") this.#starts = new Map([...this.#starts].filter(([, { id }]) => id !== body.transactionalId))
   }
 
-  /** Whether real brokers are waiting for an instance that is dead or paused, where the model would skip the timeout. */
+  /**
+   * Whether real brokers are waiting for an instance that is dead or paused, where the model would skip the timeout.
+   */
   get awaitsAbsent(): boolean {
     const { cluster } = this.#context
     return !cluster.model && cluster.timeouts().some((timeout) => this.#findAbsent(timeout))
@@ -78,7 +86,10 @@ export class MemberTracker {
       .find((owner) => owner?.status === "paused" || (owner?.status === "ended" && !owner.keepsTimeouts))
   }
 
-  /** On the model, fires the timeouts of instances that are dead or paused. That stands for an outage of their length, and the timeline says so. */
+  /**
+   * On the model, fires the timeouts of instances that are dead or paused. That stands for an outage of their length,
+   * and the timeline says so.
+   */
   skipForAbsent(): void {
     const { cluster, journal } = this.#context
     const notes = new Map<string, string>()
@@ -91,7 +102,10 @@ export class MemberTracker {
     for (const [message, instance] of notes) journal.add("note", { instance, message })
   }
 
-  /** All other timeouts run their full time. Records those that may hold the application up, so that it does not count as stuck. */
+  /**
+   * All other timeouts run their full time. Records those that may hold the application up, so that it does not count
+   * as stuck.
+   */
   recordWaits(): void {
     const { cluster, journal } = this.#context
     const { now } = journal

@@ -4,9 +4,14 @@ import type { KafkaRunContext } from "./context.ts"
 import { burstMs, burstSize, burstSizeFor } from "./inputs.ts"
 import type { KafkaTriggers } from "./triggers.ts"
 
-/** A fault that still waits for its trigger gets single inputs at this interval, so that some remain for later faults. */
+/**
+ * A fault that still waits for its trigger gets single inputs at this interval, so that some remain for later faults.
+ */
 const extraInputSeconds = 0.3
-/** The rest of a fixed input comes after the last fault, and shows that the application goes on. */
+/**
+ * The share of a fixed input that is spread over the faults. The rest comes after the last fault, and shows that the
+ * application still works.
+ */
 const shareOfFaults = 0.85
 /** During a long fault, bursts come less often, so that the run does not grow to thousands of records. */
 const longFault = { afterSeconds: 5, pauseSeconds: 2 }
@@ -37,7 +42,9 @@ export class InputPacer {
     )
   }
 
-  /** Waits for the turn of a generated input. False after the last, which is one burst for each topic after the faults. */
+  /**
+   * Waits for the turn of a generated input. False after the last, which is one burst for each topic after the faults.
+   */
   async hasTurn(index: number): Promise<boolean> {
     const { clock, journal, setup } = this.#context
     const round = burstSize * setup.input.length

@@ -9,7 +9,10 @@ import { freePort } from "../core/ports.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
 import type { KafkaRunContext } from "./context.ts"
 
-/** Bytes on their way to a dependency, or back. The proxy knows no protocol: a request is what follows a response. */
+/**
+ * A request to a dependency, or its response. The proxy knows no protocol, so it assumes that a new message begins
+ * whenever the direction of the bytes changes.
+ */
 export interface ProxyExchange {
   /** Such as `dependency 127.0.0.1:5432`. */
   readonly lane: string

@@ -5,14 +5,19 @@ import { mentions } from "../options/placeholders.ts"
 import type { KafkaRunContext } from "./context.ts"
 
 const rowsMax = 100_000
-/** The pause between queries in seconds. It grows with the duration of a query, so that polling does not starve the application. */
+/**
+ * The pause between queries in seconds. It grows with the duration of a query, so that polling does not starve the
+ * application.
+ */
 const pollPause = { first: 0.3, min: 0.5, max: 3, perQuerySecond: 6 }
 
 /** Turns the rows that `--results` prints into outputs. Rows that were there before the first input do not count. */
 export class ResultsPoller {
   readonly #context: KafkaRunContext
   readonly #command: string
-  /** By slot, which tells equal rows apart. */
+  /**
+   * The rows of the last query. The key is the row with the number of its occurrence, so that equal rows stay apart.
+   */
   #rows: ReadonlyMap<string, string> = new Map()
   #before: ReadonlyMap<string, string> | undefined
   #polling: Promise<void> | undefined

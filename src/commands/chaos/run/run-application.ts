@@ -23,13 +23,21 @@ import { TopicReader } from "./topics.ts"
 import { TrafficObserver } from "./traffic.ts"
 import { KafkaTriggers } from "./triggers.ts"
 
+/*
+ * The main loop of a run on Kafka. It starts the application, supplies the inputs and passes each request to the
+ * observers and the triggers, until the judge says that the run is over.
+ */
+
 /** A service may open its port before it starts its consumers. */
 const consumerStartMs = 500
 /** The wait for the first fetches is bounded, because the application may never read some partitions. */
 const firstFetchSeconds = 10
 /** The final read needs a leader for each partition, and an election may still be under way. */
 const electionSeconds = 5
-/** Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts grows. */
+/**
+ * Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts
+ * grows.
+ */
 const recordsPerPauseSecond = 5000
 
 type Watcher = (runState: KafkaRunState, now: number) => void
@@ -125,7 +133,10 @@ async function supplyInputs(context: KafkaRunContext, parts: RunComponents): Pro
   if (!journal.isOver) journal.add("inputEnded", { isCutShort })
 }
 
-/** Kafka does not know the position of a consumer that commits nothing. Only a restart shows it. */
+/**
+ * Restarts the application, to see whether it reads a missing input again. Kafka does not know the position of a
+ * consumer that commits nothing, so only this can show a loss.
+ */
 async function probeByRestart(journal: KafkaRunJournal, supervisor: KafkaSupervisor, id: string): Promise<void> {
   for (const instance of supervisor.living) {
     const message = `${instance.name} commits no offsets, so it is restarted to see whether it reads ${id} again`

@@ -22,6 +22,8 @@ import type { KafkaRunContext, KafkaRunSetup } from "./context.ts"
 import { KafkaRunJournal } from "./journal.ts"
 import { runApplication } from "./run-application.ts"
 
+/* One run on Kafka from start to verdict: starts a cluster, runs the application on it, and has the journal judged. */
+
 /** A run that has ended, with its verdict. */
 export interface FinishedKafkaRun
   extends KafkaRunVerdict,
@@ -89,15 +91,16 @@ async function executePlan(
 /** Runs one plan on a new cluster. */
 export async function runKafkaPlan(
   given: KafkaRunSetup,
-  order: PlanRunRequest<FinishedKafkaRun>,
+  request: PlanRunRequest<FinishedKafkaRun>,
 ): Promise<FinishedKafkaRun> {
-  const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * order.index }
-  // The run's time begins when its brokers are ready. If their start is interrupted, the run stops at once, on the model.
-  const real = setup.realServers && (await startBrokers(setup, setup.realServers, order.onStep))
+  const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * request.index }
+  // The run's time begins when its brokers are ready. If their start is interrupted, the run stops at once, on the
+  // model.
+  const real = setup.realServers && (await startBrokers(setup, setup.realServers, request.onStep))
   if (setup.realServers && !real) setup.shouldStop = () => true
   const journal = new KafkaRunJournal(setup)
-  return withRunContext({ setup, journal }, order, async (base) =>
-    executePlan(await createContext(base, { ...setup, ...base.setup }, journal, real), order),
+  return withRunContext({ setup, journal }, request, async (base) =>
+    executePlan(await createContext(base, { ...setup, ...base.setup }, journal, real), request),
   ).finally(() => real?.client.close())
 }
 

@@ -37,7 +37,7 @@ export class TopicReader {
     this.#context = context
   }
 
-  /** `by` has just written, through `broker`. */
+  /** Records the new outputs. If a write has prompted this read, `by` is its instance and `broker` its broker. */
   read(by?: string, broker?: number): void {
     for (const topic of this.#topics) {
       const from = cached(this.#ends, topic, () => [])
@@ -55,7 +55,9 @@ export class TopicReader {
     return removed
   }
 
-  /** Reads everything again, because records can vanish. One that compaction or DeleteRecords has removed still counts. */
+  /**
+   * Reads everything again, because records can vanish. One that compaction or DeleteRecords has removed still counts.
+   */
   finish(): void {
     const { journal, cluster } = this.#context
     const stored = new Map(

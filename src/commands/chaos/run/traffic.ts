@@ -22,7 +22,10 @@ export class TrafficObserver {
   readonly #committed = new Map<string, number>()
   /** The latest offset that each instance was told for each partition. */
   readonly #latest = new Map<string, number>()
-  /** Where each instance reads each input partition. In a fetch session, a request names only the offsets that have changed. */
+  /**
+   * Where each instance reads each input partition. In a fetch session, a request names only the offsets that have
+   * changed.
+   */
   readonly #fetchOffsets = new Map<string, number>()
   readonly #transactions = new TransactionObserver()
   readonly #context: KafkaRunContext

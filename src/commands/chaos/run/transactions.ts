@@ -27,7 +27,9 @@ export class TransactionObserver {
   /** By transactional id. */
   readonly #writes = new Map<string, TransactionalWrite[]>()
 
-  /** Returns the outputs of a transaction if this request has given it up: by an abort, or by starting a new producer. */
+  /**
+   * Returns the outputs of a transaction if this request has given it up: by an abort, or by starting a new producer.
+   */
   see({ api, body, response, topicName }: ObservedRequest): KafkaEventData["abort"]["outputs"] | undefined {
     if (!body.transactionalId || response === undefined || findError(response)) return undefined
     const writes = cached(this.#writes, `${body.transactionalId}`, () => [])

@@ -15,7 +15,9 @@ import type { TopicReader } from "./topics.ts"
 
 /** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */
 const triggerSeconds = 6
-/** While the application is starting or has no input, triggers are unlikely. A fault then waits this many times longer. */
+/**
+ * While the application is starting or has no input, triggers are unlikely. A fault then waits this many times longer.
+ */
 const idleSlowdown = 10
 
 const momentOf = ({ kind, beforeRequest }: PlannedFault): Moment =>
@@ -72,7 +74,7 @@ export class KafkaTriggers {
     return this.#waitedSeconds > 1 && !hasActiveFault && /record|dependency|Produce|Commit|Txn/.test(`${next?.at}`)
   }
 
-  /** A fault whose request does not come strikes without it, if it can. */
+  /** Lets time pass. A fault whose trigger is overdue is injected without it, or skipped if it needs a request. */
   tick(seconds: number): void {
     const { journal, setup } = this.#context
     const injector = this.#injector
@@ -98,7 +100,10 @@ export class KafkaTriggers {
       this.#inject({ instance, request })
   }
 
-  /** The migrations and the connection pool of a starting instance would use up every trigger. */
+  /**
+   * Takes a message to or from a dependency. Those of a starting instance are ignored, or its migrations and its
+   * connection pool would use up every trigger.
+   */
   seeExchange(trigger: string, exchange: ProxyExchange): void {
     const { journal } = this.#context
     const { next } = this.#injector
@@ -112,7 +117,10 @@ export class KafkaTriggers {
     if (next && exchange.isResponse === (momentOf(next) === "done")) this.#reach(trigger, { exchange })
   }
 
-  /** The application works on a record. A slow one is slow each time. */
+  /**
+   * Handles the application's call of `work`, which a fault makes slow or fail. A slow or poisoned record stays so at
+   * each later attempt.
+   */
   async work(instance: ApplicationInstance, id: string): Promise<void> {
     const { journal, setup } = this.#context
     if (journal.isOver) return

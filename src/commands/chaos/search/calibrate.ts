@@ -6,7 +6,7 @@ import { newUntestableError } from "../core/evidence.ts"
 import { hasPassed, wasStopped } from "../core/finished-run.ts"
 import { readLogHints } from "../core/log-hints.ts"
 import type { PlanRunner } from "../core/runner.ts"
-import type { ChaosCalibration as CalibrationOf } from "../core/search.ts"
+import type { ChaosCalibration } from "../core/search.ts"
 import { parallelRunsMin } from "../core/throttle.ts"
 import { cannotDetectLoss, learnBaseline } from "../judge/baseline.ts"
 import { explainUntestable, findUnusedOption } from "../judge/obstacles.ts"
@@ -17,21 +17,32 @@ import { buildKafkaEvidence } from "../report/evidence.ts"
 import type { KafkaRunSetup } from "../run/context.ts"
 import type { FinishedKafkaRun } from "../run/run-plan.ts"
 
+/*
+ * Calibration on Kafka: the runs without faults before the search. They check that the options fit the application,
+ * learn its profile and its baseline, and find out whether runs can go in parallel.
+ */
+
 /** The brokers of all runs share one thread, so there is a cap. */
 const parallelRuns = { min: parallelRunsMin, max: 8 }
 /** A replay mostly fails in its first run, which many others would only slow down. */
 const parallelReplaysMax = 3
 /** How many seconds of instance starts one core is given at a time, so that costly starts get fewer runs. */
 const startSecondsPerCore = 8
-/** The default timeout is at least this multiple of the longest output gap, so that a slow application does not look stalled. */
+/**
+ * The default timeout is at least this multiple of the longest output gap, so that a slow application does not look
+ * stalled.
+ */
 const gapsPerTimeout = 4
 
-type Calibration = CalibrationOf<KafkaRunSetup, FinishedKafkaRun>
+type Calibration = ChaosCalibration<KafkaRunSetup, FinishedKafkaRun>
 
 /** The processor time that the whole machine has used. Node cannot tell that of a child's children. */
 const busySeconds = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
 
-/** A start that only waits costs little. */
+/**
+ * Estimates the processor seconds of one start: the time until the first request, unless the whole machine has used
+ * less than that.
+ */
 const estimateStartCost = ({ runState: { events } }: FinishedKafkaRun, busy: number): number =>
   Math.min(busy || Number.POSITIVE_INFINITY, (events.up[0]?.at ?? 0) - (events.start[0]?.at ?? 0))
 
@@ -67,7 +78,10 @@ const withFreshIds = (setup: KafkaRunSetup): KafkaRunSetup | undefined =>
     ? undefined
     : { ...setup, parallel: 1, idsAfter: 1000 * randomInt(1000, 1_000_000) }
 
-/** An application that consumes everything and does nothing may remember the ids of an earlier check. */
+/**
+ * Makes the first run. If the application consumes everything and writes nothing, it may remember the ids of an earlier
+ * check, so it gets a second run with new ids.
+ */
 async function runFirst(
   setup: KafkaRunSetup,
   runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
@@ -84,7 +98,7 @@ async function runFirst(
     : [setup, examineFirstRun(first)]
 }
 
-/** One run would reset or read the rows of another. */
+/** Whether parallel runs seem to share a database, so that one would reset or read the rows of another. */
 function sharesState({ beforeRun, results, proxy, env, parallel }: KafkaRunSetup): boolean {
   const commands = [beforeRun, results].filter((command) => command !== undefined)
   const namesRun = (text: string): boolean => mentions(text, "run", "dir") || /QUORATE_(RUN|DIR)/.test(text)
@@ -109,7 +123,7 @@ async function runFurther(
     changes: { interleaving: isBaseline ? number : 0 },
   }))
   const runs: FinishedKafkaRun[] = []
-  runner.reportProgress(`more runs without faults`)
+  runner.reportProgress("more runs without faults")
   await runner.runAll(
     setup,
     () => jobs.shift(),
@@ -142,11 +156,14 @@ const assumedSharedNote = `${oneAtATime} they may share the state behind --befor
 const freshNote = `${oneAtATime} the application remembers earlier runs. Each had new ids. To reset its state instead, pass --before-run`
 const exclusiveNote = `${oneAtATime} instances exit when they run side by side. If they clash over a port or a lock, give each its own, as in --env PORT={port}`
 
-/** A producer may end when its work is done. */
+/** Counts the unplanned exits. A clean exit of an application that only produces is normal. */
 const countExits = ({ runState: { events, spec } }: FinishedKafkaRun): number =>
   events.exit.filter(({ isRequested, error }) => !isRequested && (error !== undefined || hasInputSource(spec))).length
 
-/** Tries the ways to keep runs apart, the quickest first. */
+/**
+ * Finds a way to run in which further runs without faults pass too: in parallel, or else one at a time, or else with
+ * new ids for each run.
+ */
 async function isolateRuns(
   setup: KafkaRunSetup,
   first: FinishedKafkaRun,
@@ -164,7 +181,8 @@ async function isolateRuns(
     const profile = setup.profile && { ...setup.profile, isExclusive }
     return isolateRuns({ ...setup, profile, parallel: 1 }, first, runner, exclusiveNote)
   }
-  // Another run can make an instance exit, or repeat its work. It cannot make Kafka lose an acknowledged record.
+  // A parallel run can explain an exit or repeated work, but not the loss of an acknowledged record. So that violation
+  // stands.
   if (!(undecided ?? violation) || violation?.property === "nothing-lost")
     return { setup, runs: [first, ...runs], notes }
   if (setup.parallel !== 1) return isolateRuns({ ...setup, parallel: 1 }, first, runner, sharedNote)
@@ -174,7 +192,9 @@ async function isolateRuns(
   return { setup, runs: [first, ...runs.map((run) => (run.undecided ? markUndecided(run, message) : run))], notes: [] }
 }
 
-/** Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side. */
+/**
+ * Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side.
+ */
 export async function calibrate(
   given: KafkaRunSetup,
   runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,

@@ -10,7 +10,12 @@ import type { ChaosReport, FaultRun } from "../types.ts"
 import { calibrate, checkTestable } from "./calibrate.ts"
 import { KafkaSearch } from "./search.ts"
 
-/** The baseline says which outputs are due, in place of the properties that expect one for each input. */
+/* A whole check on Kafka: calibration, and then the search or one given plan. */
+
+/**
+ * With a baseline, an input need not have an output. So this drops the two properties that match outputs to inputs one
+ * by one.
+ */
 const withOwnProperties = (setup: ChaosSetup): ChaosSetup =>
   setup.expect === "baseline"
     ? {

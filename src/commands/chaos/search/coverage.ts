@@ -5,6 +5,11 @@ import { type KafkaRunEvents, listUsed } from "../judge/events.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 
+/*
+ * The fixed plans for Kafka, which inject each applicable fault type before random plans begin, and the simpler plans
+ * that shrinking tries.
+ */
+
 /** What an application does, as far as faults depend on it. */
 export interface ApplicationUsage {
   /** The names of its requests, `dependency` and `compaction`. */
@@ -48,7 +53,10 @@ export function planReliableFault(kind: FaultKind, usage: ApplicationUsage, coun
 /** Above the 30 s after which most clients give up a request, and most connection pools their wait. */
 const longSeconds = 35
 
-/** The plans that take real time: they outlast the client's timeouts, or wait for the broker's. A length that the user has set stays the only one. */
+/**
+ * The plans that outlast the client's timeouts, or wait for the broker's. If the user has set the length of a fault,
+ * that fault gets no longer variant.
+ */
 export function longPlans(
   kinds: readonly FaultKind[],
   usage: ApplicationUsage,
@@ -65,7 +73,7 @@ export function longPlans(
   return faults.filter(({ kind }) => kinds.includes(kind)).map((fault) => [fault])
 }
 
-/** Faults that go well together. A restart would hide what an earlier fault did, so it comes first. */
+/** Each group becomes one plan. A restart would hide what an earlier fault did, so it comes first in its group. */
 const groups: readonly (readonly FaultKind[])[] = [
   ["dependency-drop", "dependency-lose-response", "dependency-down"],
   ["fail"],
@@ -88,7 +96,8 @@ export function coveringPlans(
     some
       .filter((kind) => kinds.includes(kind))
       .map((kind) => planReliableFault(kind, usage, counts[kinds.indexOf(kind)] ?? 1))
-  // A commit during a slow step says that the step is done. A kill shows whether that is so.
+  // An application that commits during a slow step claims that the step is done. A kill right after the commit tests
+  // that claim.
   const kill: FaultPlan =
     kinds.includes("kill") && usage.triggers.includes("OffsetCommit")
       ? [{ kind: "kill", at: "OffsetCommit", count: 3 }]
@@ -112,7 +121,10 @@ export function coveringPlans(
 
 const on = (trigger: string, kind: FaultKind, count = 1): PlannedFault => ({ kind, at: trigger, count })
 
-/** Faults while a consumer starts or recovers. Random plans seldom hit these moments, and know only the requests of a run without faults. */
+/**
+ * Faults while a consumer starts or recovers. Random plans seldom hit these moments, and know only the requests of a
+ * run without faults.
+ */
 const consumerRecoveries: readonly FaultPlan[] = [
   [on("Metadata", "outage", 3)],
   [on("record", "move-leaders", 4), on("Metadata", "outage")],
@@ -132,15 +144,18 @@ export function recoveryPlans(kinds: readonly FaultKind[], { triggers }: Applica
   return plans.filter((plan) => plan.every(({ kind }) => kinds.includes(kind)))
 }
 
-/** Kills while a write is under way. They show most losses that a rejected write shows, and nobody doubts that they happen. */
+/**
+ * Kills while a write is under way. They show most losses that a rejected write shows, and make a more convincing
+ * report, because kills are common.
+ */
 const killsDuringWrite: readonly FaultPlan[] = [
   [{ ...on("Produce", "kill", 4), beforeRequest: true }],
   [on("OffsetCommit", "kill", 2)],
 ]
 
 /**
- * The same plan with faults of the usual length, or a single kill if that is among `kinds`. It replaces a rejected write, which is
- * rare, or a kill beside other faults, whose timing real servers seldom repeat.
+ * Plans that would make a more convincing report than `plan`. Long faults get their usual length. A single kill
+ * replaces a rejected write, which is rare, or a kill among other faults, whose timing real servers seldom repeat.
  */
 export function simplerPlans(
   plan: FaultPlan,

@@ -19,7 +19,10 @@ const timeLimit = { min: 60, max: 300, perStartSecond: 40 }
 export const defaultSeconds = (startSeconds: number): number =>
   Math.min(timeLimit.max, Math.max(timeLimit.min, timeLimit.perStartSecond * startSeconds))
 
-/** So many quick plans come before the long ones. They show the common bugs, and the long ones then wait beside the rest. */
+/**
+ * This many quick plans come before the long ones, because they show the common bugs. The long ones then run in
+ * parallel with the rest.
+ */
 const plansBeforeLong = 5
 
 /** Each applicable fault once, a few long faults, faults during a recovery, and then random plans. */

@@ -31,7 +31,8 @@ function hasSameCause(found: FailedChaosRun<FinishedKafkaRun>, simpler: FailedCh
   const after = traceRecord(simpler.runState, simpler.violation)
   // An early kill makes a consumer that starts at `latest` skip records, whatever its handler does.
   if (before.isSkipped !== after.isSkipped) return false
-  // One bug gets different advice after a rejected write and after a kill, but not after two kills.
+  // The suggested fix stands for the cause. It can be compared only between two kills, because one bug gets different
+  // advice after a rejected write.
   const hadKill = found.fired.some(({ kind }) => kind === "kill")
   return !hadKill || suggestFix(before) === suggestFix(after)
 }
@@ -110,7 +111,10 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return super.isConclusive(seen) || (events.end[0]?.ending === "drained" && hasFullWait)
   }
 
-  /** A value can vary too slowly for the first runs to show it, as the minute in a timestamp does. */
+  /**
+   * If the control differs from the baseline, the baseline is learnt again with it, and the search goes on. A value can
+   * vary too slowly for the first runs to show it, as the minute in a timestamp does.
+   */
   protected override handleFailedControl(
     control: FinishedKafkaRun,
     undecided: string,

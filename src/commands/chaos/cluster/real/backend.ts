@@ -10,6 +10,8 @@ import type { KafkaRunSetup } from "../../run/context.ts"
 import type { FinishedKafkaRun } from "../../run/run-plan.ts"
 import type { FaultKind } from "../../types.ts"
 
+/* Chooses the release and the settings of the real brokers for `--real`. */
+
 const newestRelease = "4.4.0"
 /** Broker settings begin with `group.` too, but have more parts. */
 const modelRule = /^(compaction|kafka|kraft|transactions)\.|^group\.\w+$/

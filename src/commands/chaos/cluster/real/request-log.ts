@@ -8,6 +8,8 @@ import { readBatches } from "../../../../wire/kafka/records.ts"
 import type { RunLog } from "../../core/log.ts"
 import type { ProxiedRequest } from "./connection.ts"
 
+/* Describes the application's requests to real brokers, one line each, for the bug report of `--markdown`. */
+
 type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
 
 /** The top-level fields that tell most about a request or a response, with their labels. */

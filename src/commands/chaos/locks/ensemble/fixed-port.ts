@@ -10,7 +10,10 @@ function relay(from: Socket, to: Socket): void {
   from.on("error", () => to.destroy()).on("close", () => to.destroySoon())
 }
 
-/** Also serves an ensemble from `port` on. Each connection is forwarded to the listener of the instance that has opened it. */
+/**
+ * Also serves an ensemble from `port` on. Each connection is forwarded to the listener of the instance that has opened
+ * it.
+ */
 export async function addFixedPorts(
   ensemble: ChaosEnsemble,
   port: number,

@@ -1,6 +1,11 @@
 import { groupBy } from "../../../../support/collections.ts"
 import type { LockEvents } from "./events.ts"
 
+/*
+ * Measures how long the lock was blocked by instances that exited without releasing it. That time is no stall of their
+ * successors.
+ */
+
 /** The ephemeral node of an instance that has exited. It can block the lock until its session expires. */
 export interface AbandonedNode {
   /** When its owner exited. */

@@ -2,8 +2,9 @@ import type { LockEvents } from "./events.ts"
 import { isSequential, listOwnershipChanges, parentOf, withoutSequence } from "./nodes.ts"
 
 /*
- * Decides whether an instance has bid for the lock. The lock is among the nodes that a leader has created before its first
- * report, but nothing tells it from a membership node. So a bid is certain only if an instance has tried to create all of them.
+ * Decides whether an instance has bid for the lock. The lock is among the nodes that a leader has created before its
+ * first report, but nothing tells it from a membership node. So a bid is certain only if an instance has tried to
+ * create all of them.
  */
 
 /** The nodes that an instance has created before an event, without their parents. */

@@ -4,7 +4,10 @@ import type { LockFault } from "../types.ts"
 /* What a run on ZooKeeper records. Everything in this folder is a pure function of these events. */
 
 export interface LockEventData extends LifecycleEventData, FaultEventData<LockFault> {
-  /** A piece of work as the leader or lock holder. With `electedAt`, it is only a moment in a term whose start the instance has logged. */
+  /**
+   * A piece of work as the leader or lock holder. With `electedAt`, it is only a moment in a term whose start the
+   * instance has logged.
+   */
   report: { instance: string; token?: bigint | undefined; electedAt?: number | undefined }
   /** An instance logs the end of its term. */
   revocation: { instance: string }

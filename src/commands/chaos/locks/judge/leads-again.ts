@@ -4,10 +4,15 @@ import { hasCompeted } from "./bids.ts"
 import type { LockEvents, LockTimeLimits } from "./events.ts"
 import { type LockFinding, newUndecidedFinding } from "./finding.ts"
 
+/* Checks `leads-again`: once the faults are over, reports of work must not stop for longer than the timeout. */
+
 /** If the servers have lagged for longer, clients may have given up on them. */
 const toleratedLag = (timeout: number): number => Math.max(10, timeout / 3)
 
-/** The timeout does not run during a restart. That holds only for the first one, or a crash loop would never end. */
+/**
+ * Moves the start of the timeout to the end of a restart. Only the first restart gets that, or a crash loop would never
+ * time out.
+ */
 function postponeForRestart({ start, up, exit, fault }: LockEvents, limits: LockTimeLimits, from: number): number {
   for (const { instance, at } of start) {
     if (!fault.some((one) => one.at <= at)) continue

@@ -1,5 +1,7 @@
 import type { LockEvent, LockEvents } from "./events.ts"
 
+/* Helpers for the paths of ZooKeeper's nodes, and for who owns them. */
+
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf("/"))
 export const isSequential = (path: string): boolean => /\d{10}$/.test(path)
 /** The path in the request that has created a node. */
@@ -8,7 +10,10 @@ export const withoutSequence = (path: string): string => path.replace(/\d{10}$/,
 /** Client libraries read the ensemble's own nodes after each reconnect. That is no step of a lock recipe. */
 export const isInternal = (path = ""): boolean => path.startsWith("/zookeeper/")
 
-/** A recipe without ephemeral nodes claims with persistent ones. */
+/**
+ * The creations and deletions of the nodes that may be locks. These are the ephemeral nodes, or the persistent ones if
+ * the application has no others.
+ */
 export function listOwnershipChanges({ node, request }: LockEvents): readonly LockEvent<"node">[] {
   if (node.length > 0) return node
   return request

@@ -6,9 +6,14 @@ import { type LockFinding, newUndecidedFinding } from "./finding.ts"
 import { type LeaderOverlap, mayBeUnaware } from "./overlaps.ts"
 import { isReleased } from "./terms.ts"
 
+/* Checks `one-leader`: decides whether an overlap that `overlaps.ts` has found is a violation. */
+
 /** On a machine with free cores, output is not later than this. */
 export const lateOutputSeconds = 1
-/** Busy cores delay a leader that steps down, but not by more the longer it goes on. */
+/**
+ * The most that busy cores can excuse. They delay a leader that steps down, but the delay does not grow with the length
+ * of the overlap.
+ */
 const saturationSecondsMax = 3
 
 /** The length of an overlap, without what an overloaded machine may have added. */
@@ -19,7 +24,7 @@ function measureCertainSeconds({ from, to }: LeaderOverlap, events: LockEvents):
   return Math.max(usableSeconds({ lag, saturation }, from, to), withoutLag - saturationSecondsMax)
 }
 
-/** An overlap counts even once, unless late output or overload can explain it. */
+/** Judges one overlap. A violation needs no rerun, unless late output or an overloaded machine could explain it. */
 export function checkOverlap(
   overlap: LeaderOverlap,
   events: LockEvents,

@@ -3,6 +3,8 @@ import type { LockEvents, LockTimeLimits } from "./events.ts"
 import { listOwnershipChanges } from "./nodes.ts"
 import { isReleased, type LeadershipTerm, type LeaderWork } from "./terms.ts"
 
+/* Finds the times in which two instances work as leaders, from the order of their reports. */
+
 /** Another instance has reported between the reports of one term. */
 export interface LeaderOverlap {
   readonly terms: readonly [own: LeadershipTerm, other: LeadershipTerm]
@@ -12,7 +14,10 @@ export interface LeaderOverlap {
   readonly count: number
 }
 
-/** Output can arrive late, and so put a report on the wrong side of a handover, at either end of a term. */
+/**
+ * An overlap needs this many interleaved reports, over `secondsMin`. Output can arrive late, which puts a report on the
+ * wrong side of a handover, once at each end of a term.
+ */
 const countMin = 3
 const secondsMin = 0.3
 
@@ -44,7 +49,7 @@ export function findOverlaps(work: readonly LeaderWork[], limits: LockTimeLimits
   return [...closed, ...open.values()]
 }
 
-/** Whether late output cannot explain it. */
+/** Whether an overlap is too long to come from late output. */
 export const isReal = ({ count, from, to }: Omit<LeaderOverlap, "terms">): boolean =>
   count >= countMin && to - from >= secondsMin
 

@@ -4,14 +4,22 @@ import { findAbandonedNodes, measureBlockedSeconds } from "./abandoned.ts"
 import type { LockEvent, LockEvents, LockTimeLimits } from "./events.ts"
 import { listOwnershipChanges } from "./nodes.ts"
 
-/** A former leader may finish its turn, and may notice its loss only between two reports. */
+/* Groups the reports of work into terms, and learns the application's time limits from a run without faults. */
+
+/**
+ * The default overlap, in turns and in gaps between reports. A former leader may finish its turn, and may notice only
+ * between two reports that it has lost the lock.
+ */
 const defaultOverlap = { turns: 2, gaps: 3 }
-/** An application that seldom reports needs longer to show that it has a leader. After a crash, a successor waits for a session to expire. */
+/**
+ * An application that seldom reports needs longer to show that it has a leader. After a crash, a successor waits for a
+ * session to expire.
+ */
 const defaultTimeout = { seconds: 30, gaps: 4, sessions: 2 }
 
 /**
- * The time from one claim of an instance to its next. To get a lock back, an instance must create a node. So it has
- * believed that it leads throughout the reports of one term, however quickly the lock changes hands.
+ * The time from one node that an instance creates to its next. To get a lock back, an instance must create a node. So
+ * between two reports of one term, it has believed all along that it leads, however quickly the lock changes hands.
  */
 export interface LeadershipTerm {
   readonly instance: string
@@ -82,7 +90,10 @@ function measurePace(events: LockEvents): LockPace {
   }
 }
 
-/** The limits that suit an application, from a run without faults. They are for that run, or for later ones with sessions of at most `sessionMax`. */
+/**
+ * The limits that suit an application, from a run without faults. They are for that run, or for later ones with
+ * sessions of at most `sessionMax`.
+ */
 export function learnLimits(
   events: LockEvents,
   given: Pick<LockSetup, "overlap" | "timeout" | "startTimeout">,

@@ -2,12 +2,17 @@ import type { LockEvents, LockTimeLimits } from "./events.ts"
 import { mayBeUnaware } from "./overlaps.ts"
 import { isReleased, type LeaderWork } from "./terms.ts"
 
+/* Checks `tokens-increase`: a new leader's fencing token must be higher than those of all earlier leaders. */
+
 type Fenced = LeaderWork & { readonly token: bigint }
 
 /** Reports of two instances that are closer than this may have arrived in the wrong order. */
 const latencySeconds = 0.5
 
-/** A former leader may still use its old token: that is what fencing is for. */
+/**
+ * Whether a report begins a new leadership. Only then must its token be the highest, because a former leader may still
+ * use its old one: that is what fencing is for.
+ */
 function isNewLeader(
   report: Fenced,
   previous: Fenced | undefined,

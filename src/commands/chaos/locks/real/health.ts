@@ -19,7 +19,10 @@ async function fetchRole(address: Address): Promise<ServerRole> {
   return mode === "standalone" ? "leader" : (mode ?? "looking")
 }
 
-/** Polls real servers. Time in which they are slow or absent without a fault is recorded as lag, which the judge deducts. */
+/**
+ * Polls real servers. Time in which they are slow or absent without a fault is recorded as lag, which the judge
+ * deducts.
+ */
 export class HealthMonitor {
   readonly #servers: RunServers
   readonly #context: ChaosRunContext

@@ -16,6 +16,8 @@ import type { ChaosRunContext } from "../../core/run-context.ts"
 import type { RealServers } from "../../types.ts"
 import { systemProperties } from "./settings.ts"
 
+/* Starts, kills and partitions the processes of a real ZooKeeper ensemble. */
+
 class ProcessesWithProperties extends ServerProcesses {
   readonly #options: readonly string[]
 
@@ -55,7 +57,7 @@ export interface RunServers {
   breakLinks(): Undo
 }
 
-/** Does not wait until they serve. They end with the run. */
+/** Starts the servers, without waiting until they serve. They end with the run. */
 export async function launchServers(
   { release, count, settings }: RealServers,
   { defer, clock, fail }: ChaosRunContext,

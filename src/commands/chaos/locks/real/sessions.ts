@@ -11,7 +11,10 @@ export interface SessionConnection {
   isOpen(): boolean
 }
 
-/** The sessions of the instances on real servers. Handshakes tell whose they are, and transactions what they own and when they end. */
+/**
+ * The sessions of the instances on real servers. Handshakes tell whose they are, and transactions what they own and
+ * when they end.
+ */
 export class RealSessions {
   readonly #logs: TransactionLogs
   readonly #onContainerRemoval: (path: string) => void

@@ -4,6 +4,8 @@ import type { RealServers } from "../../types.ts"
 import { chooseSettings } from "../ensemble/settings.ts"
 import type { LockSetup } from "../resolved.ts"
 
+/* The settings of the real ZooKeeper servers for `--real`. */
+
 /** A real leader cannot be told to check for empty containers. So it checks often enough to do so in each outage. */
 export const containerCheckMs = 500
 /** How long servers wait for each other: enough for a busy machine, and less than an isolation lasts. */
@@ -11,7 +13,9 @@ const peerTimeoutsMs = { init: 25_000, sync: 5000 }
 const defaultTickMs = 2000
 /** ZooKeeper ignores these in zoo.cfg. */
 export const systemProperties = ["znode.container.checkIntervalMs", "jute.maxbuffer"]
-/** Others could name the addresses and folders of the user's own ensemble. */
+/**
+ * The settings that `--set` may pass on. Any other could name the addresses or the folders of the user's own ensemble.
+ */
 const settableNames = ["tickTime", "minSessionTimeout", "maxSessionTimeout", "maxClientCnxns", ...systemProperties]
 
 export function chooseRealSettings(setup: LockSetup): RealServers["settings"] {

@@ -16,8 +16,8 @@ function readBytes(descriptor: number, position: number, count: number): Buffer 
 }
 
 /**
- * Follows the transaction logs of an ensemble. A majority logs each transaction before any client can learn of it. So, unlike
- * a watch, a read of the logs is never behind the application, and it needs neither a quorum nor permissions.
+ * Follows the transaction logs of an ensemble. A majority logs each transaction before any client can learn of it. So,
+ * unlike a watch, a read of the logs is never behind the application, and it needs neither a quorum nor permissions.
  */
 export class TransactionLogs {
   readonly #folders: readonly string[]

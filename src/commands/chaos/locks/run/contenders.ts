@@ -14,7 +14,7 @@ import type { LockEventData } from "../judge/events.ts"
 import type { LockFault } from "../types.ts"
 import type { LockRunContext } from "./context.ts"
 
-/** Closer reports of one instance add nothing, and a tight loop prints millions. */
+/** Reports of one instance that are closer together than this are dropped, because a tight loop prints millions. */
 const resolutionSeconds = 0.02
 const attemptsMax = 3
 /** An elected instance counts as reporting at this interval. */
@@ -52,7 +52,7 @@ export class LockContenders extends Supervisor<SupervisedInstance> {
     return running.filter(({ name, slot }) => (on === "waiter" ? name !== leader : slot === on)).slice(0, 1)
   }
 
-  /** A leader may never print the line of a standby. */
+  /** An instance that has led is ready too, because a leader may never print the line of `--ready`. */
   override isReady(one: SupervisedInstance): boolean {
     return super.isReady(one) || this.#context.journal.events.report.some(({ instance }) => instance === one.name)
   }
@@ -169,7 +169,10 @@ export class LockContenders extends Supervisor<SupervisedInstance> {
     else this.#beginTerm(instance, match.groups?.token)
   }
 
-  /** A paused instance cannot log the end of its term, and one that shuts down often does not. So neither counts as leading. */
+  /**
+   * A paused instance cannot log the end of its term, and one that shuts down often does not. So neither counts as
+   * leading.
+   */
   #beginTerm(instance: SupervisedInstance, token: string | undefined): void {
     const { journal, clock } = this.#context
     const term = { electedAt: journal.now, token }

@@ -10,7 +10,12 @@ import type { LockContenders } from "./contenders.ts"
 import type { LockRunContext } from "./context.ts"
 import type { SessionObserver } from "./sessions.ts"
 
-/** Where a fault strikes. */
+/*
+ * The fault table for ZooKeeper, at the end of this file, and the functions that inject its faults. Lengths are
+ * multiples of the application's session timeout.
+ */
+
+/** The run, and the instances and the request that the fault is to hit. */
 interface LockFaultContext extends LockRunContext {
   readonly contenders: LockContenders
   readonly sessions: SessionObserver
@@ -28,10 +33,15 @@ interface ZooKeeperFault extends FaultDefinition<LockFaultContext> {
 type Effect = ZooKeeperFault["prepare"]
 type Action = (context: LockFaultContext) => unknown
 
-/** Fault durations in session timeouts. Clients give up a silent connection after two thirds of one, and above 1 a session expires. */
+/**
+ * Fault durations in session timeouts. Clients give up a silent connection after two thirds of one, and above 1 a
+ * session expires.
+ */
 const durations = { delay: 0.25, short: 0.6, silence: 1.3, pause: 1.5, long: 2.2 }
 
-/** On real servers, a session can outlast another fault and its own timeout by this much, since an election renews it. */
+/**
+ * On real servers, a session can outlast another fault and its own timeout by this much, since an election renews it.
+ */
 const lateExpirySeconds = 60
 
 const secondsOf = ({ limits }: LockFaultContext, span: number): number => span * limits().session
@@ -69,7 +79,10 @@ function findSessionSeconds(context: LockFaultContext): number {
   return Math.max(0, ...sessions.map(({ timeoutMs }) => timeoutMs / 1000))
 }
 
-/** ZooKeeper's periodic check can fall into any outage, and it matters most just before the clients return. */
+/**
+ * Lets ZooKeeper remove empty container nodes now. Its periodic check can fall into any outage, and does the most harm
+ * just before the clients return.
+ */
 async function checkContainers({ ensemble, sessions }: LockFaultContext): Promise<void> {
   sessions.read()
   await ensemble.checkContainers()
@@ -90,7 +103,10 @@ async function keepUntil({ defer }: LockFaultContext, undos: (() => void)[], end
   undo()
 }
 
-/** The end of the silence would tell a leader what it must find out on its own. */
+/**
+ * Keeps a silence going until the instance has stopped working. If it ended earlier, the instance would learn of its
+ * expired session from ZooKeeper, and the run would not show whether it steps down on its own.
+ */
 async function untilSteppedDown(context: LockFaultContext, name: string): Promise<void> {
   const { journal } = context
   const { session, gap, overlap, timeout } = context.limits()

@@ -16,6 +16,10 @@ import type { LockFault } from "../types.ts"
 import type { LockRunContext } from "./context.ts"
 import { LockRunner } from "./runner.ts"
 
+/*
+ * One run on ZooKeeper from start to verdict: starts an ensemble, runs the instances on it, and has the journal judged.
+ */
+
 /** A run on ZooKeeper that has ended, with its verdict. */
 export interface LockRun extends LockVerdict, Pick<FinishedRun, "skipped" | "log" | "isOverloaded" | "longestDelay"> {
   readonly plan: readonly LockFault[]
@@ -25,7 +29,7 @@ export interface LockRun extends LockVerdict, Pick<FinishedRun, "skipped" | "log
   readonly seconds: number
 }
 
-/** Limits that show a likely failure sooner. No verdict rests on them. */
+/** Shorter limits for early alarms and for shrinking. A failure is always confirmed with the full ones. */
 export const shortenLimits = (limits: LockTimeLimits): LockTimeLimits => ({
   ...limits,
   timeout: Math.max(limits.timeout / 3, Math.min(limits.timeout, 2 * (limits.gap + (limits.handover ?? 0)))),
@@ -83,20 +87,23 @@ async function executePlan(
   }
   journal.seal()
   const result = evaluate(context.limits())
-  // Only a stall might have ended if the run had gone on.
+  // In a stopped run, two leaders or a bad token remain facts. A stall might have ended if the run had gone on.
   const isFinal = result.violation !== undefined && result.violation.property !== "leads-again"
   return setup.shouldStop?.() && !isFinal ? { ...result, ...stoppedVerdict } : result
 }
 
 /** Runs one plan on a new ensemble. */
-export function runLockPlan(setup: LockSetup, order: PlanRunRequest<LockRun>): Promise<LockRun> {
+export function runLockPlan(setup: LockSetup, request: PlanRunRequest<LockRun>): Promise<LockRun> {
   const journal = new EventRecorder<LockEventData>(noLockEvents(), "Let the application wait between two attempts")
   const limits = (): LockTimeLimits => setup.limits ?? learnLimits(journal.events, setup)
-  return withRunContext({ setup, journal }, order, async (base) => {
+  return withRunContext({ setup, journal }, request, async (base) => {
     const served = await (setup.realServers ? startRealEnsemble(setup.realServers, base) : startServedEnsemble(setup))
     base.defer(() => Promise.all([base.clock.stop(), served.stop()]))
     const ensemble = setup.port ? await addFixedPorts(served, setup.port, base) : served
     const placeholders = { ...base.placeholders, zookeeper: ensemble.connectString }
-    return executePlan({ ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits }, order)
+    return executePlan(
+      { ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits },
+      request,
+    )
   })
 }

@@ -14,7 +14,10 @@ import { SessionObserver } from "./sessions.ts"
 
 /** A run without faults waits for so many reports, which show the application's pace. */
 const reportsMin = 5
-/** Judging takes time in proportion to the events, and the servers share this thread. So the pause between verdicts grows. */
+/**
+ * Judging takes time in proportion to the events, and the servers share this thread. So the pause between verdicts
+ * grows.
+ */
 const eventsPerPauseSecond = 10_000
 /** Instance 1 may not lead while it is alone, so its head start has a limit. */
 const headStartSeconds = (session: number): number => Math.min(10, 2 * session)
@@ -33,7 +36,9 @@ export class LockRunner {
   readonly #judge: () => LockVerdict
   readonly #injector: FaultInjector<LockFault>
   readonly #hasFaults: boolean
-  /** The instances that have reported since their newest node. A release and a failed attempt may send the same request. */
+  /**
+   * The instances that have reported since their newest node. A release and a failed attempt may send the same request.
+   */
   readonly #haveLed = new Set<string>()
   /** Since when a report may trigger the next fault. */
   #armedAt = Number.POSITIVE_INFINITY
@@ -108,7 +113,7 @@ export class LockRunner {
     await Promise.all(Array.from({ length: setup.instances - 1 }, (_, index) => this.#contenders.join(index + 2)))
   }
 
-  /** Waits for a report so late that a blocked queue or a second leader would have shown. */
+  /** Watches the instances for long enough that a blocked queue or a second leader would have shown. */
   async #observe(isInterrupted: () => boolean): Promise<void> {
     const { journal, limits } = this.#context
     const { report, fault } = journal.events

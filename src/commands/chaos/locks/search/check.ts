@@ -16,6 +16,8 @@ import { type LockRun, runLockPlan } from "../run/run-plan.ts"
 import type { LockReport } from "../types.ts"
 import { LockSearch } from "./search.ts"
 
+/* A whole check on ZooKeeper: one run without faults, and then the search. */
+
 /** The sweep has many plans, so it needs several runs at once. Each run has its own processes, so there is a cap. */
 const parallelRuns = { min: 5, max: 24 }
 /** How many seconds of instance starts one core is given at a time, so that slow starts get fewer runs. */
@@ -29,11 +31,11 @@ const requestsPerSecond = 800
 /** Runs mostly wait. What limits their number is the processor time for starts and for requests. */
 function chooseParallelism({ events: { start, up, request }, seconds }: LockRun): number {
   const startSeconds = (up[0]?.at ?? 0) - (start[0]?.at ?? 0)
-  const lanes = Math.min(
+  const affordableRuns = Math.min(
     (startSecondsPerCore * availableParallelism()) / startSeconds,
     (requestsPerSecond * seconds) / request.length,
   )
-  return Math.min(parallelRuns.max, Math.max(parallelRuns.min, Math.round(lanes) || 0))
+  return Math.min(parallelRuns.max, Math.max(parallelRuns.min, Math.round(affordableRuns) || 0))
 }
 
 /** Runs the application without faults, to learn its session timeout, its pace and its requests. */

@@ -5,9 +5,17 @@ import { listOwnershipChanges, withoutSequence } from "../judge/nodes.ts"
 import { lockFaults } from "../run/faults.ts"
 import type { LockFault, LockFaultKind, LockTrigger } from "../types.ts"
 
+/*
+ * The fault plans for ZooKeeper. A step is one request of the application's lock recipe, as a run has shown it.
+ * `schedule.ts` puts the plans in order.
+ */
+
 export type LockPlan = readonly LockFault[]
 
-/** An orphaned node or a lost watch does no harm until the leader goes. */
+/**
+ * Most plans end by removing the leader, because an orphaned node or a lost watch does no harm until another instance
+ * must take over.
+ */
 const handover: LockFault = { kind: "remove-instance" }
 
 const instanceFaults = ["silence", "expire-session", "kill", "pause", "disconnect", "short-silence", "stop"] as const
@@ -28,7 +36,10 @@ export const waiterPlans: readonly LockPlan[] = [
   [{ kind: "add-instance" }, { kind: "quorum-loss" }, handover],
 ]
 
-/** A healthy instance hides that another never recovers. Only without any is the lock's parent left empty. */
+/**
+ * Each fault on all instances at once. Otherwise a healthy instance would hide that another never recovers, and the
+ * lock's parent node would never be empty.
+ */
 export const allInstancePlans: readonly LockPlan[] = instanceFaults.map((kind) => [{ kind, on: "all" }, handover])
 
 const atReconnect = (from: number): LockTrigger => ({ api: "connect", from, count: 1 })
@@ -59,7 +70,10 @@ const faultPairs: readonly LockPlan[] = [
   ],
 ]
 
-/** Two faults. A handover counts as one if the successor is cut off meanwhile, or must then recover alone. */
+/**
+ * Plans with two faults. In the first two, the removal of the leader is one of them: its successor must recover alone,
+ * or is cut off during the handover.
+ */
 export const combinedPlans: readonly LockPlan[] = [
   [handover, { kind: "silence" }],
   [
@@ -69,7 +83,7 @@ export const combinedPlans: readonly LockPlan[] = [
   ...faultPairs.map((pair) => [...pair, handover]),
 ]
 
-/** These show the requests of a successor, and those after a reconnect and in a new session. */
+/** Plans that reveal further steps: the requests of a successor, and those after a reconnect or in a new session. */
 export const discoveryPlans: readonly LockPlan[] = [
   [{ ...handover, on: 1 }],
   [{ kind: "disconnect", on: 2 }],
@@ -77,7 +91,10 @@ export const discoveryPlans: readonly LockPlan[] = [
   [{ kind: "expire-session", on: 1 }],
 ]
 
-/** The requests after the last fault. A loop counts once, since its requests differ only in ids. */
+/**
+ * The steps that a run has shown after its last fault, as triggers. The requests of a loop count once, since they
+ * differ only in ids.
+ */
 export function findRecipeSteps(
   { request, fault }: LockEvents,
   isWanted: (one: LockEvent<"request">) => boolean = () => true,
@@ -117,9 +134,10 @@ export function planLostMessages(before: LockPlan, at: LockTrigger, takesTurns: 
 }
 
 /**
- * No session expires without a quorum. So a client that gives up its session meanwhile returns in a new one, and still finds
- * the node whose response it has missed. That depends on when each client reconnects, so it gets a run for each ending:
- * either instance goes, or none.
+ * Loses the response to a request that takes the lock, and the quorum with it. No session expires without a quorum. So
+ * a client that gives up its session meanwhile returns in a new one, and still finds the node of its old one. What
+ * follows depends on when each client reconnects, so there are three plans: the leader is removed, a waiter is, or
+ * nobody is.
  */
 export function planLostClaim(before: LockPlan, at: LockTrigger): readonly LockPlan[] {
   const plan: LockPlan = [...before, { kind: "lose-response", at }, { kind: "quorum-loss", withPrevious: true }]

@@ -40,7 +40,10 @@ function planLostClaims({ kinds }: LockSetup, before: LockPlan, steps: readonly 
   return steps.flatMap((step) => planLostClaim(before, step))
 }
 
-/** Each fault on each role and on all instances, pairs of faults, a lost message at each step of the recipe, and then random plans. */
+/**
+ * Each fault on each role and on all instances, pairs of faults, a lost message at each step of the recipe, and then
+ * random plans.
+ */
 export function createLockSchedule(setup: LockSetup, first: LockEvents): PlanSchedule<LockSetup, LockRun> {
   const kinds = setup.kinds.filter((kind) => !explainInapplicable(kind, setup))
   const steps = findRecipeSteps(first)

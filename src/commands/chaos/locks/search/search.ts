@@ -31,7 +31,10 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
   #hasRevocation = false
   /** The errors with which instances have ended after a stop signal, each with an error line of such an instance. */
   readonly #shutdownErrors = new Map<string, string | undefined>()
-  /** The same in runs with late timers. There, an instance may have crashed before the signal, unnoticed. */
+  /**
+   * Such errors in runs in which Quorate's thread lagged. There, an instance may have crashed before the signal,
+   * unnoticed.
+   */
   readonly #lateErrors = new Map<string, string | undefined>()
   #laggingRuns = 0
 
@@ -58,7 +61,8 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
       changes: limits ? { shrink: { limits: shortenLimits(limits) } } : {},
       buildFailure: (result) => buildLockFailure(result, this.calibration.setup),
       checkControl: ({ violation, undecided }) =>
-        // Trouble in another run does not explain two leaders, unless it shows that handovers cannot be seen.
+        // Trouble in the control does not explain two leaders, unless it shows that this application's handovers cannot
+        // be observed.
         found.violation.mustRepeat && (!found.violation.overlap || undecided?.cause === "ambiguous")
           ? (undecided?.message ?? (violation && `even without faults, ${violation.message}`))
           : undefined,
@@ -96,7 +100,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
       notes.push(
         `In ${formatCount(this.#laggingRuns, "run")}, the machine was so busy that the servers responded late. Clients can then lose their connections without a fault. To avoid that, lower --parallel`,
       )
-    if (elected && !this.#hasRevocation && this.tally.runs > 0)
+    if (elected && !this.#hasRevocation && this.totals.runs > 0)
       notes.push(
         `${revoked ? "No leader printed a line that matches" : "There is no"} --revoked, so only an exit ended a term`,
       )
@@ -106,7 +110,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
   #coverage({ overlap, gap, session, handover = 0 }: LockTimeLimits): readonly string[] {
     const [{ events }] = this.calibration.runs
     return [
-      this.tally.checks.get("one-leader") === 0
+      this.totals.checks.get("one-leader") === 0
         ? "The turns had too few reports to show whether they overlap. Report at least four times, over half a second, while the lock is held"
         : `A former leader was allowed to overlap with its successor for ${formatSeconds(overlap)} (--overlap). The longest overlap was ${formatSeconds(this.#overlap)}`,
       events.report.every(({ token }) => token === undefined) &&

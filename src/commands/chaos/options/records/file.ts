@@ -8,6 +8,8 @@ import type { InputRecord } from "../types.ts"
 import { scanContainer } from "./json-text.ts"
 import { parseRecord, type RecordData, type RecordSource } from "./record.ts"
 
+/* Splits the file of `--records` into entries. `record.ts` parses each JSON entry. */
+
 export const fileBytesMax = 16 * 2 ** 20
 
 export type InputRecords = readonly InputRecord<RecordData>[]

@@ -1,4 +1,7 @@
-/* JSON as it was typed. `JSON.parse` would round a 64-bit id, and on Node 20 it does not give the source of a value. */
+/*
+ * Splits JSON text without parsing its values, so that they keep their exact text. `JSON.parse` would round a 64-bit
+ * id, and on Node 20 it does not give the source of a value.
+ */
 
 /** Finds the end of the object or array that opens at `start`, and the text between its own commas and colons. */
 export function scanContainer(text: string, start = 0): { readonly end: number; readonly parts: readonly string[] } {

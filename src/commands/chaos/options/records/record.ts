@@ -4,6 +4,8 @@ import { truncateLine } from "../../../../support/text.ts"
 import type { InputRecord } from "../types.ts"
 import { splitItems, splitMembers, unquote } from "./json-text.ts"
 
+/* Parses one JSON entry of `--records` into a key, a value and headers. */
+
 export type RecordData = string | Uint8Array | null
 type Fields = ReadonlyMap<string, string>
 

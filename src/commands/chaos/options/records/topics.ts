@@ -4,6 +4,8 @@ import { optionError } from "../conflicts.ts"
 import type { ChaosOptions } from "../types.ts"
 import type { InputRecords, NoteCallback } from "./file.ts"
 
+/* Decides which input topic each record of `--records` goes to. */
+
 /** The records of one file or list, and the topic that the user has named for all of them. */
 export interface RecordSet {
   readonly topic?: string | undefined

@@ -17,7 +17,9 @@ import {
   type PropertyOf,
   type ReportOf,
   type SearchSetup,
+  wasStopped,
 } from "./finished-run.ts"
+import { type OptionalObservation, summarizeObservations } from "./optional.ts"
 import type { RealBackend, RealTrial } from "./real.ts"
 import { describeConfirmation, tryOnRealServers } from "./real.ts"
 import type { PlanRunner } from "./runner.ts"
@@ -37,10 +39,14 @@ export interface ChaosCalibration<Setup, Run> {
 const furtherNote =
   "The check stopped at the first failing plan. To look past it, pass --keep-going or --skip-fault NAME"
 
+const interruptedDoubt = "the check was interrupted, so this report covers only the runs that had finished"
+const interruptedNote =
+  "The check was interrupted while it confirmed a failure. Fewer faults may be enough, and the control without faults may not have finished"
+
 /** A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance. */
 const retriedCauses: readonly string[] = ["slow", "start", "harnessError"] satisfies UndecidedRunReason["cause"][]
 
-/** What became of a run that raised an early alarm, and then did not fail in that way. */
+/** Tells the user why an early alarm is withdrawn. */
 function describeDroppedAlarm({ violation, undecided }: FinishedRun): string {
   const other = violation ?? undecided
   return other ? `That run ended differently: ${other.message}` : "That run recovered in time, so it is no failure"
@@ -50,23 +56,36 @@ const toRecord = <Name extends string, Value>(
   entries: Iterable<readonly [Name, Value]>,
 ): Partial<Record<Name, Value>> => Object.fromEntries(entries) as Partial<Record<Name, Value>>
 
-/** The search for failures of an application that has run without faults. */
+/**
+ * The search of one check, from the end of calibration to the report. It takes plans from the schedule, has each
+ * failing run confirmed, and adds up the runs. A subclass supplies what is specific to Kafka or to ZooKeeper.
+ *
+ * Invariants:
+ * - The verdict is `violated` only with a confirmed failure, and `passed` only if there is no doubt at all.
+ * - Faults are injected only while all runs in `calibration` have passed. Adding a failed run there ends the search.
+ * - The totals have each finished run of the calibration and of the schedule once. They have no stopped run, and no
+ *   run that only shrinks or confirms a failure.
+ * - What the runs show about optional properties never changes the verdict.
+ */
 export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends FinishedRun> {
   protected abstract readonly schedule: PlanSchedule<Setup, Run>
   /** How the second attempt at an undecided run differs from the first. */
   protected readonly retryChanges: Partial<Setup> = {}
-  protected readonly tally: RunTotals<Run>
+  protected readonly totals: RunTotals<Run>
   /** The reasons why the check is undecided, each with the run that shows it. */
   protected readonly undecidedReasons = new Map<string, Run>()
   protected calibration: ChaosCalibration<Setup, Run>
-  /** Whether a run has caught up after a stall. Then the next stall is not worth an early look. */
+  /** Whether a run has caught up after an early alarm. Later stalls then raise no alarm, since they may recover too. */
   protected hasRecovered = false
   readonly #runner: PlanRunner<Setup, Run>
   readonly #failures: FailureOf<Run>[] = []
   /** The failures of the model that real servers have not shown. */
   readonly #unconfirmed: (SuspectPlan<Run["plan"][number]> & { readonly failure: RunEvidence })[] = []
-  /** The properties that need no follow-up after the current failure. */
+  /** The properties whose violation has been examined already, so that `#followUp` takes each one only once. */
   #examined = new Set<PropertyOf<Run>>()
+  /** For each run that has passed, what it has shown about the optional properties. */
+  readonly #observations: (readonly OptionalObservation<Run>[])[] = []
+  #isConfirmationInterrupted = false
   #servers: RealServers | undefined
   /** Seconds spent on confirming failures. They do not count against the default time limit. */
   #confirmSeconds = 0
@@ -74,10 +93,12 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   constructor(calibration: ChaosCalibration<Setup, Run>, runner: PlanRunner<Setup, Run>) {
     this.calibration = calibration
     this.#runner = runner
-    this.tally = new RunTotals(calibration.setup)
+    this.totals = new RunTotals(calibration.setup)
   }
 
   protected abstract planConfirmation(found: FailedChaosRun<Run>): ConfirmationPlan<Setup, Run>
+  /** Takes each run that is counted, for the subclass's own totals. */
+  protected abstract record(result: Run): void
   protected abstract buildEvidence(result: Run): RunEvidence
   protected abstract describeProfile(): readonly ProfileEntry[]
   /** Why a kind of fault does not apply to the application. */
@@ -86,6 +107,11 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   protected abstract isRequired(property: PropertyOf<Run>): boolean
   /** `isComplete`: the search has come to its end without a failure. */
   protected abstract notes(isComplete: boolean): readonly string[]
+
+  /** What a run that has passed shows about the properties that the user has not enabled. Locks have none. */
+  protected observeOptional(_result: Run): readonly OptionalObservation<Run>[] {
+    return []
+  }
 
   async run(backend: RealBackend<Setup, Run>): Promise<ReportOf<Run>> {
     const { setup, runs } = this.calibration
@@ -100,8 +126,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
 
   async #replayOnRealServers(backend: RealBackend<Setup, Run>, plan: FaultPlanOf<Run>): Promise<void> {
     const { attempts, control, undecided } = await this.#tryOnRealServers(backend, { plan, shrunkFrom: plan.length })
-    for (const result of control ? [...attempts, control] : attempts) this.count({ ...result, undecided: undefined })
-    if (undecided) this.undecidedReasons.set(undecided.message, undecided.run)
+    for (const result of control ? [...attempts, control] : attempts) this.#count(result)
+    // The trial as a whole decides. One undecided attempt does not matter if another one has failed.
+    this.undecidedReasons.clear()
+    if (undecided?.run) this.undecidedReasons.set(undecided.message, undecided.run)
   }
 
   async #confirmOnRealServers(backend: RealBackend<Setup, Run>, failure: FailureOf<Run>): Promise<void> {
@@ -145,7 +173,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
 
   async #search(): Promise<void> {
     const { setup, runs } = this.calibration
-    for (const result of runs) this.count(result)
+    for (const result of runs) this.#count(result)
     const early = runs.find(hasFailed)
     if (early) await this.#examine(early)
     while (
@@ -155,12 +183,15 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     ) {
       const found = await this.#nextFailure()
       if (found) await this.#examineWithOthers(found)
-      else if (!this.schedule.retry(this.tally.unfired)) break
+      else if (!this.schedule.retry(this.totals.unfired)) break
     }
   }
 
-  protected count(result: Run): void {
-    this.tally.add(result)
+  #count(result: Run): void {
+    if (wasStopped(result)) return
+    this.totals.add(result)
+    this.record(result)
+    if (hasPassed(result)) this.#observations.push(this.observeOptional(result))
     if (result.undecided) this.undecidedReasons.set(result.undecided.message, result)
   }
 
@@ -181,7 +212,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
         open.delete(job)
         if (result.undecided && retriedCauses.includes(result.undecided.cause) && !job.isRetry)
           this.schedule.add({ ...job, isRetry: true, changes: this.retryChanges })
-        else if (!result.final) this.count(result)
+        else if (!result.final) this.#count(result)
         if (hasFailed(result)) found = result
         return found !== undefined
       },
@@ -191,7 +222,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     return found
   }
 
-  /** The runs that shrink a failure, or go beside it, can violate other properties. Each of those is followed up, the worst first. */
+  /**
+   * Examines a failing run. The runs that shrink it, or that ran beside it, can violate other properties. Each of those
+   * is then followed up, the worst first.
+   */
   async #examineWithOthers(found: FailedChaosRun<Run>): Promise<void> {
     this.#examined = new Set(this.#failures.map(({ promise }) => promise))
     await this.#examine(found)
@@ -205,7 +239,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     }
   }
 
-  /** Confirming takes minutes, so a lesser harm than a confirmed one only has its plan saved. */
+  /**
+   * Confirms a violation of another property. That takes minutes, so one that is less harmful than a confirmed failure
+   * is only reported as undecided, with its plan.
+   */
   async #followUp(seen: FailedChaosRun<Run>): Promise<void> {
     const { setup } = this.calibration
     const { property, message, mustRepeat } = seen.violation
@@ -213,7 +250,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     if (setup.keepGoing || this.#failures.every(({ promise }) => compareHarm(property, promise) < 0)) {
       const found = this.isConclusive(seen) ? seen : await repeatInFull(setup, this.#runner, seen)
       if (found) return this.#examine(found)
-      // The shortened waits explain it.
+      // The stall did not repeat with the full waits, so the short waits of shrinking had caused it.
       if (mustRepeat && !setup.shouldStop?.()) return
     }
     this.undecidedReasons.set(`another run seemed to violate ${property}, which is not confirmed: ${message}`, seen)
@@ -230,20 +267,22 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     const start = this.#runner.seconds
     const trial = this.planConfirmation(found)
     setup.onFailure?.(trial.buildFailure(found))
-    const [final, result] = await confirm(setup, this.#runner, trial, this.tally.runs - this.tally.runsWithoutFaults)
+    const [final, result] = await confirm(setup, this.#runner, trial, this.totals.runs - this.totals.runsWithoutFaults)
     if (result) this.#confirmSeconds += this.#runner.seconds - start
-    if (found.final) this.count(final)
+    if (found.final) this.#count(final)
     if (result === undefined) {
       this.hasRecovered = hasPassed(final)
       setup.onProgress?.(describeDroppedAlarm(final), "notice")
       if (hasFailed(final)) await this.#examine(final)
     } else if ("failure" in result) {
       this.#failures.push(result.failure)
+      this.#isConfirmationInterrupted ||= setup.shouldStop?.() === true
       this.schedule.avoid(result.failure.plan)
-      // Such a failure would hide all others.
+      // A failure that needs no fault would occur in every run. Adding it to the calibration ends the search.
       if (result.failure.plan.length === 0) this.calibration = { ...this.calibration, runs: [...runs, found] }
     } else {
-      setup.onProgress?.(`That failure was not confirmed: ${result.undecided}`, "notice")
+      // After an interruption, the report follows at once and says the same.
+      if (!setup.shouldStop?.()) setup.onProgress?.(`That failure was not confirmed: ${result.undecided}`, "notice")
       if (result.control) this.handleFailedControl(result.control, result.undecided, found)
       else this.undecidedReasons.set(result.undecided, found)
     }
@@ -261,14 +300,14 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       this.calibration.setup.shouldStop?.()
         ? "the check ended early"
         : "it needs more --runs or --budget"
-    return this.explainInapplicable(kind) ?? this.tally.causes.get(kind) ?? ended
+    return this.explainInapplicable(kind) ?? this.totals.causes.get(kind) ?? ended
   }
 
-  /** What a check without a failure has left untried. */
+  /** The doubts that come from what the check has not tried, such as a requested fault that never took effect. */
   #gaps(): readonly string[] {
     const { setup } = this.calibration
-    const { unfired, checks } = this.tally
-    if (setup.shouldStop?.()) return ["the run was stopped"]
+    const { unfired, checks } = this.totals
+    if (setup.shouldStop?.()) return [interruptedDoubt]
     if (this.#failures.length + this.#unconfirmed.length > 0 || !this.calibration.runs.every(hasPassed)) return []
     return [
       ...unfired
@@ -294,15 +333,19 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     )
   }
 
+  /** The run that shows why the check is undecided. Without one, the first run shows what the application does. */
   #undecidedEvidence(): RunEvidence {
-    const [shown = this.calibration.runs[0]] = this.undecidedReasons.values()
-    const { logs, excerpt, timeline } = this.#unconfirmed[0]?.failure ?? this.buildEvidence(shown)
+    const { setup, runs } = this.calibration
+    // A healthy run says nothing about an interrupted check.
+    const first = setup.shouldStop?.() && hasPassed(runs[0]) ? undefined : runs[0]
+    const [shown = first] = this.undecidedReasons.values()
+    const { logs, excerpt, timeline } = this.#unconfirmed[0]?.failure ?? (shown ? this.buildEvidence(shown) : {})
     return { logs, excerpt, timeline }
   }
 
   #report(): ReportOf<Run> {
     const { setup, runs, notes } = this.calibration
-    const tally = this.tally
+    const { totals } = this
     const [failure, ...otherFailures] = this.#failures.toSorted((one, other) => compareHarm(one.promise, other.promise))
     const doubts = [
       ...new Set([...this.#unconfirmed.map(({ reason }) => reason), ...this.undecidedReasons.keys(), ...this.#gaps()]),
@@ -314,23 +357,26 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       verdict: failure ? "violated" : verdictWithoutFailure,
       ...(failure ? { failure, otherFailures, logs: failure.logs } : doubts.length > 0 && this.#undecidedEvidence()),
       doubts,
+      ...(setup.shouldStop?.() && { isInterrupted: true }),
+      ...(!failure && { optionalProperties: summarizeObservations(this.#observations) }),
       servers: this.#servers,
       suspects: this.#suspects(),
       profile: this.describeProfile(),
       outOfTime: isComplete ? this.schedule.outOfTime : undefined,
-      longestDelay: tally.longestDelay,
+      longestDelay: totals.longestDelay,
       notes: [
         ...notes,
         ...this.notes(isComplete),
+        ...(this.#isConfirmationInterrupted ? [interruptedNote] : []),
         ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
       ],
-      checks: toRecord(tally.checks),
-      fired: toRecord(tally.fired),
+      checks: toRecord(totals.checks),
+      fired: toRecord(totals.fired),
       unfired: toRecord(
-        tally.unfired.map((kind) => [kind, hasSearched ? this.#causeOf(kind) : "the check ended early"]),
+        totals.unfired.map((kind) => [kind, hasSearched ? this.#causeOf(kind) : "the check ended early"]),
       ),
-      runs: tally.runs,
-      runsWithoutFaults: tally.runsWithoutFaults,
+      runs: totals.runs,
+      runsWithoutFaults: totals.runsWithoutFaults,
       seed: setup.seed ?? 1,
       seconds: this.#runner.seconds,
     }

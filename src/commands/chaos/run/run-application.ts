@@ -3,6 +3,7 @@ import type { ObservedRequest } from "../cluster/interface.ts"
 import { tickSeconds, waitUntil } from "../core/wait.ts"
 import { compactionMarker, dependencyTrigger } from "../faults/names.ts"
 import { KafkaSupervisor } from "../instances/supervisor.ts"
+import { chooseCommitWait, listUncommitted } from "../judge/commits.ts"
 import { decideEnd, findInputToProbe } from "../judge/ending.ts"
 import { listUsed, type RunEndReason } from "../judge/events.ts"
 import type { KafkaRunState } from "../judge/run-state.ts"
@@ -22,13 +23,21 @@ import { TopicReader } from "./topics.ts"
 import { TrafficObserver } from "./traffic.ts"
 import { KafkaTriggers } from "./triggers.ts"
 
+/*
+ * The main loop of a run on Kafka. It starts the application, supplies the inputs and passes each request to the
+ * observers and the triggers, until the judge says that the run is over.
+ */
+
 /** A service may open its port before it starts its consumers. */
 const consumerStartMs = 500
 /** The wait for the first fetches is bounded, because the application may never read some partitions. */
 const firstFetchSeconds = 10
 /** The final read needs a leader for each partition, and an election may still be under way. */
 const electionSeconds = 5
-/** Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts grows. */
+/**
+ * Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts
+ * grows.
+ */
 const recordsPerPauseSecond = 5000
 
 type Watcher = (runState: KafkaRunState, now: number) => void
@@ -124,7 +133,10 @@ async function supplyInputs(context: KafkaRunContext, parts: RunComponents): Pro
   if (!journal.isOver) journal.add("inputEnded", { isCutShort })
 }
 
-/** Kafka does not know the position of a consumer that commits nothing. Only a restart shows it. */
+/**
+ * Restarts the application, to see whether it reads a missing input again. Kafka does not know the position of a
+ * consumer that commits nothing, so only this can show a loss.
+ */
 async function probeByRestart(journal: KafkaRunJournal, supervisor: KafkaSupervisor, id: string): Promise<void> {
   for (const instance of supervisor.living) {
     const message = `${instance.name} commits no offsets, so it is restarted to see whether it reads ${id} again`
@@ -159,13 +171,26 @@ async function waitForEnd(
   return "stopped"
 }
 
-async function finish(
-  context: KafkaRunContext,
-  { supervisor, results, topics, traffic }: RunComponents,
-  ending: RunEndReason,
-): Promise<void> {
+/** Gives commits that seem to have stopped a few more seconds, so that a pass can tell them from late ones. */
+async function waitForCommits(context: KafkaRunContext, { members, traffic }: RunComponents): Promise<void> {
+  const { journal } = context
+  const seconds = chooseCommitWait(journal.runState, journal.now)
+  if (seconds === 0) return
+  function hasCommittedAll(): boolean {
+    members.skipForAbsent()
+    traffic.readCommits()
+    return listUncommitted(journal.runState, Number.POSITIVE_INFINITY).length === 0
+  }
+  await waitUntil(context, hasCommittedAll, seconds)
+  journal.add("commitWait", { seconds })
+}
+
+/** Ends the instances, and reads the final outputs and offsets. */
+async function finish(context: KafkaRunContext, parts: RunComponents, ending: RunEndReason): Promise<void> {
+  const { supervisor, results, topics, traffic } = parts
   const { setup, journal, cluster } = context
   journal.add("end", { ending })
+  if (ending === "caught-up") await waitForCommits(context, parts)
   // A graceful shutdown gives the application a last chance to write what it holds.
   const stop = (): Promise<void> =>
     supervisor.close(ending === "drained" || (ending === "caught-up" && !hasInputSource(setup)))

@@ -1,8 +1,11 @@
 import { applicationProperties } from "../catalogue.ts"
 import type { ConfirmationPlan } from "../core/confirm.ts"
+import { findLastWords } from "../core/evidence.ts"
 import { type FailedChaosRun, hasPassed } from "../core/finished-run.ts"
+import type { OptionalObservation } from "../core/optional.ts"
 import type { RealBackend } from "../core/real.ts"
 import { FaultSearch } from "../core/search.ts"
+import { observeOptionalProperties } from "../judge/optional.ts"
 import { namedSinks } from "../judge/specification.ts"
 import { computeWaits } from "../judge/waits.ts"
 import { buildKafkaEvidence, buildKafkaFailure } from "../report/evidence.ts"
@@ -28,7 +31,8 @@ function hasSameCause(found: FailedChaosRun<FinishedKafkaRun>, simpler: FailedCh
   const after = traceRecord(simpler.runState, simpler.violation)
   // An early kill makes a consumer that starts at `latest` skip records, whatever its handler does.
   if (before.isSkipped !== after.isSkipped) return false
-  // One bug gets different advice after a rejected write and after a kill, but not after two kills.
+  // The suggested fix stands for the cause. It can be compared only between two kills, because one bug gets different
+  // advice after a rejected write.
   const hadKill = found.fired.some(({ kind }) => kind === "kill")
   return !hadKill || suggestFix(before) === suggestFix(after)
 }
@@ -48,8 +52,17 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return { ...(await super.run(backend)), outputs: Object.fromEntries(this.#outputs) }
   }
 
-  protected override count(result: FinishedKafkaRun): void {
-    super.count(result)
+  protected override observeOptional({
+    runState,
+    log,
+  }: FinishedKafkaRun): readonly OptionalObservation<FinishedKafkaRun>[] {
+    return observeOptionalProperties(runState).map(({ instance, ...seen }) => ({
+      ...seen,
+      line: instance && findLastWords(log, instance),
+    }))
+  }
+
+  protected record(result: FinishedKafkaRun): void {
     for (const { output } of result.runState.stored)
       this.#outputs.set(output.sink, (this.#outputs.get(output.sink) ?? 0) + 1)
   }
@@ -98,7 +111,10 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return super.isConclusive(seen) || (events.end[0]?.ending === "drained" && hasFullWait)
   }
 
-  /** A value can vary too slowly for the first runs to show it, as the minute in a timestamp does. */
+  /**
+   * If the control differs from the baseline, the baseline is learnt again with it, and the search goes on. A value can
+   * vary too slowly for the first runs to show it, as the minute in a timestamp does.
+   */
   protected override handleFailedControl(
     control: FinishedKafkaRun,
     undecided: string,

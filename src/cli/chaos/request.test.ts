@@ -35,6 +35,10 @@ test.each(["--property", "--promise", "--timeout", "--patience"])("an error name
   expect(() => optionsOf(flag, "wrong")).toThrow(`${flag}: expected`)
 })
 
+test("the error for an unknown fault lists the valid ones once", () => {
+  expect(() => optionsOf("--fault", "earthquake")).toThrow(/expected one of default, kill, .*, found earthquake$/)
+})
+
 test("help and text reports show faults by their labels", () => {
   const fired = { "lose-answer": 2, "delay-answer": 0 }
   const lines = formatChaosReport({

@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from "node:util"
 import { seedRange } from "../../engine/check-options.ts"
 import type { Shard } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { formatSuggestion } from "../../support/nearest.ts"
+import { findNearest, formatSuggestion } from "../../support/nearest.ts"
 import { flagError } from "../../support/option-error.ts"
 
 export type OptionDefinitions = NonNullable<ParseArgsConfig["options"]>
@@ -93,7 +93,9 @@ export function parseOneOf<const T extends string>(
   if (text === undefined) return undefined
   const found = valid.find((word) => word === text)
   if (found !== undefined) return found
-  throw flagError(option, `expected one of ${valid.join(", ")}, found ${text}${formatSuggestion(text, valid)}`)
+  const nearest = findNearest(text, valid)
+  const suggestion = nearest === undefined ? "" : `; did you mean ${nearest}?`
+  throw flagError(option, `expected one of ${valid.join(", ")}, found ${text}${suggestion}`)
 }
 
 const seconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const

@@ -1,3 +1,5 @@
+// Which releases of Kafka can run as real servers, and in which modes.
+
 import { QuorateError } from "../support/errors.ts"
 
 /** Such as `kafka-4.4.0`. */
@@ -13,7 +15,10 @@ export function parseReleaseLine(release: string): number {
   return Number(major) * 100 + Number(minor)
 }
 
-/** The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no ZooKeeper. */
+/**
+ * The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no
+ * ZooKeeper.
+ */
 export function listSupportedModes(release: string): readonly KafkaMode[] {
   const line = parseReleaseLine(release)
   const modes: KafkaMode[] = []

@@ -1,3 +1,5 @@
+// Which API versions and feature levels each Kafka release has, so that a served cluster offers those of its release.
+
 import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
 import type { ServedApi } from "./api.ts"
 import type { ServerPlan } from "./server.ts"
@@ -73,7 +75,10 @@ const kept: ByApi = {
   DescribeLogDirs: 1,
 }
 
-/** The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The range may be empty. */
+/**
+ * The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The
+ * range may be empty.
+ */
 export function createVersionFilter(
   plan: Pick<ServerPlan, "rules" | "version">,
 ): (served: ServedApi) => ServedApi["versions"] {
@@ -112,7 +117,9 @@ interface Feature {
   readonly level: number
 }
 
-/** The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them. */
+/**
+ * The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them.
+ */
 export function listFeatures(plan: Pick<ServerPlan, "rules" | "version">): readonly Feature[] {
   const release = releaseOf(plan)
   const newest = metadataVersions[release] ?? 0

@@ -1,3 +1,8 @@
+// Defines the failures that `survive` tries, such as "2 brokers", "1 rack" or a rolling restart.
+//
+// A failure expands into cases, each a list of outage events. Trying every choice of servers would be too slow. So
+// servers that are interchangeable for the watched partition form a pool, and a case takes only the first ones of each.
+
 import {
   brokersOf,
   type ClusterLayout,
@@ -14,51 +19,51 @@ import {
 import { groupBy } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import { findEquivalentFollower, type PartitionPlacement, rackTraitsOf, traitsOf } from "./placements.ts"
-import type { ServerEvent } from "./runs/run.ts"
+import type { OutageEvent } from "./runs/run.ts"
 
-/** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
+/** The cluster in which a failure happens, and the brokers of the watched partition, with its leader first. */
 export interface FailureScope {
   readonly layout: ClusterLayout
   readonly replicas: readonly LayoutServer[]
   readonly down: readonly LayoutServer[]
-  /** With it, followers in the same state stand for each other. */
+  /** If it is set, followers in the same state count as interchangeable, which saves cases. */
   readonly placement?: PartitionPlacement | undefined
 }
 
 /** Something that can happen to a cluster in several ways, such as the failure of one broker, whichever it is. */
 export interface ClusterFailure {
   readonly says: string
-  /** The events of each way that can differ for the partition. */
-  readonly cases: (scope: FailureScope) => readonly (readonly ServerEvent[])[]
+  /** One list of events for each case that can have a different result for the partition. */
+  readonly cases: (scope: FailureScope) => readonly (readonly OutageEvent[])[]
   /** The servers that it names. */
   readonly named?: readonly LayoutServer[]
   /** The kind of the processes that fail, if they are all of one kind. */
   readonly kind?: LayoutServer["kind"]
   /**
-   * Without a failed verdict, advice covers only these: single failures that a configuration can help with. Nobody adds servers
-   * for a second failure while the first one does harm.
+   * Whether advice covers this failure even if no verdict has failed. That holds only for single failures that a
+   * configuration can help with.
    */
   readonly getsAdvice?: boolean
 }
 
 export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]], getsAdvice: true }
 
-const serverEvent =
-  (does: ServerEvent["does"], says: string) =>
-  (server: LayoutServer): ServerEvent => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
+const outageEvent =
+  (does: OutageEvent["does"], says: string) =>
+  (server: LayoutServer): OutageEvent => ({ does, servers: [server], says: `${nameOf(server)} ${says}` })
 
-export const failureOf = serverEvent("fail", "fails")
-const shutdownOf = serverEvent("shutDown", "shuts down")
+export const failureOf = outageEvent("fail", "fails")
+const shutdownOf = outageEvent("shutDown", "shuts down")
 
 const emptyDisk = (server: LayoutServer): string => (server.isEphemeral ? " with an empty disk" : "")
 
-export const returnOf = (server: LayoutServer): ServerEvent =>
-  serverEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
+export const returnOf = (server: LayoutServer): OutageEvent =>
+  outageEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
 
-const lateReturnOf = (server: LayoutServer): ServerEvent =>
-  serverEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
+const lateReturnOf = (server: LayoutServer): OutageEvent =>
+  outageEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
 
-export const returnWithoutDisk = (server: LayoutServer): ServerEvent => ({
+export const returnWithoutDisk = (server: LayoutServer): OutageEvent => ({
   ...returnOf({ ...server, isEphemeral: true }),
   servers: [server],
   losesDisk: true,
@@ -79,10 +84,12 @@ export const failServers = (servers: readonly LayoutServer[]): ClusterFailure =>
   named: servers,
 })
 
-/** What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them. */
+/**
+ * What happens to all processes of a rack in the same moment: they fail, or they run on and nobody else reaches them.
+ */
 export type RackFault = "fail" | "cutOff"
 
-const rackServerEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ServerEvent => ({
+const rackOutageEvent = (does: RackFault, rack: string, servers: readonly LayoutServer[]): OutageEvent => ({
   does,
   servers,
   says: `rack ${rack} ${does === "fail" ? "fails" : "is cut off"}`,
@@ -101,13 +108,13 @@ export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => 
     )
     return selectFromPools([...pools.values()], count)
       .flatMap((chosen) => (count === 1 ? [chosen] : [chosen, chosen.toReversed()]))
-      .map((chosen) => chosen.map(([rack, servers]) => rackServerEvent(does, rack, servers)))
+      .map((chosen) => chosen.map(([rack, servers]) => rackOutageEvent(does, rack, servers)))
   },
 })
 
 export const failRack = (does: RackFault, rack: string, servers: readonly LayoutServer[]): ClusterFailure => ({
   says: `rack ${rack}`,
-  cases: () => [[rackServerEvent(does, rack, servers)]],
+  cases: () => [[rackOutageEvent(does, rack, servers)]],
   named: servers,
 })
 
@@ -152,8 +159,8 @@ export const restartWithoutWaiting: ClusterFailure = {
 /** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
 function listRestarts(
   scope: FailureScope,
-  comesBack: (server: LayoutServer) => ServerEvent,
-): readonly (readonly ServerEvent[])[] {
+  comesBack: (server: LayoutServer) => OutageEvent,
+): readonly (readonly OutageEvent[])[] {
   const pools = groupIntoPools({ ...scope, placement: undefined }, mainKindOf(scope.layout))
   const servers = isEnsemble(scope.layout) ? pools.flat() : pools.flatMap((pool) => pool.slice(0, 1))
   const restarts = servers.map((last, index) => [
@@ -179,7 +186,7 @@ export const combineFailures = (says: string, first: ClusterFailure, second: Clu
   named: [...(first.named ?? []), ...(second.named ?? [])],
 })
 
-const downAfter = (down: readonly LayoutServer[], { does, servers }: ServerEvent): readonly LayoutServer[] =>
+const downAfter = (down: readonly LayoutServer[], { does, servers }: OutageEvent): readonly LayoutServer[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
 /** A voter's rack matters if a rack fails too. A larger quorum would have too many cases, so its racks are ignored. */
@@ -209,8 +216,9 @@ function groupIntoPools(
 }
 
 /**
- * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead. It does most
- * harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried too.
+ * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead.
+ * It does most harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried
+ * too.
  */
 function chooseServers(
   scope: FailureScope,
@@ -229,8 +237,8 @@ function chooseServers(
 }
 
 /**
- * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives its first
- * ones. If there are too few items, it takes all.
+ * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives
+ * its first ones. If there are too few items, it takes all.
  */
 function selectFromPools<T>(pools: readonly (readonly T[])[], count: number): readonly (readonly T[])[] {
   const [pool, ...others] = pools

@@ -1,3 +1,6 @@
+// Parses the YAML of other programs into a tree in which each part knows its file and line. The size of a document and
+// the expansion of its aliases are limited, so that no input can exhaust the memory.
+
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments } from "yaml"
 import { inputError } from "../../support/problem.ts"
 import { guardYaml, type YamlRejection } from "../../support/yaml/guard.ts"
@@ -54,13 +57,19 @@ export class YamlPart {
     return typeof items === "function" ? [...items()] : items
   }
 
-  /** The same items. The `items` of a large document are parsed on the way, so that they need not fit in memory together. */
+  /**
+   * The same items. The `items` of a large document are parsed on the way, so that they need not fit in memory
+   * together.
+   */
   eachItem(): Iterable<YamlPart> {
     const { items = [] } = this.#content
     return typeof items === "function" ? items() : items
   }
 
-  /** The keys of a mapping with their values. A key of its own wins over a merged one, and of two equal keys the last wins. */
+  /**
+   * The keys of a mapping with their values. A key of its own wins over a merged one, and of two equal keys the last
+   * wins.
+   */
   get entries(): ReadonlyMap<string, YamlPart> {
     return this.#content.entries ?? noEntries
   }

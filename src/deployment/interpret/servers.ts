@@ -1,3 +1,6 @@
+// Builds the servers of a layout: brokers and voters, with their racks and whether they are down now. Where the input
+// does not show how many there are, it assumes a number and records the gap.
+
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { type MetadataQuorum, modelSizeMax } from "../cluster.ts"
@@ -112,7 +115,10 @@ function chooseEnsemble(
   return plainEnsemble(3)
 }
 
-/** The file of a single broker does not say how many there are. Then there are three, or as many as a topic needs. */
+/**
+ * Adds or removes brokers to reach the number that the input or an option gives. The file of a single broker does not
+ * show that number, so three are assumed, or as many as a topic needs.
+ */
 function withBrokerCount(
   nodes: readonly KafkaNode[],
   parts: ClusterParts,
@@ -157,8 +163,8 @@ function withBrokerCount(
 }
 
 /**
- * Lists of replicas show only the brokers that have a replica. Unless `__consumer_offsets` is among them, there are taken to be enough
- * brokers for its three replicas.
+ * Lists of replicas show only the brokers that have a replica. Unless `__consumer_offsets` is among them, there are
+ * taken to be enough brokers for its three replicas.
  */
 function leastBrokers(
   shown: number,
@@ -181,8 +187,8 @@ function leastBrokers(
 }
 
 /**
- * The processes that are down now. Tools rarely say so. They leave such a broker out of their lists, and it leaves every ISR that
- * has a leader.
+ * The processes that are down now. Tools rarely say so. They leave such a broker out of their lists, and it leaves
+ * every ISR that has a leader.
  */
 function findDownServers(
   nodes: readonly KafkaNode[],

@@ -1,3 +1,5 @@
+// Applies a server event of a recording, such as a kill, a pause or a network partition, to the model of one topic.
+
 import { deepFreeze } from "../../engine/data.ts"
 import { findStep, take } from "../../engine/walk.ts"
 import { type BrokerId, brokerProcess, replicaName } from "../../model/broker/index.ts"
@@ -72,8 +74,8 @@ const startEmpty = (instance: TopicModel, driverState: DriverState, broker: Brok
     : undefined
 
 /**
- * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
- * high watermark of a log that it no longer uses.
+ * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it
+ * forget the high watermark of a log that it no longer uses.
  */
 export function withCheckpoints(
   instance: TopicModel,

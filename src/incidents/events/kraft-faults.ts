@@ -1,4 +1,5 @@
-// The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the registrations of brokers.
+// The rarer faults and requests of a KRaft cluster: changes of the quorum, its timeouts and disks, and the
+// registrations of brokers.
 
 import type { KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { KraftCluster } from "../../model/kraft/index.ts"
@@ -106,7 +107,7 @@ const quorumWords: readonly KafkaWord[] = [
     actions: ["TimeOutEarly"],
     spends: "electionTimeouts",
     args: ofController,
-    only: "for a running voter that neither leads nor stands",
+    only: "for a running voter that is neither the leader nor a candidate",
   }),
   stepWord("answer-fetch-late", {
     about: "let the first controller answer an old fetch of the second with records of a later epoch",

@@ -26,9 +26,13 @@ export interface Findings {
   readonly checked: readonly string[]
   /** Those that the run has exempted, so that they say nothing about it. */
   readonly exempt: readonly string[]
-  /** Those among them that forbid a loss of the run, unless they have an exemption for its cause. */
+  /**
+   * The exempt properties that are about a kind of loss that the run had. They held only because they allow its cause.
+   */
   readonly exemptFromLoss: readonly string[]
-  /** The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones. */
+  /**
+   * The exemptions without which the run would have violated a property. Their properties are among the `exempt` ones.
+   */
   readonly exemptions: readonly Exemption[]
   /** The allowed outcomes that have occurred. */
   readonly notices: readonly Property<object>[]
@@ -68,7 +72,10 @@ export class RunJudge {
     this.#unseen = this.#unseen.filter((notice) => !reached.includes(notice))
   }
 
-  /** Liveness properties are checked only after the last event, as if all faults were repaired then, and only if no other is violated. */
+  /**
+   * Liveness properties are checked only after the last event, as if all faults were repaired then, and only if no
+   * other is violated.
+   */
   finish(end: Simulation, steps: readonly Step[], lost: readonly Loss[], isComplete: boolean): Findings {
     const ofSafety = this.#violated.map(({ length, ...violated }) =>
       createViolation(violated, steps.slice(0, length), { shortest: null }),

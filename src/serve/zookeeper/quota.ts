@@ -1,9 +1,14 @@
+// Limits the number and the size of the znodes of a served ensemble.
+
 import type { TxnAdmissionCheck } from "../../driver/served/ensemble.ts"
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"
 import type { ServerHost } from "../host.ts"
 
-/** The tree is copied when a server leaves the quorum, and `status` reads all of it. That suits locks and elections, and not a database. */
+/**
+ * The tree is copied when a server leaves the quorum, and `status` reads all of it. That suits locks and elections, and
+ * not a database.
+ */
 const nodesMax = 10_000
 
 /** About what a node, or an entry of its ACL, takes beside its text. */

@@ -1,3 +1,9 @@
+// Finds the broker pauses that let real servers reproduce a trace whose violation needs a slow broker.
+//
+// The search runs in the model. It extends partial plans ("drafts") by the next event of the trace, by a resume, or by
+// a new pause. It tries all drafts with one number of pauses before any with more, so the first plan found has the
+// fewest. A plan is rejected if its result depends on the order in which a resumed broker does its work.
+
 import { brokerIdsOf } from "../../../driver/instance/recording.ts"
 import { listDelays } from "../../../driver/instance/schedules.ts"
 import { sameData, toCanonicalJson } from "../../../engine/data.ts"
@@ -18,15 +24,18 @@ interface PartialPlan {
   readonly events: readonly ExternalEvent[]
   /** How many events of the trace it has placed. */
   readonly placed: number
-  /** Kills that a pause stands for so far. The cluster notices a kill soon, and a pause only when it is meant to. */
+  /**
+   * Kills of the trace that a pause replaces so far. The cluster would notice a kill soon, but it does not notice a
+   * short pause. The kill happens when its pause ends.
+   */
   readonly kills: readonly ExternalEvent[]
-  /** Whether the events hold a race. */
+  /** Whether the result of these events depends on a race. It is a function because that is costly to find out. */
   readonly isRacy: () => boolean
 }
 
 /**
- * The events of a trace in their order, with the fewest pauses among them that make the model show the violation to a client.
- * Undefined if the search finds none.
+ * The events of a trace in their order, with the fewest pauses among them that make the model show the violation to a
+ * client. Undefined if the search finds none.
  */
 export function searchPauses(
   releaseModel: ReleaseModel,
@@ -56,7 +65,9 @@ export function searchPauses(
   return undefined
 }
 
-/** The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later. */
+/**
+ * The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later.
+ */
 function keysOf({ dryRun, events, placed, kills }: PartialPlan): readonly [string, ...string[]] {
   const { paused, held } = pausesIn(dryRun)
   const state = toCanonicalJson([placed, kills, dryRun.driverState.state])
@@ -107,7 +118,7 @@ function addPause(
   return [...plain, ...begin({ ...draft, placed: draft.placed + 1, kills: [...draft.kills, next] }, brokerOf(next))]
 }
 
-/** As in a plan without pauses, an event of the trace that is not possible at rest is left out. */
+/** As in a plan without pauses, an event of the trace may be skipped if it is impossible in a settled cluster. */
 const mayBeLeftOut = ({ dryRun }: PartialPlan, { step }: ExternalEvent): boolean =>
   step !== null && pausesIn(dryRun).held.length === 0
 

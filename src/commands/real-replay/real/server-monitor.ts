@@ -17,7 +17,11 @@ import { hasQuorum, idsOf, statusAfter, statusOf } from "./runnable.ts"
 import type { RealServers } from "./servers.ts"
 import type { TopicViews } from "./snapshot.ts"
 
-/** Notices what happens to servers in a round beside its events. */
+/**
+ * Watches the processes and logs of the servers for things that no event of the round asked for: a server that exits, a
+ * broker that cannot register ("locked out"), or a healthy broker that loses its session or leaves an ISR. A lock-out
+ * is a result of the round. Most of the others come from a busy machine, and make the round inconclusive.
+ */
 export class ServerMonitor {
   readonly #servers: RealServers
   readonly #logs: ServerLogs
@@ -34,7 +38,9 @@ export class ServerMonitor {
     if (event.role === "broker") this.#events.push(event)
   }
 
-  /** Finds servers that ended by themselves. It also ends a broker that cannot register, as its own timer would later. */
+  /**
+   * Finds servers that ended by themselves. It also ends a broker that cannot register, as its own timer would later.
+   */
   async checkProcesses(): Promise<void> {
     const servers = this.#servers
     for (const id of servers.ended("quorum")) {
@@ -57,8 +63,8 @@ export class ServerMonitor {
   }
 
   /**
-   * The brokers whose sessions have yet to end, where no metadata shows it. From 4.0 on, KRaft fences a broker that has
-   * stopped in order once more. And after the last broker, nobody is left to ask.
+   * The session expiries that a round must still wait for, although no metadata shows them. From 4.0 on, KRaft fences a
+   * broker once more after its controlled shutdown. And once the last broker is down, no broker can report metadata.
    */
   openSessions(): readonly string[] {
     const { kafka, statuses } = this.#servers
@@ -82,7 +88,9 @@ export class ServerMonitor {
     return logs.length === 0 ? [] : away.filter((id) => !logs.some((log) => isSessionOver(log, id)))
   }
 
-  /** Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out. */
+  /**
+   * Throws if a healthy broker has lost its session or its place in an ISR. Returns the brokers that are locked out.
+   */
   endRound(topics: TopicViews): readonly number[] {
     const printed = this.#logs.ofAll("broker") + this.#logs.ofAll("quorum")
     const slow = this.#slowFollower(topics)
@@ -104,7 +112,10 @@ export class ServerMonitor {
     this.#lockedOut = []
   }
 
-  /** A follower that is back in the ISR was only slow. A leader that wakes from a pause finds all slow, but has no say. */
+  /**
+   * A healthy follower that left an ISR in this round and is back in it, so it was only slow. The log of a leader that
+   * had an event is ignored: after a pause it finds all followers slow, but cannot remove them.
+   */
   #slowFollower(topics: TopicViews): number | undefined {
     const healthy = this.#servers.up("broker").filter((broker) => this.#events.every(({ id }) => id !== broker))
     const { cut } = this.#servers.statuses

@@ -12,7 +12,9 @@ export interface SettleCandidate {
 }
 
 export interface SettleTimeouts {
-  /** How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it. */
+  /**
+   * How long unfinished work must stand still before it counts as stuck. Longer than each timer that could finish it.
+   */
   readonly stuckMs: number
   readonly giveUpMs: number
 }
@@ -27,7 +29,10 @@ export interface SettleClock {
 const pauseMs = 150
 const flushesIfStuck = 5
 
-/** Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty their queues. */
+/**
+ * Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty
+ * their queues.
+ */
 export class SettleDetector {
   readonly #times: SettleTimeouts
   readonly #clock: SettleClock
@@ -38,12 +43,12 @@ export class SettleDetector {
     this.#clock = clock
   }
 
-  /** The work that was left undone at the last rest. The next rest does not wait for it again. */
+  /** The work that was stuck when the cluster last settled. The next `find` does not wait for it again. */
   get stuck(): readonly string[] {
     return this.#stuck
   }
 
-  /** `look` returns a text as long as the cluster is surely not at rest. */
+  /** Polls `look` until the cluster has settled. `look` returns a string, the reason, while it surely has not. */
   async find<Found extends SettleCandidate>(look: () => Promise<Found | string>): Promise<Found> {
     const { now, sleep } = this.#clock
     let same = { text: "", since: 0, flushes: 0 }

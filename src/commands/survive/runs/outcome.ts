@@ -1,3 +1,6 @@
+// Probes what still works after a failure, by trying a write, a read and a topic creation in the settled model. If the
+// write fails, it also heals the cluster to see whether the acknowledged records come back.
+
 import { modelSizeMax, type ReplicationSettings } from "../../../deployment/cluster.ts"
 import { brokersOf, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import { restartBrokers, withQuorum } from "../../../driver/apply.ts"
@@ -78,8 +81,9 @@ export type TopicCreationResult = "refused" | "unwritable" | "writable"
 const creations = new WeakMap<DriverState, TopicCreationResult>()
 
 /**
- * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the quorum. The new
- * topic gets the brokers that are left, so the model loses only the brokers for which there is no other.
+ * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the
+ * quorum. The new topic gets the brokers that are left, so the model loses only the brokers for which there is no
+ * other.
  */
 export function probeTopicCreation(run: PartitionRun, settings: ReplicationSettings): TopicCreationResult {
   const { layout, down, cutOff } = run

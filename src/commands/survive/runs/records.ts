@@ -1,3 +1,5 @@
+// Finds out where the records of the model's partition are, and whether an acknowledged one is lost.
+
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { type BrokerId, type CommittedPartition, type DataPlane, replicaName } from "../../../model/broker/index.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
@@ -21,8 +23,8 @@ export const acknowledgedRecords = ({ state, early }: DriverState): readonly num
 ]
 
 /**
- * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided: the record
- * may come back with a broker.
+ * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided:
+ * the record may come back with a broker.
  */
 export function findLostRecord(driver: ClusterDriver, driverState: DriverState): number | undefined {
   const { state } = driverState

@@ -1,21 +1,33 @@
+// Connects a real cluster with the model of one of its partitions. It translates events of real servers into events of
+// the model, and tracks what the model lacks: the servers without a replica, and the single KRaft controllers.
+
 import { type ClusterLayout, isQuorumIn, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
 import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import type { PartitionPlacement } from "../placements.ts"
-import { type PartitionEvent, runEvent, type ServerEventKind } from "./events.ts"
+import { type OutageEventKind, type PartitionEvent, runEvent } from "./events.ts"
 import { getDriver } from "./one-partition.ts"
 import { createTimelineEvent, type SurvivalEvent } from "./timeline-event.ts"
 
 /** Something that happens to some processes of the real cluster. */
-export interface ServerEvent {
+export interface OutageEvent {
   readonly says: string
-  readonly does: ServerEventKind
+  readonly does: OutageEventKind
   readonly servers: readonly LayoutServer[]
   /** Whether they come back with an empty disk, even if their storage is persistent. */
   readonly losesDisk?: true
 }
 
-/** One partition of a real cluster after some events. The model's brokers 1, 2, … have its replicas. */
+/**
+ * One partition of a real cluster after some events. Every cell of the table, every verdict and every timeline is read
+ * from such runs.
+ *
+ * Invariants:
+ * 1. A run is immutable. `applyOutageEvent` returns a new one, so runs can share their beginnings.
+ * 2. The model's broker `n` is the real broker `replicas[n - 1]`. Other brokers are not in the model.
+ * 3. `down` and `cutOff` list real servers, also those outside the model. With KRaft, they decide whether there is a
+ *    quorum.
+ */
 export interface PartitionRun {
   readonly layout: ClusterLayout
   readonly replicas: readonly LayoutServer[]
@@ -67,8 +79,8 @@ export function startEmptyRun(
 }
 
 /**
- * A partition as it is now, with an acknowledged record. A replica that has left the ISR lacks the records that could be
- * acknowledged since then.
+ * A partition as it is now, with an acknowledged record. A replica that has left the ISR lacks the records that could
+ * be acknowledged since then.
  */
 export function startCurrentRun(
   layout: ClusterLayout,
@@ -98,7 +110,7 @@ export function startCurrentRun(
   return { ...run, driverState, down }
 }
 
-/** Where the voters that run have a quorum: among the processes that clients reach, or among those that are cut off. */
+/** Where the running voters have a quorum: `outside` a cut, where the clients are, `inside` it, or nowhere. */
 export function locateQuorum({ layout, down, cutOff }: Pick<PartitionRun, "layout" | "down" | "cutOff">): Side {
   const running = votersOf(layout).filter((voter) => !down.includes(voter))
   const has = (isCutOff: boolean): boolean =>
@@ -123,11 +135,11 @@ export const losesMetadata = ({ layout, down }: PartitionRun, emptied: readonly 
     down.filter((server) => server.isEphemeral || emptied.includes(server)),
   )
 
-const returns: readonly ServerEventKind[] = ["comeBack", "comeBackLate"]
+const returns: readonly OutageEventKind[] = ["comeBack", "comeBackLate"]
 
 /** The run after an event. Undefined if that cannot happen. */
-export function applyServerEvent(run: PartitionRun, serverEvent: ServerEvent): PartitionRun | undefined {
-  const { does, servers, says, losesDisk } = serverEvent
+export function applyOutageEvent(run: PartitionRun, outageEvent: OutageEvent): PartitionRun | undefined {
+  const { does, servers, says, losesDisk } = outageEvent
   const isStop = does === "fail" || does === "shutDown"
   const isReturn = returns.includes(does)
   const changing = servers.filter((server) => run.down.includes(server) === isReturn)

@@ -1,3 +1,6 @@
+// What all runs of a Kafka test share: the brokers' addresses, the constraints of the cluster, and the names of the
+// topics and groups that must still be removed.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import { asConnectionError, ConnectionError } from "../../../wire/connection-error.ts"
@@ -16,7 +19,9 @@ import type { DiscoveredCluster } from "./discovery.ts"
 import { PrejoinedGroupPool } from "./groups/prejoined-groups.ts"
 import { KafkaRunLink } from "./link.ts"
 
-/** Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`. */
+/**
+ * Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`.
+ */
 const connectionLimits = [
   "max.connections.per.ip",
   "max.connections",
@@ -47,20 +52,20 @@ export class TestedBrokers {
   throttledUntil = 0
   readonly throttled = new Set<Api>()
   readonly prejoinedGroups: PrejoinedGroupPool = new PrejoinedGroupPool(this)
-  readonly #reach: TestConnectOptions
+  readonly #connectOptions: TestConnectOptions
   readonly #offered: OfferedVersions
   readonly #used = new Map<Api, Set<number>>()
   #links = 0
 
-  constructor({ addresses, offered, hasAuthorizer }: DiscoveredCluster, reach: TestConnectOptions) {
+  constructor({ addresses, offered, hasAuthorizer }: DiscoveredCluster, connectOptions: TestConnectOptions) {
     this.addresses = addresses
     this.ids = [...addresses.keys()]
     this.first = this.ids[0] ?? 0
-    this.timeout = reach.timeout
-    this.prefix = reach.prefix
+    this.timeout = connectOptions.timeout
+    this.prefix = connectOptions.prefix
     this.hasAuthorizer = hasAuthorizer
     this.constraints = defaultConstraints(addresses.size)
-    this.#reach = reach
+    this.#connectOptions = connectOptions
     this.#offered = offered
     this.offer = {
       brokers: addresses.size,
@@ -75,14 +80,17 @@ export class TestedBrokers {
     return new KafkaRunLink(this, `${this.prefix}-${this.#links}t`, isOver, without)
   }
 
-  /** Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or `MissingResponseError`. */
+  /**
+   * Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or
+   * `MissingResponseError`.
+   */
   async connect(broker: number, isOver: () => boolean = () => false): Promise<KafkaConnection> {
     const address = this.addresses.get(broker)
     if (address === undefined)
       throw new MissingResponseError(`the response names broker ${broker}, which the cluster does not have`)
     const end = performance.now() + this.timeout / 4
     for (;;) {
-      const opened = await KafkaConnection.open(address, this.#reach).catch(asConnectionError)
+      const opened = await KafkaConnection.open(address, this.#connectOptions).catch(asConnectionError)
       if (!(opened instanceof ConnectionError)) return opened
       const limit = ["closedByServer", "timedOut"].includes(opened.kind) ? this.#connectionLimit() : undefined
       if (limit === undefined) throw new MissingResponseError(`${formatAddress(address)}: ${opened.message}`)
@@ -101,7 +109,9 @@ export class TestedBrokers {
     return (general ?? settings.blame("max.connections.per.ip.overrides", Boolean, effect))?.message
   }
 
-  /** Whether the next request will arrive well before the login ends, and before the broker calls the connection idle. */
+  /**
+   * Whether the next request will arrive well before the login ends, and before the broker calls the connection idle.
+   */
   isFresh({ isOpen, loginAge, idleTime }: KafkaConnection): boolean {
     return (
       isOpen &&

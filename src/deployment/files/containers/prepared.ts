@@ -1,3 +1,5 @@
+// Follows a configuration file that a Kubernetes init container writes for the server's container.
+
 import { type Container, ContainerReader } from "./container-reader.ts"
 import { FileEdits } from "./edits.ts"
 import { listUnknownCommands } from "./known-programs.ts"
@@ -13,7 +15,10 @@ export interface PreparedFile {
   readonly applied: readonly string[]
 }
 
-/** Whether an init container runs a program that may change its files. With a path, so may a harmless program that gets that file. */
+/**
+ * Whether an init container runs a program that may change its files. With a path, so may a harmless program that gets
+ * that file.
+ */
 export function runsUnknownProgram(init: Container, path?: string): boolean {
   const reader = new ContainerReader(init)
   const commands = readCommands(reader)

@@ -1,5 +1,5 @@
 // Compares the library's checks with a plain search, on generated models in ordinary JavaScript.
-// To try other models: SEED=7 MODELS=200 npx vitest run test/engines/ordinary.slow.test.ts -t symmetry
+// To try other models: SEED=7 MODELS=200 npx vitest run test/engines/ordinary.test.ts test/engines/ordinary.slow.test.ts -t symmetry
 
 import fc from "fast-check"
 import { expect, test } from "vitest"
@@ -189,20 +189,23 @@ function expectVariety(cases: readonly Case[], { untuned }: Family): void {
   expect(missing, "kinds of model that were not generated").toEqual([])
 }
 
+/** In each of these families, the engine once proved a property that does not hold. So they are unit tests. */
+export const hadFalseProof = ({ name }: Family): boolean => /changing items|by entry|order of keys|caches/.test(name)
+
 interface Effort {
   readonly seed: number
   /** For each family. One with a flaw gets twice as many, because the flaw changes the verdict of only some. */
   readonly models: number
   readonly statesMax: number
-  /** Selects families by name. All by default. */
-  readonly only?: RegExp
+  /** Selects families. All by default. */
+  readonly only?: (family: Family) => boolean
 }
 
 /** Defines a test for each family of models. */
-export function testOrdinaryModels({ seed, models, statesMax, only = /./ }: Effort): void {
+export function testOrdinaryModels({ seed, models, statesMax, only = () => true }: Effort): void {
   const firstSeed = Number(process.env.SEED ?? seed) * seedsPerRound
   const modelCount = Number(process.env.MODELS ?? models)
-  const selected = families.filter(({ name }) => only.test(name))
+  const selected = families.filter(only)
   test.each(selected.map((family) => [family.name, family] as const))(
     "the engines agree with a plain search: %s",
     (_, family) => {

@@ -95,7 +95,10 @@ export const compactionPreconditions: Preconditions<CompactionConfig> = {
       config.budgets.brokerCrashes > 0 &&
       config.kafka.replicationFactor > config.kafka.minInsyncReplicas,
   ),
-  "followers-cross-gaps": definePrecondition("outages in any order, so an empty kafka.outageOrder", ({ kafka }) => kafka.outageOrder.length === 0),
+  "followers-cross-gaps": definePrecondition(
+    "outages in any order, so an empty kafka.outageOrder",
+    ({ kafka }) => kafka.outageOrder.length === 0,
+  ),
   "producers-are-remembered": definePrecondition("an idempotent or transactional producer", ({ kafka }) =>
     kafka.producers.some((type) => type !== "plain"),
   ),

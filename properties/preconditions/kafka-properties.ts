@@ -68,7 +68,10 @@ export const kafkaPropertyPreconditions: Preconditions<AnyClusterConfig> = {
 /** With KRaft a network partition can stay forever (`cutLinks`). A process behind it does not recover. */
 export const recoveryPreconditions: Preconditions<AnyClusterConfig> = {
   "metadata-spreads": healingLinks,
-  "majorities-elect-a-leader": clusterPrecondition("a check that names it, because metadata-spreads covers it otherwise", () => false),
+  "majorities-elect-a-leader": clusterPrecondition(
+    "a check that names it, because metadata-spreads covers it otherwise",
+    () => false,
+  ),
   "brokers-register": healingLinks,
   "partitions-get-leaders": healingLinks,
   "replicas-catch-up": healingLinks,

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { newTraceDir, nothingAcknowledged, oneRecord } from "../../test/helpers/library/library-scenario.ts"
+import { expectFailureTranscript, type TranscriptFile } from "../../test/helpers/transcript.ts"
 import {
   assertModel,
   assertScenario,
@@ -18,14 +19,25 @@ const properties = [nothingAcknowledged]
 const scenario = defineScenario({ ...oneRecord, properties })
 const rules: Rules = { acknowledge: () => "acknowledge" }
 
-test.each<[string, (traceDir: string) => unknown]>([
-  ["assertScenario", (traceDir) => assertScenario(scenario, { traceDir })],
-  ["assertModel", (traceDir) => assertModel(scenario.model, properties, { traceDir, seed: 1 })],
-])("%s prints a timeline, and saves a trace that replays", (_name, assert) => {
+test.each<[string, (traceDir: string) => unknown, TranscriptFile, TranscriptFile]>([
+  [
+    "assertScenario",
+    (traceDir) => assertScenario(scenario, { traceDir }),
+    "transcripts/assert-scenario.txt",
+    "transcripts/assert-scenario-traces.txt",
+  ],
+  [
+    "assertModel",
+    (traceDir) => assertModel(scenario.model, properties, { traceDir, seed: 1 }),
+    "transcripts/assert-model.txt",
+    "transcripts/assert-model-traces.txt",
+  ],
+])("%s prints a timeline, and saves a trace that replays", async (_name, assert, ofSuite, ofTraces) => {
   const folder = newTraceDir()
-  expect(() => assert(folder)).toThrow(/✗ .*Trace: .*nothing-acknowledged.yaml/s)
+  const violated = "nothing-acknowledged is violated"
+  expect(await expectFailureTranscript(ofSuite, () => assert(folder))).toContain(violated)
   expect(() => assertTraces(folder)).toThrow("needs your code for the property nothing-acknowledged")
-  expect(() => assertTraces(folder, { properties })).toThrow(/nothing-acknowledged is violated.*✗/s)
+  expect(await expectFailureTranscript(ofTraces, () => assertTraces(folder, { properties }))).toContain(violated)
   expect(assertTraces(folder, { properties, expect: "violated" })).toHaveLength(1)
   const weakened = { ...nothingAcknowledged, broken: () => null }
   expect(assertTraces(folder, { properties: [weakened] })).toHaveLength(1)

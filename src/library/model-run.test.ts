@@ -1,6 +1,7 @@
 import fc from "fast-check"
 import { action, always, modelRun } from "quorate"
 import { expect, test } from "vitest"
+import { expectFailureTranscript } from "../../test/helpers/transcript.ts"
 
 type State = { count: number }
 const small = always<State>({ name: "small", says: "Below 4", broken: ({ count }) => (count > 3 ? { count } : null) })
@@ -17,8 +18,9 @@ const buggy = runsOf((count) => count + 1)
 const fixed = runsOf((count) => (count + 1) % 4)
 const holds = (runs: typeof buggy) => fc.property(runs, ({ violation }) => violation === undefined)
 
-test("a failure under fc.assert prints the timeline", () => {
-  expect(() => fc.assert(holds(buggy), { seed: 1 })).toThrow(/Property small is violated.*✗ 4 +Add: count 3 → 4/s)
+test("a failure under fc.assert prints the timeline", async () => {
+  const message = await expectFailureTranscript("transcripts/fc-assert.txt", () => fc.assert(holds(buggy), { seed: 1 }))
+  expect(message).toContain("Property small is violated")
 })
 
 test("a saved run is an example that is checked against the model under test", () => {

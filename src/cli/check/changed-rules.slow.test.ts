@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { quorateLive } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { moduleProject } from "../../../test/helpers/user-modules.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -41,12 +42,15 @@ const controllers = (count: number, budgets: object) => ({
   },
 })
 
-async function check(written: object, source: string, ...options: string[]) {
+function checkCommand(written: object, source: string, ...options: string[]): readonly string[] {
   const { scenario, module } = moduleProject(source)
   const defaults = { model: "kraft", about: "A test", otherBudgets: 0, run: { engine: "exhaustive" } }
   writeFileSync(scenario, JSON.stringify({ ...defaults, ...written }))
-  return quorateLive(packageRoot, ["check", scenario, "--module", module, ...options], { width: 1000 }, systems)
+  return ["check", scenario, "--module", module, ...options]
 }
+
+const check = (...parts: Parameters<typeof checkCommand>) =>
+  quorateLive(packageRoot, checkCommand(...parts), { width: 1000 }, systems)
 
 const rules = (body: string): string => `export const rules = { ${body} }`
 
@@ -76,11 +80,8 @@ test("a complete search proves nothing if only the changed rules reach a loss", 
   const lastLeader = rules(
     `electLeader: (input, original) => original(input) ?? input.activeBrokers.find((one) => one === input.lastKnownLeader) ?? null`,
   )
-  const { code, out } = await check(scenario, lastLeader)
-  expect(code).toBe(2)
-  expect(out).toContain(
-    "nothing is proved: the changed rules reach a-lost-disk-costs-an-acknowledged-record, and the original rules never do",
-  )
+  const { code, out } = await expectTranscript("transcripts/new-loss.txt", checkCommand(scenario, lastLeader))
+  expect([code, out]).toEqual([2, expect.stringContaining("nothing is proved")])
 })
 
 describe("a property that restates a rule", () => {
@@ -110,9 +111,8 @@ describe("a rule that keeps a replica out of the ISR", () => {
   const scenario = twoBrokers(1, { brokerCrashes: 1 })
 
   test("is shown with both results and its inputs", async () => {
-    const { out } = await check(scenario, observer)
-    expect(out).toContain("has the leader's whole log, but never rejoins the ISR")
-    expect(out).toMatch(/your joinIsr returned false, and the original true: .*follower 1, fetchOffset 0/)
+    const { code, out } = await expectTranscript("transcripts/changed-rule.txt", checkCommand(scenario, observer))
+    expect([code, out]).toEqual([1, expect.stringContaining("Violated: replicas-catch-up")])
   })
 
   test.each([
@@ -140,10 +140,9 @@ describe("a rule that keeps a replica out of the ISR", () => {
 test("a ZooKeeper quorum is shown at the step at which it differed", async () => {
   const config = { servers: 2, clients: 1, attachedTo: 2, budgets: { writes: 1, serverCrashes: 1 } }
   const anyServer = rules("zabCommitQuorum: () => true, zabElectionQuorum: () => true")
-  const { out } = await check({ model: "zookeeper", config, properties: ["acknowledged-writes-survive"] }, anyServer)
-  expect(out).toMatch(
-    /In steps? \d[^,]*, your zabCommitQuorum returned true, and the original false: leader \d, voters \[1,2\], acks \[\d\]/,
-  )
+  const command = checkCommand({ model: "zookeeper", config, properties: ["acknowledged-writes-survive"] }, anyServer)
+  const { code, out } = await expectTranscript("transcripts/changed-quorum.txt", command)
+  expect([code, out]).toEqual([1, expect.stringContaining("your zabCommitQuorum returned true")])
 })
 
 test("a lost record is reported before a stall", async () => {
@@ -219,18 +218,22 @@ test("affected is refused for a fault that has no such exemption", async () => {
 })
 
 test.each([
-  ["no-split-brain-in-zookeeper", "only a quorum elects or commits"],
-  ["acknowledged-writes-survive", "is on the disks of a quorum"],
-])("with a replaced Zab quorum, the headline of %s covers a commit by a minority", async (property, headline) => {
-  const config = {
-    servers: 2,
-    clients: 0,
-    zookeeper: { grain: "zab", writeQuorum: "half" },
-    budgets: { transactions: 1, serverCrashes: 0 },
-  }
-  const unanimous = rules("zabElectionQuorum: ({ votes, voters }) => votes.length === voters.length")
-  const { code, out } = await check({ model: "zookeeper", config }, unanimous, "--property", property)
-  expect(code).toBe(1)
-  expect(out).toMatch(/Where: Transaction \S+ is committed, although/)
-  expect(out).toContain(headline)
-})
+  ["no-split-brain-in-zookeeper", "transcripts/minority-commit-split-brain.txt"],
+  ["acknowledged-writes-survive", "transcripts/minority-commit-lost-write.txt"],
+] as const)(
+  "with a replaced Zab quorum, the headline of %s covers a commit by a minority",
+  async (property, transcript) => {
+    const config = {
+      servers: 2,
+      clients: 0,
+      zookeeper: { grain: "zab", writeQuorum: "half" },
+      budgets: { transactions: 1, serverCrashes: 0 },
+    }
+    const unanimous = rules("zabElectionQuorum: ({ votes, voters }) => votes.length === voters.length")
+    const { code, out } = await expectTranscript(
+      transcript,
+      checkCommand({ model: "zookeeper", config }, unanimous, "--property", property),
+    )
+    expect([code, out]).toEqual([1, expect.stringContaining(`Violated: ${property}`)])
+  },
+)

@@ -11,6 +11,7 @@ import {
 } from "../../../test/helpers/survive/operator-files.ts"
 import { survive } from "../../../test/helpers/survive/survive-command.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { isObstacle } from "../../commands/real-replay/reproduce/plan.ts"
 import { planOrSubstitute } from "../../commands/real-replay/reproduce/substitute.ts"
 import { readTrace } from "../../formats/trace/read.ts"
@@ -41,31 +42,27 @@ test.each([
   expect(isObstacle(plan) ? plan : undefined).toBeUndefined()
 })
 
-test("a pass says what it covered, and claims no more than survive", () => {
-  const { code, out } = run("check", dirname(safe), ...few)
+test("a pass says what it covered, and claims no more than survive", async () => {
+  const { code, out } = await expectTranscript("transcripts/cluster-files.txt", ["check", dirname(safe), ...few])
   expect(out).toContain("Held: records with acks=all survive while no broker loses data on its disk")
-  expect(out).toContain("Covered: this cluster under overlapping failures: crashes")
-  expect(out).toContain("Read: Kafka 4.1.0, 3 brokers, 1 controller, replication factor 3, min.insync.replicas=2")
-  expect(out).toMatch(/Known bugs in Kafka 4.1.0 .*missed-epoch/)
   expect(code).toBe(0)
   expect(survive(nodes(threeReplicas), "--all").out).toMatch(/^ {2}quorate check \S+input\W?$/m)
 })
 
-test("several files are one cluster, and one with a broker that is down does not pass", () => {
-  const { code, out } = run("check", safe, lagging, ...few)
-  expect(out).toContain("the input shows broker 3 as down")
-  expect(out).toMatch(/Run again: quorate check \S+compose.yaml\W? \S+lagging.txt/)
+test("several files are one cluster, and one with a broker that is down does not pass", async () => {
+  const { code } = await expectTranscript("transcripts/cluster-files-broker-down.txt", ["check", lagging, safe, ...few])
   expect(code).toBe(2)
 })
 
-test("an incident names its cluster relative to itself", () => {
+test("an incident names its cluster relative to itself", async () => {
   const incident = (cluster: string, events: string): string =>
     fileIn(root, "safe/incident.yaml", `cluster: ${cluster}\nevents: [${events}]\n`)
   expect(run("replay", incident("compose.yaml", "write, crash 1")).code).toBe(0)
   const withLag = (events: string): string => incident("[compose.yaml, ../lagging.txt]", events)
   expect(run("replay", withLag("write, crash 1"))).toMatchObject({ code: 2, out: expect.stringContaining("crash 3") })
   expect(run("check", withLag("write, crash 1"), ...few).code).toBe(2)
-  expect(run("replay", withLag("crash 3, write, crash 1")).out).toMatch(/passed: .*events-0 takes no write/)
+  const replay = ["replay", withLag("crash 3, write, crash 1")]
+  expect(await expectTranscript("transcripts/cluster-files-incident.txt", replay)).toMatchObject({ code: 0 })
   rmSync(join(root, "safe/incident.yaml"))
 })
 

@@ -1,14 +1,21 @@
 import { expect, test } from "vitest"
 import { quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { toySystems } from "../../../test/helpers/toys/toy-systems.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 
-const run = (...options: readonly string[]) => quorate(toyRoot(), ["check", ...options])
+const toys = { root: toyRoot(), systems: toySystems }
+const run = (...options: readonly string[]) => quorate(toys.root, ["check", ...options])
 
-test.each([["random"], ["exhaustive"]])("a goal is reached by a shortest way: %s", (engine) => {
-  const { code, out } = run("--goal", "both-full", "--engine", engine, "--steps")
-  expect(code).toBe(0)
-  expect(out).toContain("✓ reached")
-  expect(out).toContain("Reached: both-full, in 2 steps")
-  expect(out).not.toContain("Violated")
+test.each([
+  ["random", "transcripts/goal-random.txt"],
+  ["exhaustive", "transcripts/goal-exhaustive.txt"],
+] as const)("a goal is reached by a shortest way: %s", async (engine, transcript) => {
+  const { code, out } = await expectTranscript(
+    transcript,
+    ["check", "--goal", "both-full", "--engine", engine, "--steps"],
+    toys,
+  )
+  expect([code, out]).toEqual([0, expect.stringContaining("Reached: both-full, in 2 steps")])
 })
 
 test("a program gets the steps, and no violation", () => {
@@ -17,10 +24,9 @@ test("a program gets the steps, and no violation", () => {
   expect([verdict, violation, reached.length]).toEqual(["reached", null, 2])
 })
 
-test("a goal that no state reaches ends with the exit code of an unreached goal", () => {
-  const { code, out } = run("--goal", "both-full", "--engine", "exhaustive", "--depth", "2")
-  expect(code).toBe(3)
-  expect(out).toContain("✗ unreached")
+test("a goal that no state reaches ends with the exit code of an unreached goal", async () => {
+  const command = ["check", "--goal", "both-full", "--engine", "exhaustive", "--depth", "2"]
+  expect(await expectTranscript("transcripts/goal-unreached.txt", command, toys)).toMatchObject({ code: 3 })
 })
 
 test("a name that is no goal gets the nearest one", () => {

@@ -2,10 +2,14 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { fileIn, quorate, toyDemonstration } from "../../../test/helpers/toy-io.ts"
 import { store, storeRoot, storeText } from "../../../test/helpers/toys/toy-store.ts"
+import { expectTranscript, type TranscriptFile } from "../../../test/helpers/transcript.ts"
 
 const root = storeRoot()
 const run = (...words: string[]) => quorate(root, words, {}, toyDemonstration, [store])
-const check = (keys: object, ...words: string[]) => run("check", fileIn(root, "store.yaml", storeText(keys)), ...words)
+const save = (keys: object) => fileIn(root, "store.yaml", storeText(keys))
+const check = (keys: object, ...words: string[]) => run("check", save(keys), ...words)
+const expectCheck = (transcript: TranscriptFile, keys: object, ...words: string[]) =>
+  expectTranscript(transcript, ["check", save(keys), ...words], { root, systems: [store] })
 const vary = { size: [{ nodes: 3 }, { nodes: 2 }] }
 
 describe.each([
@@ -25,18 +29,6 @@ describe.each([
     expect(run("replay", traceFile, "--set", "rules.restart=keepsEpoch").code).toBe(0)
   })
 
-  test("counts it in the first line, and does not say that nothing broke", () => {
-    const { out } = check({}, ...words)
-    expect(out.split("\n")[0]).toMatch(/store.yaml, but hit 1 known bug$/)
-    expect(out).toContain("Bugs of the modelled release (see bugs ID; --strict fails): forgotten-epoch")
-    expect(out).toContain(verdict === "holds" ? "only with the known bugs fixed in the model" : "are no proof")
-    expect(out).toContain("! Runs with these faults skip some properties: wipes")
-    expect(check({}, ...words, "--verbose").out).not.toContain("none of these runs")
-    expect(check({}, ...words, "--verbose").out).toContain(
-      "! epochs-stay: No epoch falls (violated by forgotten-epoch)",
-    )
-  })
-
   test.each([
     [{ allowedLosses: {}, config: { budgets: { wipes: 0 } } }, ["--strict"], "epochs-stay"],
     [{ config: { rules: { restart: "keepsEpoch" } } }, ["--strict"], "values-stay"],
@@ -48,16 +40,13 @@ describe.each([
   })
 
   test("names a changed rule on which no step depended, and a budget that was never spent", () => {
-    const withBudgets = (budgets: object, output = "--json") => {
+    const withBudgets = (budgets: object) => {
       const config = { rules: { restart: "keepsEpoch" }, budgets }
-      return check({ config, properties: ["epochs-stay"] }, ...words, output)
+      return check({ config, properties: ["epochs-stay"] }, ...words, "--json")
     }
     const { out, err } = withBudgets({ crashes: 0, writes: 0, wipes: 1 })
     expect(JSON.parse(out).unused).toMatchObject({ rules: ["rules.restart=keepsEpoch"], budgets: ["wipes"] })
     expect(err).toContain("! No effect seen: rules.restart=keepsEpoch, budgets.wipes")
-    expect(withBudgets({ crashes: 0, writes: 0, wipes: 1 }, "--verbose").out).toMatch(
-      /! No step depended on rules.restart=keepsEpoch.*! No .* budgets.wipes/s,
-    )
     expect(JSON.parse(withBudgets({ wipes: 1 }).out).unused).toMatchObject({ rules: [], budgets: [] })
   })
 
@@ -67,22 +56,47 @@ describe.each([
   })
 })
 
-test("a saved search, which fixes the known bugs from the start, says so and names its bound", () => {
-  const { out } = check({}, "--engine", "exhaustive", "--depth", "6", "--checkpoint", join(root, "fixed.search"))
-  expect(out).toContain("Proved up to the bound that you set, but only with the known bugs fixed in the model.")
-  expect(out).toContain("! Paths were cut short by the depth limit (6).")
+describe.each([
+  {
+    words: [],
+    brief: "transcripts/known-bug-random.txt",
+    verbose: "transcripts/known-bug-random-verbose.txt",
+    unused: "transcripts/no-effect-random.txt",
+  },
+  {
+    words: ["--engine", "exhaustive", "--set", "nodes=2"],
+    brief: "transcripts/known-bug-exhaustive.txt",
+    verbose: "transcripts/known-bug-exhaustive-verbose.txt",
+    unused: "transcripts/no-effect-exhaustive.txt",
+  },
+] as const)("the report with $words", ({ words, brief, verbose, unused }) => {
+  test("counts a known bug in its first line, and does not say that nothing was violated", async () => {
+    expect(await expectCheck(brief, {}, ...words)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("store.yaml, but hit 1 known bug\n"),
+    })
+    expect((await expectCheck(verbose, {}, ...words, "--verbose")).out).not.toContain("none of these runs")
+  })
+
+  test("explains a changed rule on which no step depended, and a budget that was never spent", async () => {
+    const config = { rules: { restart: "keepsEpoch" }, budgets: { crashes: 0, writes: 0, wipes: 1 } }
+    const { out } = await expectCheck(unused, { config, properties: ["epochs-stay"] }, ...words, "--verbose")
+    expect(out).toContain("budgets.wipes")
+  })
+})
+
+test("a saved search, which fixes the known bugs from the start, says so and names its bound", async () => {
+  const words = ["--engine", "exhaustive", "--depth", "6", "--checkpoint", join(root, "fixed.search")]
+  const { out } = await expectCheck("transcripts/saved-search.txt", {}, ...words)
+  expect(out).toContain("holds-to-bound")
 })
 
 test("a pass says where the traces of known bugs are", () => {
   expect(check({}, "--trace-dir", join(root, "kept")).out).toContain(`Their traces: ${join(root, "kept", "known")}\n`)
 })
 
-test("--verbose says what was swept, which bugs it hit, and after which faults it checked less", () => {
-  const text = check({ vary }, "--runs", "480", "--verbose").out.replace(/\s+/g, " ")
-  expect(text).toContain("480 runs in 3 clusters")
-  expect(text).toContain("Swept: every pair of crashes and wipes with one write, to the end (2 searches")
-  expect(text).toContain("! forgotten-epoch violates epochs-stay in 3 steps")
-  expect(text).toContain("which the faults may violate by design wipes: values-stay")
+test("--verbose says what was swept, which bugs it hit, and after which faults it checked less", async () => {
+  expect(await expectCheck("transcripts/sweep.txt", { vary }, "--runs", "480", "--verbose")).toMatchObject({ code: 0 })
 })
 
 test("a pass says so if many runs saw few states", () => {
@@ -91,11 +105,11 @@ test("a pass says so if many runs saw few states", () => {
   expect(check({}).out).not.toContain("saw only")
 })
 
-test("a violation is named before it is shrunk, and its trace has its own cluster", () => {
-  const { out, err } = check({ vary }, "--set", "rules.acknowledgement=atOnce", "--trace-dir", join(root, "found"))
-  expect(err).toMatch(/values-stay is violated after \d+ runs?\. Shrinking the trace/)
-  expect(out).toContain("With these settings: nodes=2")
-  expect(run("replay", /Replay: +quorate replay (\S+)/.exec(out)?.[1] ?? "").code).toBe(1)
+test("a violation is named before it is shrunk, and its trace has its own cluster", async () => {
+  const words = ["--set", "rules.acknowledgement=atOnce", "--trace-dir", join(root, "found")]
+  const { code, out } = await expectCheck("transcripts/violation.txt", { vary }, ...words)
+  expect([code, out]).toEqual([1, expect.stringContaining("Violated: values-stay")])
+  expect(run("replay", join(root, "found", "values-stay.yaml")).code).toBe(1)
 })
 
 test("--budget is used up, unless --runs is given", () => {
@@ -116,12 +130,12 @@ test.each([[[]], [["--strict"]], [["--set", "rules.copying=toFirstLife"]]])(
 )
 
 test.each([
-  [{ knownDefects: ["forgoten-epoch"] }, /store.yaml:\d+:\d+: knownDefects.0: .* did you mean forgotten-epoch\?/],
-  [{ allowedLosses: { wipe: [] } }, /store.yaml:\d+:\d+: allowedLosses.wipe: expected a known budget, .*wipes\?/],
-  [{ allowedLosses: { wipes: ["value-stay"] } }, /allowedLosses.wipes.0: expected a known property, .*values-stay\?/],
-  [{ vary: { size: [{ node: 2 }] } }, /store.yaml:\d+:\d+: vary.size.0: node=2: expected a known key.*nodes\?/],
-  [{ vary: { size: [{ nodes: 9 }] } }, /vary.size.0: nodes=9: nodes: expected/],
-  [{ vary: { size: [] } }, /vary.size: expected/],
-])("%j is rejected with its place", (keys, message) => {
-  expect(check(keys)).toMatchObject({ code: 65, err: expect.stringMatching(message) })
+  [{ knownDefects: ["forgoten-epoch"] }, "transcripts/unknown-bug.txt"],
+  [{ allowedLosses: { wipe: [] } }, "transcripts/unknown-budget.txt"],
+  [{ allowedLosses: { wipes: ["value-stay"] } }, "transcripts/unknown-property.txt"],
+  [{ vary: { size: [{ node: 2 }] } }, "transcripts/vary-unknown-key.txt"],
+  [{ vary: { size: [{ nodes: 9 }] } }, "transcripts/vary-wrong-value.txt"],
+  [{ vary: { size: [] } }, "transcripts/vary-empty.txt"],
+] as const)("%j is rejected with its place", async (keys, transcript) => {
+  expect(await expectCheck(transcript, keys)).toMatchObject({ code: 65, err: expect.stringContaining("store.yaml:") })
 })

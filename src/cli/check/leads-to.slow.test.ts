@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test } from "vitest"
 import { quorateLive } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { moduleProject } from "../../../test/helpers/user-modules.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -20,20 +21,26 @@ const lock = ({ next = "shift", grant = "protocol", client = "a" }) =>
     whenever: (s) => s.waiting.includes("${client}"), eventually: (s) => s.holder === "${client}" }]`).module
 
 test.each([
-  [{ next: "pop" }, "The loop is fair"],
-  [{ grant: "workload" }, "the run can stop here"],
-])("the counterexample for %j is shown, saved and replayed", async (options, why) => {
+  [{ next: "pop" }, "transcripts/leads-to-loop.txt", "transcripts/leads-to-loop-replay.txt"],
+  [{ grant: "workload" }, "transcripts/leads-to-stop.txt", "transcripts/leads-to-stop-replay.txt"],
+] as const)("the counterexample for %j is shown, saved and replayed", async (options, ofCheck, ofReplay) => {
   const module = lock(options)
   const traces = join(dirname(module), "traces")
-  const checked = await run("check", "--module", module, "--engine=exhaustive", "--trace-dir", traces)
-  const replay = ["replay", join(traces, readdirSync(traces)[0] ?? ""), "--module", module]
-  const replayed = await run(...replay)
+  const checked = await expectTranscript(ofCheck, [
+    "check",
+    "--module",
+    module,
+    "--engine=exhaustive",
+    "--trace-dir",
+    traces,
+  ])
+  const replay = ["replay", "--module", module, join(traces, readdirSync(traces)[0] ?? "")]
+  const replayed = await expectTranscript(ofReplay, replay)
   expect([checked.code, replayed.code]).toEqual([1, 1])
   for (const { out } of [checked, replayed, await run(...replay, "--mermaid"), await run(...replay, "--svg")]) {
     expect(out).toContain("The wait begins at step 1")
     expect(out).not.toMatch(/faults (have )?stop/i)
   }
-  expect(replayed.out).toContain(why)
 })
 
 test.each([

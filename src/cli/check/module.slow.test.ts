@@ -2,6 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorateLive } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { moduleProject, modules } from "../../../test/helpers/user-modules.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -76,25 +77,36 @@ test.each([
 })
 
 test.each([
-  ["rules: { acknowledge() { throw new Error('oops') } }", /rule acknowledge: it threw Error: oops/],
-  ["rules: { acknowledge(input) { input.isr.pop(); return 'wait' } }", /rule acknowledge: it changed its argument/],
-  ["rules: { acknowledge() {} }", /rule acknowledge: it returned undefined/],
-  ["rules: { async acknowledge() { throw 1 } }", /rule acknowledge: it returned a promise/],
-  ["rules: { acknowledge: () => true }", /rule acknowledge: it returned true/],
-  ["rules: { acknowledge: () => (calls++ % 2 ? 'wait' : 'reject') }", /rule acknowledge: .* for the same input/],
-  ["rules: { acknowlege: () => 'wait' }", /rule acknowlege: the model kraft has no such rule; it has .*acknowledge/],
-  ["rules: { acknowledge: 2 }", /rule acknowledge is 2/],
-  ["rule: {}", /did you mean rules/],
-  ["properties: []", /no property and no rule/],
-  ["properties: [() => true]", /properties\[0\] is a function/],
-  ["properties: [{ kind: 'always', name: 'mine', says: '', broken: () => false }]", /property mine.*returned false/],
-  ["properties: [{ kind: 'always', name: 'replicas-agree', says: '', broken: () => null }]", /Rename yours/],
-  ["rules: {", /module.cjs: it cannot be loaded/],
-])("%s is an error", async (exports, message) => {
+  ["rules: { acknowledge() { throw new Error('oops') } }", "transcripts/module-rule-throws.txt"],
+  ["rules: { acknowledge(input) { input.isr.pop(); return 'wait' } }", "transcripts/module-rule-mutates.txt"],
+  ["rules: { acknowledge() {} }", "transcripts/module-rule-returns-nothing.txt"],
+  ["rules: { async acknowledge() { throw 1 } }", "transcripts/module-rule-returns-promise.txt"],
+  ["rules: { acknowledge: () => true }", "transcripts/module-rule-returns-boolean.txt"],
+  ["rules: { acknowledge: () => (calls++ % 2 ? 'wait' : 'reject') }", "transcripts/module-rule-is-random.txt"],
+  ["rules: { acknowlege: () => 'wait' }", "transcripts/module-rule-is-unknown.txt"],
+  ["rules: { acknowledge: 2 }", "transcripts/module-rule-is-no-function.txt"],
+  ["rule: {}", "transcripts/module-unknown-export.txt"],
+  ["properties: []", "transcripts/module-empty.txt"],
+  ["properties: [() => true]", "transcripts/module-function-as-property.txt"],
+  [
+    "properties: [{ kind: 'always', name: 'mine', says: '', broken: () => false }]",
+    "transcripts/module-property-returns-false.txt",
+  ],
+  [
+    "properties: [{ kind: 'always', name: 'replicas-agree', says: '', broken: () => null }]",
+    "transcripts/module-property-name-taken.txt",
+  ],
+] as const)("%s is an error", async (exports, transcript) => {
   const { scenario, module } = moduleProject(`let calls = 0; module.exports = { ${exports} }`, "module.cjs")
+  expect(await expectTranscript(transcript, ["check", scenario, "--module", module])).toMatchObject({ code: 65 })
+})
+
+// The rest of this message is Node's, and differs between its versions.
+test("a module with a syntax error is an error", async () => {
+  const { scenario, module } = moduleProject("module.exports = { rules: { }", "module.cjs")
   expect(await run("check", scenario, "--module", module)).toMatchObject({
     code: 65,
-    err: expect.stringMatching(message),
+    err: expect.stringContaining("module.cjs: it cannot be loaded"),
   })
 })
 
@@ -102,7 +114,7 @@ test("an export or a property that is not used is named", async () => {
   const { scenario, module } = moduleProject(`${modules.invariant}\nexport const joinIsr = () => true`)
   const { out, err } = await run("check", scenario, "--module", module, "--property=replicas-agree", "--runs=2")
   expect(out).toContain("not selected: no-record")
-  expect(err).toMatch(/Not used: joinIsr/)
+  expect(err).toContain("Not used: joinIsr")
 })
 
 test.each([

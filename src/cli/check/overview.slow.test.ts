@@ -1,22 +1,29 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, narrowTerminal, quorate, rowsOf, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const folder = toyRoot()
 
-function check(model: string, config: object, ...options: readonly string[]) {
-  const file = fileIn(folder, "mine.yaml", JSON.stringify({ model, about: "Mine", otherBudgets: 0, config }))
-  return quorate(packageRoot, ["check", file, ...options], { width: 120 }, toyDemonstration, systems)
-}
+const save = (model: string, config: object) =>
+  fileIn(folder, "mine.yaml", JSON.stringify({ model, about: "Mine", otherBudgets: 0, config }))
+const check = (model: string, config: object, ...options: readonly string[]) =>
+  quorate(packageRoot, ["check", save(model, config), ...options], { width: 120 }, toyDemonstration, systems)
 
 const exhaustively = ["--engine", "exhaustive"]
 
 describe("two clients that compete for a lock", () => {
   const locking = { servers: 1, clients: 2, attachedTo: 1, budgets: { locks: 2 } }
 
-  test("violate its property if a session expires, in a short report", () => {
-    const { code, out } = check("zookeeper", locking, ...exhaustively, "--set", "budgets.sessionExpiries=1")
+  test("violate its property if a session expires, in a short report", async () => {
+    const { code, out } = await expectTranscript("transcripts/expired-lock.txt", [
+      "check",
+      save("zookeeper", locking),
+      ...exhaustively,
+      "--set",
+      "budgets.sessionExpiries=1",
+    ])
     expect([code, out]).toEqual([1, expect.stringContaining("Violated: one-client-holds-the-lock")])
     expect(out).not.toContain("servers-agree")
   })
@@ -66,7 +73,7 @@ test.each([
       { zookeeper: { servers: 1 }, kafka, budgets: { brokerCrashes: 1, records: 1 } },
       ...options,
     )
-    expect([code, out]).toEqual([0, expect.stringMatching(/\n {2}Checked \d+ properties in /)])
+    expect([code, out]).toEqual([0, expect.stringContaining("Held: ")])
     expect(out).not.toMatch(/Not fully checked|Cannot happen/)
     expect(out.split("\n").length).toBeLessThanOrEqual(16)
   },
@@ -82,9 +89,10 @@ describe("a sole controller that loses its disk", () => {
   }
   const loss = "lost-metadata-costs-an-acknowledged-record"
 
-  test("costs a record, which the report says although no property about records is violated", () => {
-    const { code, out } = check("kraft", config, ...exhaustively, "--property", "acknowledged-records-survive")
-    expect([code, out.replaceAll(/\s+/g, " ")]).toEqual([0, expect.stringMatching(`seen: [a-z1, -]*${loss}`)])
+  test("costs a record, which the report says although no property about records is violated", async () => {
+    const command = ["check", save("kraft", config), ...exhaustively, "--property", "acknowledged-records-survive"]
+    const { code, out } = await expectTranscript("transcripts/lost-metadata.txt", command)
+    expect([code, out]).toEqual([0, expect.stringContaining(loss)])
   })
 
   test("is not blamed for a topic that somebody deletes", () => {
@@ -93,11 +101,10 @@ describe("a sole controller that loses its disk", () => {
   })
 })
 
-test("the default scenario passes in twenty rows, with its guarantees, its faults, its losses and its known bugs", () => {
-  const words = ["check", "--workers", "1"]
-  const { out } = quorate(packageRoot, words, { ...narrowTerminal, now: () => 0 }, toyDemonstration, systems)
-  expect(out).toMatch(/Bugs of the modelled release \(.*! Losses or anomalies.*! What these faults cost is exempt/s)
-  expect(out).toMatch(/Held: acknowledged records survive \(.* % of runs had a failover.*Faults injected: .*Bugs of/s)
+test("the default scenario passes in twenty rows, with its guarantees, its faults, its losses and its known bugs", async () => {
+  const io = { ...narrowTerminal, now: () => 0 }
+  const { code, out } = await expectTranscript("transcripts/default.txt", ["check", "--workers", "1"], { io })
+  expect(code).toBe(0)
   expect(rowsOf(out)).toBeLessThanOrEqual(20)
 })
 

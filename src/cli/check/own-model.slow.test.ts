@@ -4,6 +4,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { fileIn, quorateLive } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { moduleProject } from "../../../test/helpers/user-modules.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -69,7 +70,9 @@ test.each(["mixed", "swarm"])("its shards of the strategy %s merge", async (stra
 
 test("list and a scenario file know it", async () => {
   const { module, folder } = counter(6)
-  expect((await run("list", "--module", module)).out).toMatch(/Model custom\/counter.*small.*Add.*1\|2/s)
+  expect(await expectTranscript("transcripts/own-model-list.txt", ["list", "--module", module])).toMatchObject({
+    code: 0,
+  })
   const scenario = fileIn(folder, "own.yaml", "{ model: counter, about: All states, run: { engine: exhaustive } }")
   expect(await json("check", scenario, "--module", module)).toMatchObject({
     verdict: "holds",

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
-function run(command: string, incident: object, ...words: string[]) {
-  const file = fileIn(toyRoot(), "incident.yaml", JSON.stringify(incident))
-  return quorate(packageRoot, [command, file, ...words], { width: 200 }, undefined, systems)
-}
+const save = (incident: object) => fileIn(toyRoot(), "incident.yaml", JSON.stringify(incident))
+const run = (command: string, incident: object, ...words: string[]) =>
+  quorate(packageRoot, [command, save(incident), ...words], { width: 200 }, undefined, systems)
 
 const kafka = { brokers: 2, topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } } }
 
@@ -38,18 +38,20 @@ test("an impossible event is an error, and a warning if --set may be its cause",
   )
 })
 
-test("an event that changes nothing in the settled run is in the other timings, with its number", () => {
+test("an event that changes nothing in the settled run is in the other timings, with its number", async () => {
   const incident = {
     model: "cluster",
     config: { kafka },
     events: ["crash 2", "write", "restart 2", "crash 1", "elect-unclean"],
   }
   expect(run("replay", incident).code).toBe(0)
-  const { code, out } = run("check", incident, "--runs", "20")
-  expect([code, out]).toEqual([
-    1,
-    expect.stringMatching(/^✗ violated: another timing .* loses more.*Event 5: elect-unclean/s),
+  const { code, out } = await expectTranscript("transcripts/timing-violates.txt", [
+    "check",
+    save(incident),
+    "--runs",
+    "20",
   ])
+  expect([code, out]).toEqual([1, expect.stringContaining("Event 5: elect-unclean")])
   expect(JSON.parse(run("check", incident, "--runs", "20", "--json").out).incident).toMatchObject({
     ending: { lost: [] },
     worst: { harm: "loss", ending: { lost: [{ record: "r1" }] } },
@@ -57,14 +59,15 @@ test("an event that changes nothing in the settled run is in the other timings, 
 })
 
 test.each([
-  [["write", "crash 2"], /^✓ passed: of 19 other timings .* none loses more or ends in an outage\n/],
-  [["write", "crash 2", "crash 1"], /^✓ passed: .* a worse outage, but in the settled run orders-0 is offline/],
-  [[["write acks=1", "crash 1"]], /^- allowed-loss: .* but in the settled run r1 is lost/],
-  [["write acks=1", "crash 1"], /^! worse: another timing .* loses more\n/],
-  [["crash 2", "write", "restart 2", "crash 1"], /^! worse: another timing .* ends in an outage\n/],
-])("the first line answers whether %j can end worse", (events, answer) => {
-  const { code, out } = run("check", { model: "kraft", config: { kafka }, events }, "--runs", "20")
-  expect([code, out]).toEqual([0, expect.stringMatching(answer)])
+  [["write", "crash 2"], "✓ passed", "transcripts/timing-passes.txt"],
+  [["write", "crash 2", "crash 1"], "✓ passed", "transcripts/timing-same-outage.txt"],
+  [[["write acks=1", "crash 1"]], "- allowed-loss", "transcripts/timing-same-loss.txt"],
+  [["write acks=1", "crash 1"], "! worse", "transcripts/timing-loses-more.txt"],
+  [["crash 2", "write", "restart 2", "crash 1"], "! worse", "transcripts/timing-new-outage.txt"],
+] as const)("the first line answers whether %j can end worse", async (events, verdict, transcript) => {
+  const file = save({ model: "kraft", config: { kafka }, events })
+  const { code, out } = await expectTranscript(transcript, ["check", file, "--runs", "20"])
+  expect([code, out.split(":")[0]]).toEqual([0, verdict])
 })
 
 test("the settled run gets the advice of replay", () => {

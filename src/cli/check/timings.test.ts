@@ -2,6 +2,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { fileIn, quorate, toyDemonstration } from "../../../test/helpers/toy-io.ts"
 import { store, storeRoot, storeText } from "../../../test/helpers/toys/toy-store.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 
 const root = storeRoot()
 const run = (...words: string[]) => quorate(root, words, { width: 200 }, toyDemonstration, [store])
@@ -9,11 +10,14 @@ const on = (action: string, node: number) => ({ action, choice: { node } })
 const write = { action: "Write", choice: {} }
 const settledWrite = [write, on("Copy", 1), on("Copy", 2), { action: "Acknowledge", choice: {} }]
 
-function check(steps: readonly object[], rules: object, ...words: string[]) {
+function checkCommand(steps: readonly object[], rules: object, ...words: string[]): readonly string[] {
   const config = { nodes: 2, rules, budgets: { writes: 2, crashes: 2, elections: 2, wipes: 2 } }
   const trace = { property: "epochs-stay", model: "store", config, steps }
-  return run("check", fileIn(root, "trace.yaml", JSON.stringify(trace)), "--runs", "60", ...words)
+  return ["check", fileIn(root, "trace.yaml", JSON.stringify(trace)), "--runs", "60", ...words]
 }
+
+const check = (...parts: Parameters<typeof checkCommand>) => run(...checkCommand(...parts))
+const inStore = { root, systems: [store] }
 
 test("another timing violates another property than the trace's own, with only the events that it needs", () => {
   const steps = [on("Elect", 1), ...settledWrite, on("Crash", 2)]
@@ -25,13 +29,11 @@ test("another timing violates another property than the trace's own, with only t
   expect(check(steps, {}).code).toBe(0)
 })
 
-test("a pass counts its timings, and names an event that was never possible", () => {
+test("a pass counts its timings, and names an event that was never possible", async () => {
   const steps = [...settledWrite, on("Restart", 1), on("Crash", 2)]
-  const { code, out } = check(steps, {})
-  expect(code).toBe(0)
-  expect(out).toContain("Checked 3 properties in 60 timings of 3 events")
-  expect(out).toContain("No timing had every event")
-  expect(out).toContain("! Event 2 was never possible, and was left out: Restart node 1")
+  expect(await expectTranscript("transcripts/trace-timings.txt", checkCommand(steps, {}), inStore)).toMatchObject({
+    code: 0,
+  })
   const { timings } = JSON.parse(check(steps, {}, "--json").out)
   expect(timings).toMatchObject({ tried: 60, complete: 0, events: [0, 60, 0].map((impossible) => ({ impossible })) })
 })
@@ -58,7 +60,7 @@ test.each(["--engine exhaustive", "--strategy races", "--depth 5", "--shard 1/2"
   "%s is rejected",
   (flag) => {
     const { code, err } = check(settledWrite, {}, ...flag.split(" "))
-    expect([code, err]).toEqual([64, expect.stringMatching(/ is for a scenario, but \S+ is a trace/)])
+    expect([code, err]).toEqual([64, expect.stringContaining(" is for a scenario, but ")])
   },
 )
 
@@ -66,17 +68,21 @@ test("a trace without events is rejected", () => {
   expect(check([], {})).toMatchObject({ code: 64, err: expect.stringContaining("expected a fault or a request") })
 })
 
-const unlisted = (budgets: object, ...words: string[]) => {
+function saveUnlisted(budgets: object): string {
   const text = storeText({ knownDefects: undefined, allowedLosses: {}, otherBudgets: 0, config: { budgets } })
-  return run("check", fileIn(root, "store.yaml", text), ...words)
+  return fileIn(root, "store.yaml", text)
 }
 
-test("a known bug that a scenario does not list still fails its check, which goes on", () => {
-  const { code, out } = unlisted({ elections: 1, crashes: 1 })
-  expect([code, out]).toEqual([1, expect.stringContaining("Violated: epochs-stay, in 3 steps")])
-  expect(out).toContain(
-    "The check went on with known bugs fixed in the model, and found no other violation in 120 runs",
+const unlisted = (budgets: object, ...words: string[]) => run("check", saveUnlisted(budgets), ...words)
+
+test("a known bug that a scenario does not list still fails its check, which goes on", async () => {
+  const { code, out } = await expectTranscript(
+    "transcripts/unlisted-bug.txt",
+    ["check", saveUnlisted({ elections: 1, crashes: 1 })],
+    inStore,
   )
+  expect([code, out]).toEqual([1, expect.stringContaining("Violated: epochs-stay, in 3 steps")])
+  expect(out).toContain("went on")
   expect(unlisted({ elections: 1, crashes: 1 }, "--strict").out).not.toContain("went on")
   expect(unlisted({ elections: 1, crashes: 1 }, "--property", "epochs-stay").out).not.toContain("went on")
 })

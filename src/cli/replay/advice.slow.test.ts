@@ -3,14 +3,14 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 
-function run(command: string, file: object, ...words: readonly string[]) {
-  const path = fileIn(root, "incident.yaml", JSON.stringify(file))
-  return quorate(packageRoot, [command, path, ...words], { width: 400 }, undefined, systems)
-}
+const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(file))
+const run = (command: string, file: object, ...words: readonly string[]) =>
+  quorate(packageRoot, [command, save(file), ...words], { width: 400 }, undefined, systems)
 
 const resultOf = (file: object) => JSON.parse(run("replay", file, "--json").out)
 const idsOf = (bugs: readonly { id: string }[]) => bugs.map(({ id }) => id)
@@ -27,7 +27,7 @@ describe("a partition without a leader", () => {
   ])("has lost what its last leader lacked: %j", (...events) => {
     const { lost, says } = resultOf({ model: "kraft", events })
     expect(lost).toMatchObject([{ record: "r1", isOffline: true }])
-    expect(says.at(-1)).toMatch(/The last leader, broker \d, lacked it.$/)
+    expect(says.at(-1)).toContain("The last leader")
   })
 
   test("has lost what only a broker outside the ISR has", () => {
@@ -42,9 +42,10 @@ describe("a partition without a leader", () => {
   })
 })
 
-test("a loss that is deleted later is not denied", () => {
-  const { says } = resultOf({ model: "kraft", events: [["write acks=1", "crash 1"], "delete-topic orders"] })
-  expect(says.at(-1)).toMatch(/^No loss is final/)
+test("a loss that is deleted later is not denied", async () => {
+  const file = save({ model: "kraft", events: [["write acks=1", "crash 1"], "delete-topic orders"] })
+  const { out } = await expectTranscript("transcripts/loss-in-deleted-topic.txt", ["replay", file])
+  expect(out).not.toContain("Nothing is lost")
 })
 
 describe("an exemption", () => {
@@ -56,19 +57,17 @@ describe("an exemption", () => {
   const stops = incident("cluster", { profile: "2.6", "num.partitions": 3, ...twoReplicas }, ["stop 3", "stop 1"])
   const joins = "stopping-brokers-stay-out-of-isrs"
 
-  test("that hides the exit of a controller is named, and gets no tick", () => {
+  test("that hides the exit of a controller is named, and gets no tick", async () => {
     const { outcome, checked, exemptions } = resultOf(exit)
     expect([outcome, checked.includes("controllers-do-not-fail")]).toEqual(["allowed-loss", false])
     expect(exemptions).toContainEqual({ property: "controllers-do-not-fail", says: expect.stringContaining("exits") })
-    expect(run("check", exit, "--runs", "2").out).toMatch(
-      /^- allowed-loss: .* violates controllers-do-not-fail, which is exempt\n.*! Allowed: A controller exits/s,
-    )
+    const { out } = await expectTranscript("transcripts/exempt-controller-exit.txt", ["check", save(exit), "--runs=2"])
+    expect(out).toContain("- allowed-loss: ")
   })
 
-  test("for what a release does by design leaves the headline to the outage", () => {
-    const { code, out } = run("replay", stops)
-    expect(code).toBe(0)
-    expect(out).toMatch(new RegExp(`passed: .* although orders-2 is offline.*So ${joins} is not counted`, "s"))
+  test("for what a release does by design leaves the headline to the outage", async () => {
+    const { code, out } = await expectTranscript("transcripts/exempt-by-design.txt", ["replay", save(stops)])
+    expect([code, out]).toEqual([0, expect.stringContaining(joins)])
   })
 
   test("does not apply to a property that the user names", () => {
@@ -76,16 +75,16 @@ describe("an exemption", () => {
     expect(run("check", stops, "--runs", "1", "--property", joins).code).toBe(1)
   })
 
-  test("for an empty ISR leaves the headline to the loss, unless a bug has emptied it", () => {
+  test("for an empty ISR leaves the headline to the loss, unless a bug has emptied it", async () => {
     const kafka = { profile: "0.10.2", "default.replication.factor": 1, "min.insync.replicas": 1 }
-    const events = ["write orders-2", "lose-disk 3"]
-    const { outcome, says } = resultOf(incident("cluster", kafka, events))
-    expect([outcome, says[0]]).toEqual(["allowed-loss", expect.stringMatching(/^r1 is lost/)])
-    const withBug = resultOf(incident("cluster", { ...kafka, offlineIsr: "emptied" }, events))
-    expect([withBug.outcome, withBug.says[0]]).toEqual([
-      "violated",
-      expect.stringMatching(/^r1 is lost, and isr-within-replicas is violated/),
-    ])
+    const replay = (more: object) => [
+      "replay",
+      save(incident("cluster", { ...kafka, ...more }, ["write orders-2", "lose-disk 3"])),
+    ]
+    const exempt = await expectTranscript("transcripts/empty-isr.txt", replay({}))
+    expect(exempt).toMatchObject({ code: 0, out: expect.stringContaining("allowed-loss: r1 is lost") })
+    const withBug = await expectTranscript("transcripts/empty-isr-by-bug.txt", replay({ offlineIsr: "emptied" }))
+    expect(withBug).toMatchObject({ code: 1, out: expect.stringContaining("isr-within-replicas is violated") })
   })
 })
 

@@ -5,14 +5,15 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 
-function replay(file: object | string, ...words: readonly string[]) {
-  const path = fileIn(root, "incident.yaml", typeof file === "string" ? file : JSON.stringify(file))
-  return quorate(packageRoot, ["replay", path, ...words], { width: 120 }, undefined, systems)
-}
+const save = (file: object | string) =>
+  fileIn(root, "incident.yaml", typeof file === "string" ? file : JSON.stringify(file))
+const replay = (file: object | string, ...words: readonly string[]) =>
+  quorate(packageRoot, ["replay", save(file), ...words], { width: 120 }, undefined, systems)
 
 const resultOf = (file: object | string, ...words: readonly string[]) =>
   JSON.parse(replay(file, "--json", ...words).out)
@@ -23,12 +24,11 @@ describe("the README's incident", () => {
   const file =
     readFileSync(join(packageRoot, "README.md"), "utf8").match(/```yaml\n(model: \w+\nevents:.*?)```/s)?.[1] ?? ""
 
-  test("fits 40 lines, shows the records of each broker, and has no other topic", () => {
-    const { out } = replay(file)
+  test("fits 40 lines, shows the records of each broker, and has no other topic", async () => {
+    const { out } = await expectTranscript("transcripts/readme-incident.txt", ["replay", save(file)])
     expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(40)
-    expect(out).toMatch(/replicate r1 +leads r1 +r1 +r1 .*lose-disk 1 +no log +down r1 +down r1/s)
     expect(out).not.toContain("payments")
-    expect(out.trimEnd()).toMatch(/Lost: r1 at offset 0 of orders-0, acknowledged with acks=all. No disk has it.$/)
+    expect(out).toContain("Lost: r1")
   })
 
   test("does not count the property that exempts its loss", () => {
@@ -39,12 +39,24 @@ describe("the README's incident", () => {
     ])
   })
 
-  test.each(["--svg", "--mermaid"])("has its events, its loss and its end in %s", (option) => {
-    expect(replay(file, option).out).toMatch(/Event 1: write.*Event 7: restart 3.*r1 is lost.*At the end.*Lost: r1/s)
+  test("has its events, its loss and its end in --mermaid", async () => {
+    const { out } = await expectTranscript("transcripts/readme-incident-mermaid.txt", [
+      "replay",
+      save(file),
+      "--mermaid",
+    ])
+    expect(out).toContain("Lost: r1")
+  })
+
+  test("has them in --svg too", () => {
+    expect(replay(file, "--svg").out).toMatch(/Event 1: write.*Event 7: restart 3.*r1 is lost.*At the end.*Lost: r1/s)
   })
 })
 
-describe.each(["kraft", "cluster"])("the end of an incident of %s", (model) => {
+describe.each([
+  ["kraft", "transcripts/broker-ids-kraft.txt"],
+  ["cluster", "transcripts/broker-ids-cluster.txt"],
+] as const)("the end of an incident of %s", (model, withOwnIds) => {
   const incident = (events: readonly unknown[], kafka = {}) => ({ model, config: { kafka }, events })
 
   test.each([
@@ -65,9 +77,9 @@ describe.each(["kraft", "cluster"])("the end of an incident of %s", (model) => {
     expect(resultOf(incident(["write", ...all])).lost).toEqual([])
   })
 
-  test("names brokers by their own ids", () => {
-    const { out } = replay(incident(["write", "crash 0", "crash 1001"], { brokers: [0, 1001, 7] }))
-    expect(out).toMatch(/broker 0 appends r1.*with the ISR 7,.*Brokers 0 and 1001 are down/s)
+  test("names brokers by their own ids", async () => {
+    const file = save(incident(["write", "crash 0", "crash 1001"], { brokers: [0, 1001, 7] }))
+    const { out } = await expectTranscript(withOwnIds, ["replay", file])
     expect(out).not.toMatch(/broker [123]\b/)
   })
 
@@ -162,11 +174,12 @@ test("the largest cluster runs", () => {
   expect([outcome, ending.troubles.length]).toEqual(["passed", 12])
 })
 
-test("the state after the last event is not called the end, if the timeline goes on", () => {
+test("the state after the last event is not called the end, if the timeline goes on", async () => {
   const events = ["create-topic payments", "partition-network 3 zookeeper", "delete-topic payments"]
   const topics = { orders: {}, payments: { replicationFactor: 2, exists: false } }
-  const { out } = replay({ model: "cluster", config: { kafka: { topics } }, events })
-  expect(out).toMatch(/Faults stop here.*After the last event, .*Broker 3 is not connected to ZooKeeper/s)
+  const file = save({ model: "cluster", config: { kafka: { topics } }, events })
+  const { out } = await expectTranscript("transcripts/timeline-goes-on.txt", ["replay", file])
+  expect(out).not.toContain("At the end")
 })
 
 test("a long incident has a line for each event", () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, quorateLive, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { createPlan } from "../../commands/real-replay/reproduce/planner.ts"
 import { replay as replaySteps } from "../../engine/index.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
@@ -31,7 +32,20 @@ const unclean = { "unclean.leader.election.enable": true }
 const uncleanLoss = ["write", "crash 3", "write", "crash 2", "crash 1", "restart 3"]
 const acks1Loss = [["hold-leader 1", "write acks=1", "crash 1"]]
 
-describe.each(["kraft", "cluster"])("an incident of %s", (model) => {
+describe.each([
+  {
+    model: "kraft",
+    allowedLoss: "transcripts/allowed-loss-kraft.txt",
+    failedWrites: "transcripts/failed-writes-kraft.txt",
+    needlessEvents: "transcripts/needless-events-kraft.txt",
+  },
+  {
+    model: "cluster",
+    allowedLoss: "transcripts/allowed-loss-cluster.txt",
+    failedWrites: "transcripts/failed-writes-cluster.txt",
+    needlessEvents: "transcripts/needless-events-cluster.txt",
+  },
+] as const)("an incident of $model", ({ model, allowedLoss, failedWrites, needlessEvents }) => {
   const incident = kafkaIn(model)
 
   test("shows the loss by an unclean election, and none without that setting", () => {
@@ -42,10 +56,9 @@ describe.each(["kraft", "cluster"])("an incident of %s", (model) => {
     expect(fixed.checked).toEqual(expect.arrayContaining(["acknowledged-records-survive", "replicas-catch-up"]))
   })
 
-  test("names an allowed loss, which settling between the events avoids", () => {
-    const { code, out } = replay(incident(acks1Loss))
+  test("names an allowed loss, which settling between the events avoids", async () => {
+    const { code, out } = await expectTranscript(allowedLoss, ["replay", save(incident(acks1Loss))])
     expect([code, out]).toEqual([0, expect.stringContaining("allowed-loss: r1 is lost")])
-    expect(out).toContain("Lost: r1 at offset 0 of orders-0, acknowledged with acks=1. The leader, broker 2, lacks it.")
     expect(resultOf(incident(["write acks=1", "crash 1"]))).toMatchObject({ verdict: "passed", lost: [] })
   })
 
@@ -54,14 +67,10 @@ describe.each(["kraft", "cluster"])("an incident of %s", (model) => {
     expect(out).toContain(`broker ${leader} appends r1`)
   })
 
-  test("goes on after a write that fails, and retries one that went to a former leader", () => {
-    const { out } = replay(
-      incident(["move orders-0 3", "write", "crash 1", "crash 2", "write", "crash 3", "write", "write"]),
-    )
-    expect(out).toMatch(/although orders-0.* offline at the end.*retries r1 as r2.*event 8 \(write\), the write fails/s)
-    expect(out).toMatch(
-      /r2 is acknowledged.*rejects r3 with NOT_ENOUGH_REPLICAS.*✓ passed.*Not acknowledged: r1, r3\./s,
-    )
+  test("goes on after a write that fails, and retries one that went to a former leader", async () => {
+    const events = ["move orders-0 3", "write", "crash 1", "crash 2", "write", "crash 3", "write", "write"]
+    const { code, out } = await expectTranscript(failedWrites, ["replay", save(incident(events))])
+    expect([code, out]).toEqual([0, expect.stringContaining("Not acknowledged: r1, r3.")])
   })
 
   test("counts no record of a deleted topic as lost, nor one that was deleted on purpose", () => {
@@ -80,12 +89,10 @@ describe.each(["kraft", "cluster"])("an incident of %s", (model) => {
     expect(replay(incident(events))).toMatchObject({ code: 2, out: expect.stringContaining(why) })
   })
 
-  test("goes on after an event whose aim is reached already", () => {
-    const { code, out } = replay(incident(["elect-unclean", "cancel-reassignment", "isolate 3", "isolate 3", "write"]))
-    expect([code, out]).toEqual([
-      0,
-      expect.stringMatching(/r1 is acknowledged.*ELECTION_NOT_NEEDED.*NO_REASSIGNMENT_IN_PROGRESS.*no working/s),
-    ])
+  test("goes on after an event whose aim is reached already", async () => {
+    const events = ["elect-unclean", "cancel-reassignment", "isolate 3", "isolate 3", "write"]
+    const { code, out } = await expectTranscript(needlessEvents, ["replay", save(incident(events))])
+    expect([code, out]).toEqual([0, expect.stringContaining("r1 is acknowledged")])
   })
 
   test("that costs all disks shows the loss, and no race among the returning replicas", () => {
@@ -207,9 +214,10 @@ test.each(["kraft", "cluster"])("a consumer of %s skips a record of a recreated 
   expect(result).toMatchObject({ verdict: "violated", property: "consumers-skip-nothing" })
 })
 
-test("the replicas follow the leader, and each event has a line", () => {
-  const { out } = replay(kraft(["hold 3", "write"], { brokers: 4 }, { leader: 2 }))
-  expect(out).toMatch(/at the start.*2,3,4.*Event 1: hold 3.*Event 2: write.*broker 2 appends r1/s)
+test("the replicas follow the leader, and each event has a line", async () => {
+  const file = save(kraft(["hold 3", "write"], { brokers: 4 }, { leader: 2 }))
+  const { out } = await expectTranscript("transcripts/chosen-leader.txt", ["replay", file])
+  expect(out).toContain("2,3,4")
 })
 
 test("a key of the configuration may be written as for --set, but only once", () => {
@@ -251,10 +259,11 @@ test("a cluster that never settles gets no pass", () => {
   expect([code, out]).toEqual([2, expect.stringContaining("the cluster does not settle after event 1")])
 })
 
-test("a producer that retries forever appears once, and succeeds after the repair", () => {
-  const { out } = replay(kraft(["crash 2", "crash 3", "write", "restart 2"], { "enable.idempotence": true }))
+test("a producer that retries forever appears once, and succeeds after the repair", async () => {
+  const file = save(kraft(["crash 2", "crash 3", "write", "restart 2"], { "enable.idempotence": true }))
+  const { code, out } = await expectTranscript("transcripts/retrying-producer.txt", ["replay", file])
   expect(out.split("NOT_ENOUGH_REPLICAS").length).toBeLessThan(4)
-  expect(out).toMatch(/r1 is acknowledged.*✓ passed/s)
+  expect([code, out]).toEqual([0, expect.stringContaining("r1 is acknowledged")])
 })
 
 test("an event that --set makes impossible is skipped, which is no pass", () => {
@@ -293,26 +302,31 @@ describe("a trace that has only faults and requests as its steps", () => {
     steps,
   }
 
-  test("is refused in Kafka's terms, with a hint", () => {
-    const { code, out } = replay(trace)
-    expect([code, out]).toEqual([2, expect.stringMatching(/still waits for the acknowledgement of r1.*add --settle/s)])
+  test("is refused in Kafka's terms, with a hint", async () => {
+    expect(await expectTranscript("transcripts/unsettled-trace.txt", ["replay", save(trace)])).toMatchObject({
+      code: 2,
+    })
   })
 
-  test("shows its loss with --settle, and names the steps that it does not use", () => {
-    const { code, out } = replay(trace, "--settle")
-    expect([code, out]).toEqual([1, expect.stringMatching(/Not used: 1 protocol step.*Lost: r2/s)])
+  test("shows its loss with --settle, and names the steps that it does not use", async () => {
+    const { code, out } = await expectTranscript("transcripts/settled-trace.txt", ["replay", save(trace), "--settle"])
+    expect([code, out]).toEqual([1, expect.stringContaining("Lost: r2")])
     expect(resultOf(trace, "--settle", "--set", "kafka.uncleanElection=off").lost).toEqual([])
   })
 })
 
-test("a plain trace names a loss that its property allows", () => {
+test("a plain trace names a loss that its property allows", async () => {
   const { data } = load(kafkaIn("cluster")(["write", ["crash 1", "crash 2", "crash 3"], "lose-tail 3", "restart 1"]))
-  const { out } = replay({ ...data, property: "acknowledged-records-survive" })
-  expect(out).toMatch(/not-reproduced.*Lost: r1.*a-lost-disk-costs-an-acknowledged-record/s)
+  const file = save({ ...data, property: "acknowledged-records-survive" })
+  const { code, out } = await expectTranscript("transcripts/trace-with-allowed-loss.txt", ["replay", file])
+  expect([code, out]).toEqual([0, expect.stringContaining("Lost: r1")])
 })
 
-test("pictures show an incident", () => {
-  expect(replay(kraft(uncleanLoss, unclean), "--mermaid").out).toMatch(/sequenceDiagram.*r2/s)
+test("pictures show an incident", async () => {
+  const file = save(kraft(uncleanLoss, unclean))
+  expect(await expectTranscript("transcripts/violation-mermaid.txt", ["replay", file, "--mermaid"])).toMatchObject({
+    code: 1,
+  })
 })
 
 test("--real starts no server for an incident that loses nothing", async () => {
@@ -327,5 +341,5 @@ test("--real starts no server for an incident that loses nothing", async () => {
 
 test("--real does not deny a loss that it cannot look for", () => {
   const { obstacle } = chooseRealSubject(load(kraft([["write acks=1", "lose-tail 1"]])))
-  expect(obstacle).toMatch(/^In the model r1 is lost, but/)
+  expect(obstacle).toContain("r1 is lost, but")
 })

@@ -2,22 +2,28 @@
 
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { type CommandResult, fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 
-/** The timeline without the result. `text` has no line breaks. */
-function replay(model: string, kafka: object, events: readonly unknown[]) {
+function save(model: string, kafka: object, events: readonly unknown[]): string {
   const config = { kafka: { "default.replication.factor": 3, "min.insync.replicas": 1, ...kafka } }
-  const path = fileIn(root, "incident.yaml", JSON.stringify({ model, config, events }))
-  const { code, out } = quorate(packageRoot, ["replay", path], { width: 120 }, undefined, systems)
+  return fileIn(root, "incident.yaml", JSON.stringify({ model, config, events }))
+}
+
+const replay = (model: string, kafka: object, events: readonly unknown[]) =>
+  readTimeline(quorate(packageRoot, ["replay", save(model, kafka, events)], { width: 120 }, undefined, systems))
+
+/** The timeline without the result. `text` has no line breaks. */
+function readTimeline({ code, out }: CommandResult) {
   const [table = ""] = out.split("\n\n")
   const partitions = [...new Set(table.match(/\b(?:orders|logs)-\d+/g))].toSorted()
   return { code, table, partitions, text: table.replaceAll(/\s+/g, " ") }
 }
 
-test("after a pass, a large cluster shows the one partition that the events name, with its leader and its ISR", () => {
+test("after a pass, a large cluster shows the one partition that the events name, with its leader and its ISR", async () => {
   const events = [
     "write orders-9",
     ["crash 5", "crash 6"],
@@ -26,15 +32,12 @@ test("after a pass, a large cluster shows the one partition that the events name
     ["restart 5", "restart 6"],
     "restart 4",
   ]
-  const { code, table, partitions, text } = replay(
-    "kraft",
-    { brokers: 6, profile: "3.9", "num.partitions": 12 },
-    events,
+  const file = save("kraft", { brokers: 6, profile: "3.9", "num.partitions": 12 }, events)
+  const { code, table, partitions } = readTimeline(
+    await expectTranscript("transcripts/large-cluster.txt", ["replay", file]),
   )
   expect([code, partitions]).toEqual([0, ["orders-9"]])
-  expect(table).toMatch(/^ +leader +ISR +broker/m)
   expect(table.split("\n").length).toBeLessThanOrEqual(40)
-  expect(text).toMatch(/The timeline follows orders-9, and leaves out \d+ other partitions\./)
 })
 
 test.each(["kraft", "cluster"])("%s shows each named partition, also the default one, and no other", (model) => {

@@ -11,17 +11,18 @@ import {
 } from "quorate"
 import { describe, expect, test } from "vitest"
 import { safeLastInIsr, unsafeRules } from "../../../test/helpers/library/unsafe-rules.ts"
+import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 
 const small = { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1 }
 
 /** A suite whose only run is this one. */
 const only = (cluster: Simulation<"kraft">) => fc.constant(cluster)
-const once = { numRuns: 1, cover: { always: [1, () => true] } } as const
+const once = { seed: 1, numRuns: 1, cover: { always: [1, () => true] } } as const
 
 test("a suite that names no property checks liveness too", () => {
   const suite = (kafka: object) => () =>
     assertRuns(clusterRuns(clusterSetups({ model: "cluster", config: { kafka } })), { seed: 1 })
-  expect(suite({ highWatermarkOnIsrChange: "left" })).toThrow(/^Property replicas-catch-up is violated/)
+  expect(suite({ highWatermarkOnIsrChange: "left" })).toThrow("Property replicas-catch-up is violated")
 })
 
 test("the basic search has only the events that released checks know, each with the id of its broker", () => {
@@ -58,9 +59,10 @@ describe("a known bug", () => {
     expect(assertRuns(only(hit), { ...once, strict: ["missed-epoch", "allowed-losses"] }).runs).toBe(1)
   })
 
-  test.each([[true], [["known-bugs"]], [["stray-after-snapshot"]]])("fails a suite with strict: %j", (strict) => {
-    expect(() => assertRuns(only(hit), { ...once, strict })).toThrow(
-      /removed-replicas-stop is violated.*known bug stray-after-snapshot/s,
+  test.each([[true], [["known-bugs"]], [["stray-after-snapshot"]]])("fails a suite with strict: %j", async (strict) => {
+    const suite = () => assertRuns(only(hit), { ...once, strict })
+    expect(await expectFailureTranscript("transcripts/strict-known-bug.txt", suite)).toContain(
+      "removed-replicas-stop is violated",
     )
   })
 
@@ -69,10 +71,13 @@ describe("a known bug", () => {
     expect(violationsOf(named).map(({ property }) => property)).toEqual(["removed-replicas-stop"])
   })
 
-  test("hides no other bug, not even a stall that its own violation keeps from being checked", () => {
+  test("hides no other bug, not even a stall that its own violation keeps from being checked", async () => {
     const rules = { electLeader: () => null }
     const both = simulate({ model: "kraft", config: { kafka: small }, rules }, [...events, "restart 2"])
-    expect(() => assertRuns(only(both), once)).toThrow(/^Property .* is violated/)
+    const message = await expectFailureTranscript("transcripts/hidden-by-known-bug.txt", () =>
+      assertRuns(only(both), once),
+    )
+    expect(message).toContain(" is violated")
   })
 
   test("of an older release fails a suite only where it matters to the user", () => {
@@ -86,18 +91,20 @@ describe("a known bug", () => {
 })
 
 describe("an allowed loss", () => {
-  test("is named, and fails a strict suite", () => {
+  test("is named, and fails a strict suite", async () => {
     const lost = only(simulate({ model: "kraft", config: { kafka: small } }, ["crash 2", "write", "lose-disk 1"]))
     const name = "a-lost-disk-costs-an-acknowledged-record"
     expect(assertRuns(lost, once).allowedLosses).toMatchObject([{ name, runs: 1 }])
-    for (const strict of [true, [name]])
-      expect(() => assertRuns(lost, { ...once, strict })).toThrow(/^An allowed loss.*Lost: r1/s)
+    for (const strict of [true, [name]]) {
+      const suite = () => assertRuns(lost, { ...once, strict })
+      expect(await expectFailureTranscript("transcripts/strict-allowed-loss.txt", suite)).toContain("Lost: r1")
+    }
   })
 
   test("by an unclean election is exempt in the full search, which injects it unasked", () => {
     const start = simulate({ model: "kraft", config: { kafka: small } }, ["crash 2", "write", "crash 1", "restart 2"])
     const suite = (search: "basic" | "full") => () =>
-      assertRuns(clusterRuns(start, { search, weights: { "elect-unclean": 1 }, otherWeights: 0 }), { ...once, seed: 1 })
+      assertRuns(clusterRuns(start, { search, weights: { "elect-unclean": 1 }, otherWeights: 0 }), once)
     expect(suite("basic")).toThrow("acknowledged-records-survive is violated")
     expect(suite("full")().allowedLosses.map(({ name }) => name)).toContain("uncleanElections")
   })
@@ -128,9 +135,11 @@ describe("a changed rule", () => {
     expect(() => assertRuns(clusterRuns(setup), { seed: 1, check, numRuns: 100 })).toThrow(/^Property .* is violated/)
   })
 
-  test("passes only with enough runs in which it makes a difference", () => {
+  test("passes only with enough runs in which it makes a difference", async () => {
     expect(suiteOf(safeLastInIsr, { numRuns: 30 })().changedRules.electLeader).toBeGreaterThanOrEqual(10)
-    expect(suiteOf(safeLastInIsr, { numRuns: 5 })).toThrow("a pass needs 10")
+    expect(
+      await expectFailureTranscript("transcripts/rule-rarely-tested.txt", suiteOf(safeLastInIsr, { numRuns: 5 })),
+    ).toContain("undecided")
     expect(suiteOf(safeLastInIsr, once)).toThrow("undecided")
   })
 
@@ -142,10 +151,11 @@ describe("a changed rule", () => {
   })
 })
 
-test("an event with a weight must be generated, also if the given simulation has it", () => {
+test("an event with a weight must be generated, also if the given simulation has it", async () => {
   const start = simulate({ model: "kraft" }, ["write", "crash 1", "add-broker 4"])
   const runs = clusterRuns(start, { weights: { "add-broker": 5, write: 1 }, otherWeights: 0, maxEvents: 2 })
-  expect(() => assertRuns(runs, { seed: 1, numRuns: 2 })).toThrow(/undecided.*add-broker/)
+  const suite = () => assertRuns(runs, { seed: 1, numRuns: 2 })
+  expect(await expectFailureTranscript("transcripts/event-never-generated.txt", suite)).toContain("undecided")
 })
 
 test("an alwaysForEach that never had an item is a doubt", () => {

@@ -19,6 +19,7 @@ import { describe, expect, test } from "vitest"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { systems } from "../../../properties/systems.ts"
 import { findShrunk, knownBugs } from "../../../test/helpers/library/generated-bugs.ts"
+import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 import { loadIncident } from "../../incidents/load.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
@@ -69,13 +70,12 @@ describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
   })
 })
 
-test("a failure of a test's own assertion prints its timeline, also under fc.assert", () => {
+test("a failure of a test's own assertion prints its timeline, also under fc.assert", async () => {
   const runs = clusterRuns({ model: "kraft" })
   const check = (cluster: Parameters<typeof lostRecords>[0]) => void expect(lostRecords(cluster), "lost").toEqual([])
   expect(() => fc.assert(fc.property(runs, check), { seed: 1 })).toThrow(/Event 1: .*Lost: r\d/s)
-  expect(() => assertRuns(runs, { seed: 1, check, traceDir: folder })).toThrow(
-    /^Your check fails: lost.*Lost: r\d.*Saved: .*"seed":1/s,
-  )
+  const suite = () => assertRuns(runs, { seed: 1, check, traceDir: folder })
+  expect(await expectFailureTranscript("transcripts/own-check.txt", suite)).toContain("Your check fails: lost")
 })
 
 test("a failure of a test's own check is not replayed without that check", () => {

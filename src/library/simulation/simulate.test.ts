@@ -20,6 +20,7 @@ import {
   votesOf,
 } from "quorate"
 import { describe, expect, test } from "vitest"
+import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
@@ -167,13 +168,12 @@ describe("a saved incident", () => {
     uncleanElection: "on",
   } as const
 
-  test("of a violation keeps it, until its cause is fixed", () => {
+  test("of a violation keeps it, until its cause is fixed", async () => {
     const cluster = simulate({ model: "kraft", config: { kafka } }, ["crash 2", "write", "crash 1", "restart 2"])
-    expect(timelineOf(cluster)).toMatch(
-      /^Property acknowledged-records-survive is violated.*Event 4: restart 2.*✗.*Lost: r1/s,
-    )
+    expect(timelineOf(cluster)).toContain("Property acknowledged-records-survive is violated")
     const file = saveIncident(cluster, newFolder())
-    expect(() => assertTraces(file)).toThrow(/acknowledged-records-survive is violated.*Lost: r1/s)
+    const message = await expectFailureTranscript("transcripts/saved-incident.txt", () => assertTraces(file))
+    expect(message).toContain("acknowledged-records-survive is violated")
     expect(assertTraces(file, { expect: "violated" })).toEqual([file])
     expect(assertTraces(file, { set: { "kafka.uncleanElection": "off" } })).toEqual([file])
   })

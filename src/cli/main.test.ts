@@ -12,7 +12,7 @@ describe("check", () => {
     expect(out.split("\n")).toEqual([
       "✓ passed: spec/scenarios/default.yaml",
       expect.stringMatching(/^ {2}Checked 1 property in 300 random runs, 14 states; [\d.]+ s$/),
-      "  Random runs are no proof.",
+      "  Random runs are not a proof.",
       "  ! 300 runs saw only 14 distinct states. Larger budgets would test more than further runs.",
       "Details: quorate check default --seed 1 --verbose",
       "Prove it:  quorate check default --engine exhaustive",
@@ -22,7 +22,7 @@ describe("check", () => {
   test("with --verbose lists each property and goal", () => {
     const { out } = run("check", "--verbose")
     expect(out).toContain("Covered: 3 of 3 actions")
-    expect(out).toContain("This is no proof")
+    expect(out).toContain("This is not a proof")
     expect(out).toContain("Run again: quorate check spec/scenarios/default.yaml --seed 1")
     expect(out).toContain("✓ never-the-target: The big jug never holds the target")
     expect(out).toMatch(/✓ both-full: Both jugs are full at once \(in \d+ runs\)/)

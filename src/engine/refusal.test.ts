@@ -31,7 +31,7 @@ test("a budget that is used up, or was never there, is named", () => {
     index: 1,
     kind: "not-enabled",
     budget: "crashes",
-    why: "Crash spends the budget crashes, and nothing is left of it",
+    why: "Crash needs budgets.crashes, which is used up",
     instead: "no Crash is possible there",
   })
   expect(refusalOf([crash(1)], isUp, "fires")).toMatchObject({ index: 0, budget: "fires" })

@@ -53,7 +53,7 @@ function unknownAction<S extends object>({ actions }: Model<S>, { action }: Step
 function findReason<S extends object>(model: Model<S>, state: S, step: Step, definition: Action<S>): Reason {
   const { name, spends: budget } = definition
   if (budget !== undefined && isOutOfBudget(definition, state))
-    return { kind: "not-enabled", budget, why: `${name} spends the budget ${budget}, and nothing is left of it` }
+    return { kind: "not-enabled", budget, why: `${name} needs budgets.${budget}, which is used up` }
   const known = findStep(model, state, step)
   if (known === undefined) return unknownChoice(definition, state, step.choice)
   const reads = recordReads(state, (view) => definition.guard(view, known.choice)).filter(

@@ -143,7 +143,7 @@ function formatRun<S extends object>(
     violation === undefined
       ? [runText(model, steps)]
       : [`Property ${violation.property} is violated: ${says}`, storyText(model, violation)]
-  return ["", ...story, `For example(): ${JSON.stringify({ steps })}`, ""].join("\n")
+  return ["", ...story, `To keep this run, pass it to example(): ${JSON.stringify({ steps })}`, ""].join("\n")
 }
 
 /** A run of `scenarioRuns`, with the configuration that it has run in. */

@@ -54,7 +54,7 @@ export function describeDoubt(doubt: Doubt): string {
     case "idleRule":
       return `your rule ${doubt.name} never changed an outcome. Allow the faults and the grain that it needs, or make more runs`
     case "rareRule":
-      return `too few runs tested the change: ${doubt.why}. Make more runs, or allow the faults that they need`
+      return `too few runs tested the change: ${doubt.why}. Make more runs, or allow the faults that the changed rules need`
     case "idleSetting":
       return `${doubt.name} has no effect ${doubt.why}, so the correct rule was checked. Change that setting, or remove this one`
     case "unusedValue":
@@ -76,10 +76,10 @@ export function describeDoubt(doubt: Doubt): string {
     case "unusedSetting":
       return `the setup has ${doubt.name}, but no run had a transaction. Give clusterRuns { search: "full" }, or use assertScenario`
     case "idleEvent":
-      return `${doubt.name} has a weight, but no run had it. It may need another event before it, or a setting such as kafka.spareBrokers or expandsTo`
+      return `the event ${doubt.name} has a weight, but no run generated it. It may need another event before it, or a setting such as kafka.spareBrokers or expandsTo`
     default:
-      if (doubt.share === 0) return `no run had "${doubt.name}", which cover demands`
-      return `${formatShare(doubt.share)} of the runs had "${doubt.name}", and cover demands ${formatShare(doubt.wanted)}`
+      if (doubt.share === 0) return `no run had "${doubt.name}", which the option cover requires`
+      return `${formatShare(doubt.share)} of the runs had "${doubt.name}", but the option cover requires ${formatShare(doubt.wanted)}`
   }
 }
 

@@ -44,7 +44,7 @@ test("a value that the alternatives have replaced in every run is a doubt", () =
 
 test("a pass names its sizes, and the share of the runs with each written value", () => {
   const { code, out } = check(larger, "--runs", "48")
-  expect([code, out]).toEqual([0, expect.stringContaining("Searched 2 clusters: brokers 2 or 4\n")])
+  expect([code, out]).toEqual([0, expect.stringContaining("Searched 2 clusters: 2 or 4 brokers\n")])
   expect(out).toContain("! Your settings that only some runs had: kafka.brokers=4 (25 %)\n")
 })
 
@@ -94,6 +94,9 @@ test("a program that replaces the configuration has not written the earlier valu
 test("a pass without vary names its one cluster, and what it has assumed", () => {
   const { vary: _, ...plain } = larger
   const { code, out } = check(plain, "--runs", "24")
-  expect([code, out]).toEqual([0, expect.stringContaining("Searched 1 cluster: brokers 4, controllers as one process")])
+  expect([code, out]).toEqual([
+    0,
+    expect.stringContaining("Searched 1 cluster: 4 brokers, all controllers as one process"),
+  ])
   expect(out).toContain("Assumed: enable.idempotence=false (Kafka's default is true)")
 })

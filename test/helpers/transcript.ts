@@ -61,10 +61,10 @@ const mask = (text: string): string =>
   text
     .replaceAll(realpathSync(tmpdir()), "<tmp>")
     .replaceAll(tmpdir(), "<tmp>")
-    .replaceAll(/<tmp>[\\/]quorate-\w+/g, "<tmp>")
+    .replaceAll(/<tmp>[\\/]quorate-[\w-]+/g, "<tmp>")
     .replaceAll(packageRoot, "<package>")
     .replaceAll(/<(?:tmp|package)>\S+/g, (path) => path.replaceAll("\\", "/"))
-    .replaceAll(/\bbuild [0-9a-f]{12}\b/g, "build <id>")
+    .replaceAll(/(?<=\bbuild\s+)[0-9a-f]{12}\b/g, "<id>")
     .replaceAll(version(), "<version>")
     .replaceAll(/\b\d+\.\d s\b/g, "<time>")
 

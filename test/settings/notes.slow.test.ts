@@ -86,7 +86,7 @@ describe.each(places)("in %s", (_, read) => {
     )
     expect(assumedIn(read({ "default.replication.factor": 2, retries: 0 }))).not.toMatch(/factor|retries|idempotence/)
     expect(assumedIn(read({ "min.insync.replicas": 2 }))).toMatch(
-      /^Assumed: default.replication.factor=3.*, enable.idempotence=false \(true\), retries=0 \(2147483647\)/,
+      /^Assumed: default.replication.factor=3.*, enable.idempotence=false \(Kafka's is true\), retries=0 \(Kafka's is 2147483647\)/,
     )
   })
 })
@@ -136,7 +136,7 @@ test("an incident names the defaults of its release that its events meet", () =>
   const kafka = { "min.insync.replicas": 2, "default.replication.factor": 3, retries: 0 }
   expect(assumedIn(incident(kafka))).toBe("")
   expect(assumedIn(incident(kafka, ["delete-topic orders", "restart 1"]))).toBe(
-    "Assumed: auto.create.topics.enable=false (Kafka's default is true), auto.leader.rebalance.enable=false (true)",
+    "Assumed: auto.create.topics.enable=false (Kafka's default is true), auto.leader.rebalance.enable=false (Kafka's is true)",
   )
   const old = createDocument(
     { model: "cluster", config: { kafka: { ...kafka, profile: "2.8" } }, events: ["write"] },

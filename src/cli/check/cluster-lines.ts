@@ -18,7 +18,7 @@ export function formatClusterLines({ searched, scenario }: CheckResult, io: Io, 
   const { varied, clusters, runs } = searched.report
   const sizes = Object.entries(varied.sizes).flatMap(([path, runsByValue]) => {
     const values = Object.keys(runsByValue).map(Number)
-    return values.length === 0 ? [] : `${path.split(".").at(-1)} ${formatValues(values)}`
+    return values.length === 0 ? [] : formatSize(path, formatValues(values))
   })
   const shares = varied.written
     .filter((one) => one.runs < runs)
@@ -42,9 +42,23 @@ function listOwnSizes({ system, config, source }: Scenario): readonly string[] {
     const count = partAt(config, path)
     if (count === undefined) return []
     return findUnmetCondition(system, config, path) === undefined
-      ? `${path.at(-1)} ${count}`
-      : `${path.at(-1)} as one process`
+      ? formatSize(path.join("."), `${count}`)
+      : `all ${path.at(-1)} as one process`
   })
+}
+
+const serverNames: Readonly<Record<string, string>> = {
+  "kafka.brokers": "broker",
+  "kraft.controllers": "controller",
+  "zookeeper.servers": "ZooKeeper server",
+  servers: "server",
+}
+
+/** A number of servers comes before its noun, because "brokers 1 to 4" would read as their ids. */
+function formatSize(path: string, values: string): string {
+  const noun = serverNames[path]
+  if (noun === undefined) return `${path.split(".").at(-1)} ${values}`
+  return `${values} ${noun}${values === "1" ? "" : "s"}`
 }
 
 /** A range only if it has no gap. */

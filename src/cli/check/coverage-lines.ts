@@ -36,7 +36,7 @@ function formatActionLines(coverage: Coverage, io: Io): readonly string[] {
     text === "" ? [] : wrapText(`${title}: ${text}`, io.width, "  ", "    ")
   return [
     ...part("ran", counts),
-    ...part("never enabled where these runs tried them", findNeverEnabled(coverage).join(", ")),
+    ...part("not possible whenever these runs tried them", findNeverEnabled(coverage).join(", ")),
     ...part("did not run, but may be possible", missed.join(", ")),
     ...part("not counted, because their budget is 0", withoutBudget.join(", ")),
   ]
@@ -58,7 +58,7 @@ function formatSearchLines(
   const unused = findNeverEnabled(coverage)
   const never = graph.expanded === states.distinct ? "never possible" : "not possible in the states searched"
   return [
-    `Searched: ${outDegree.mean.toFixed(1)} steps possible in a state on average, ${outDegree.max} at most; none in ${formatCount(ends, "state")}`,
+    `Searched: a state has ${outDegree.mean.toFixed(1)} next steps on average, and ${outDegree.max} at most; ${formatCount(ends, "state has", "states have")} none`,
     ...merged,
     ...(unused.length === 0 ? [] : wrapText(`${never}: ${unused.join(", ")}`, io.width, "  ", "    ")),
     `  ${bytesPerState} bytes per state, ${formatCount(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects came from the cache`,
@@ -89,7 +89,7 @@ function describeStoredTraces({ replayed, skipped, untried }: NonNullable<Search
 }
 
 const describeShortSearch = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
-  `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${formatCount(steps, "step")} and without liveness properties`} (${formatCount(states, "state")}).`
+  `Searched exhaustively: the scenario as it is written, ${isComplete ? "to completion" : `up to ${formatCount(steps, "step")} and without liveness properties`} (${formatCount(states, "state")}).`
 
 function describeLeftOut({ prompt: { always, sometimes } = { always: [], sometimes: [] } }: SweepReport): string {
   const groups = [
@@ -115,12 +115,12 @@ function describeSweep(sweep: SweepReport, isInFull: boolean): string {
     ...(triplesOf >= 2 ? [`every triple of ${some(triplesOf)}`] : []),
   ]
   const what = [every.join(", and ") || "a few faults", ...(about === null ? [] : [about])].join(" ")
-  const depth = atLeast === null ? "to the end" : `at least up to ${formatCount(atLeast.steps, "step")}`
+  const depth = atLeast === null ? "to completion" : `at least up to ${formatCount(atLeast.steps, "step")}`
   const more = isInFull
     ? ` ${formatNumber(complete)} of them visited every state. They check no liveness property.`
     : ""
   const size = `${formatCount(searches, "search", "searches")}, ${formatCount(states, "state")}`
-  return `Swept: ${what}, ${depth} (${size}).${describeLeftOut(sweep)}${more}`
+  return `Swept with small exhaustive searches: ${what}, ${depth} (${size}).${describeLeftOut(sweep)}${more}`
 }
 
 /** A short check is too small a sample for the warning about few states. */
@@ -163,11 +163,11 @@ export function formatUnusedLines(
   const rare = listHardlyChecked(outcome)
   return [
     rare.length > 0 &&
-      `Hardly checked: ${rare.join(", ")}. Most runs were exempt, or had a cluster without the property.`,
+      `Hardly checked: ${rare.join(", ")}. In most runs, a fault exempted the property, or it did not apply to the cluster.`,
     rules.length > 0 &&
       `No step depended on ${formatList(rules)} in ${formatCount(comparedRuns, "run")} that were repeated with the usual value. The rule may need other faults.`,
     budgets.length > 0 &&
-      `${hasVisitedAll(outcome) ? `No state lets a step spend ${names}` : `No run spent ${names}`}. Another setting or fault may be missing.`,
+      `${hasVisitedAll(outcome) ? "No state allows" : "No run had"} a step that uses ${names}. Such a step may need another setting or fault.`,
     actions !== undefined && `Your actions that never ran: ${actions.join(", ")}`,
     ...warnOfFewStates(outcome),
   ].flatMap((text) => (text === false ? [] : wrapText(`! ${text}`, io.width, "  ", "    ")))

@@ -10,7 +10,7 @@ the settings allow, as with one replica. The key cluster of a scenario names suc
 
 Given a trace or an incident file, check keeps its faults, requests and repairs in their order, and tries other timings
 of them: could it have ended worse? --runs is then the number of timings. The options that choose a search do not apply.
-For an incident, the first line says whether a timing loses more or ends in an outage (docs/guides/incidents.md).
+For an incident, the first line says whether a timing loses more data or ends in an outage (docs/guides/incidents.md).
 
 What to check
   --set path.to.key=value   change the configuration; may be repeated

@@ -40,7 +40,7 @@ function formatHeadline(checked: IncidentCheck): { readonly verdict: string; rea
   if (isGoalSearch) return { verdict: `${verdict === "reached" ? "✓" : "✗"} ${verdict}`, says: scenario.file }
   const { worst, harms, shown, settled } = incident
   if (worst !== undefined) {
-    const how = [...(harms.loss > 0 ? ["loses more"] : []), ...(harms.outage > 0 ? ["ends in an outage"] : [])]
+    const how = [...(harms.loss > 0 ? ["loses more data"] : []), ...(harms.outage > 0 ? ["ends in an outage"] : [])]
     return {
       verdict: verdict === "passed" ? "! worse" : `✗ ${verdict}`,
       says: `another timing of ${scenario.file} ${how.join(", or ")}`,
@@ -49,7 +49,7 @@ function formatHeadline(checked: IncidentCheck): { readonly verdict: string; rea
   const losses = nameLosses(settled.incident.ending)
   const outage = nameOutage(settled.incident.ending.troubles)
   const others = formatCount(Math.max(0, timings.tried - 1), "other timing")
-  const answer = `of ${others} of ${scenario.file}, none loses more or ends in ${outage ? "a worse" : "an"} outage`
+  const answer = `of ${others} of ${scenario.file}, none loses more data or ends in ${outage ? "a worse" : "an"} outage`
   if (shown === undefined) {
     const usual = formatList([losses ?? [], outage ?? []].flat())
     const allowed = losses === undefined ? nameAllowedHarm(incident) : undefined
@@ -67,7 +67,7 @@ function formatHeadline(checked: IncidentCheck): { readonly verdict: string; rea
 /** What keeps `replay` from a tick although no record is lost. An exemption counts in any timing. */
 function nameAllowedHarm({ settled, exemptions }: IncidentCheck["incident"]): string | undefined {
   const exemption = exemptions.find(({ isHarmless }) => !isHarmless)
-  if (exemption !== undefined) return `a timing violates ${exemption.property}, which is exempt`
+  if (exemption !== undefined) return `a timing violates ${exemption.property}, which is an expected failure here`
   const [notice] = settled.incident.notices
   return notice && `the settled run has the allowed outcome ${notice.name}`
 }
@@ -140,14 +140,14 @@ function describeSettledAdvice(checked: IncidentCheck): readonly string[] {
 function describeHarms({ incident: { harms, worst, shown }, timings, verdict }: IncidentCheck): readonly string[] {
   if (worst === undefined) return []
   const counts = [
-    ...(harms.loss > 0 ? [`${formatNumber(harms.loss)} lost more than the settled run`] : []),
+    ...(harms.loss > 0 ? [`${formatNumber(harms.loss)} lost more data than the settled run`] : []),
     ...(harms.outage > 0
       ? [`${formatNumber(harms.outage)} ended in an outage that the settled run does not have`]
       : []),
   ]
   const isAllowed = verdict === "passed" || (shown !== undefined && !shown.isVisible)
   return [
-    `Of ${formatCount(timings.tried, "timing")}, ${formatList(counts)}.${isAllowed ? " No guarantee to clients rules that out." : ""}`,
+    `Of ${formatCount(timings.tried, "timing")}, ${formatList(counts)}.${isAllowed ? " That violates no guarantee that clients have." : ""}`,
   ]
 }
 
@@ -189,7 +189,7 @@ function describeTiming({ trace, timing }: Witness): string {
     const [event, next] = [events[index], events[index + 1]] as [RunEvent | undefined, RunEvent | undefined]
     if (event === undefined) return []
     const parts = [
-      ...(within === undefined ? [] : [`${nameEvent(event)} is hurried`]),
+      ...(within === undefined ? [] : [`the cluster does not settle during ${nameEvent(event)}`]),
       ...(delay === undefined ? [] : [`some messages are delayed after ${nameEvent(event)}`]),
       ...(next?.isEarly && delay === undefined ? [`${nameEvent(next)} comes before the cluster has settled`] : []),
     ]
@@ -202,8 +202,8 @@ function describeTiming({ trace, timing }: Witness): string {
 function describeApart({ incident: { findings, shown } }: IncidentCheck): readonly string[] {
   const describe = ({ violation: { property }, causes: [cause], isVisible }: Finding): string => {
     const what = isVisible ? property : `the internal property ${property}`
-    if (cause === undefined) return `Apart from that, a timing violates ${what}. To see it, add --property ${property}.`
-    return `Apart from that, the known bug ${cause.bug.id} violates ${what}. To see it, add --property ${property}.`
+    if (cause === undefined) return `A timing also violates ${what}. To see it, add --property ${property}.`
+    return `The known bug ${cause.bug.id} also violates ${what}. To see it, add --property ${property}.`
   }
   return [
     ...new Set(findings.filter(({ violation }) => violation.property !== shown?.violation.property).map(describe)),
@@ -213,7 +213,7 @@ function describeApart({ incident: { findings, shown } }: IncidentCheck): readon
 const describeNotices = ({ properties, report }: IncidentCheck): readonly string[] =>
   properties.filter(isNotice).flatMap(({ name, says }) => {
     const runs = report.properties.find((one) => one.name === name)?.runs
-    return runs ? `${says} (in ${formatCount(runs, "timing")}). How: --goal ${name}` : []
+    return runs ? `${says} (in ${formatCount(runs, "timing")}). To see how, add --goal ${name}` : []
   })
 
 function warnOfEvents({ tried, events }: TimingsReport): readonly string[] {
@@ -241,9 +241,9 @@ function describeScope(checked: IncidentCheck): readonly string[] {
     : `Checked ${formatCount(held.length, violated.length > 0 ? "other property" : "property", violated.length > 0 ? "other properties" : "properties")}`
   const complete =
     timings.complete === 0
-      ? "No timing had every event."
+      ? "In each timing, at least one event was impossible."
       : `Every event was possible in ${formatNumber(timings.complete)} of them.`
-  const caveat = `Random timings are no proof, and no other fault or order of events was tried. ${scenario.system.assumes ?? ""}`
+  const caveat = `Random timings are not a proof, and no other fault or order of events was tried. ${scenario.system.assumes ?? ""}`
   const meaning = {
     passed: caveat,
     violated: "",
@@ -252,6 +252,7 @@ function describeScope(checked: IncidentCheck): readonly string[] {
   }
   return [
     `${what} in ${formatCount(timings.tried, "timing")} of ${formatCount(timings.events.length, "event")}; ${seconds.toFixed(1)} s. ${complete}`,
+    "Each timing runs the same events with other delays. The settled run is the timing that replay shows.",
     verdict in meaning && (isGoalSearch || verdict !== "unreached")
       ? meaning[verdict as keyof typeof meaning]
       : explainVerdict(checked),

@@ -87,8 +87,8 @@ function formatHits(checked: CheckResult, files: readonly string[], detail: Repo
 export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config) || isUnbudgeted(budget))
 
-const skipTitle = "Runs with these faults skip some properties"
-const narrowTitle = "What these faults cost is exempt"
+const skipTitle = "Some properties are not checked after these faults"
+const narrowTitle = "Losses that these faults cause are not violations"
 
 /** The faults with an exemption, under a title that says how wide it is. */
 export function listAllowedLosses(
@@ -109,7 +109,7 @@ export function formatAllowedLossLines(checked: CheckResult, detail: ReportDetai
     const lines = budgets.flatMap((budget) =>
       wrapText(`${budget}: ${checked.scenario.allowedLosses[budget]?.join(", ")}`, io.width, "  ", "    "),
     )
-    return [`${title}, which the faults may violate by design`, ...lines]
+    return [`${title}, which can violate them by design`, ...lines]
   })
 }
 
@@ -126,16 +126,21 @@ export function formatAllowedOutcomes(
   const happened = notices.flatMap(({ name, says, seen }) => {
     if (seen === undefined) return []
     const often = seen.runs === undefined ? "" : ` (in ${formatCount(seen.runs, "run")})`
-    const [first = "", ...rest] = wrapText(`${says}${often}. How: --goal ${name}`, io.width, "    ")
+    const [first = "", ...rest] = wrapText(`${says}${often}. To see how, add --goal ${name}`, io.width, "    ")
     return [`  ${bad("!")} ${first.trimStart()}`, ...rest]
   })
   const namesOf = (isSeen: boolean) =>
     notices.filter(({ seen }) => (seen !== undefined) === isSeen).map(({ name }) => name)
-  const title = "Allowed outcomes that occurred"
+  const title = "Losses or anomalies that occurred by design"
   return [
     ...(detail === "names" || happened.length === 0
       ? formatNameList(`${title} (--goal shows how)`, namesOf(true), io)
       : [strong(title), ...happened]),
-    ...formatNameList("Allowed, but not seen in this check", namesOf(false), io, minorLinesMax[detail]),
+    ...formatNameList(
+      "Losses or anomalies that are possible by design, but did not occur",
+      namesOf(false),
+      io,
+      minorLinesMax[detail],
+    ),
   ]
 }

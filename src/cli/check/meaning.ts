@@ -6,26 +6,9 @@ import { formatCount, formatList } from "../../support/text.ts"
 import { allowedLossesOf } from "./known-bug-lines.ts"
 import { describeInconclusive } from "./module-lines.ts"
 
-const meanings = {
-  holds: "Holds: every reachable state was visited, and none violates a property.",
-  "holds-to-bound":
-    "Holds to the bound that you set: every state within it was visited, and none violates a property. Beyond it nothing is known.",
-  passed:
-    "Passed: none of these runs violated a property. This is no proof: more runs, or another seed, may still find something.",
-  violated: "Violated: these steps violate a property.",
-  reached: "Reached: these steps lead to the goal.",
-  undecided:
-    "Undecided: nothing was violated, but the run ended too early to decide. Try smaller sizes or higher limits.",
-  unreached:
-    "Unreached: nothing was violated, but the runs did not reach every goal, so a pass would mean little. Try more --runs or a larger --depth.",
-} as const satisfies Record<Verdict | "reached", string>
-
 const unreachable = "Unreached: every reachable state was visited, and no step leads to the goal."
 
 const notFound = "Unreached: no trace to the goal was found within these limits. Try more --runs or a larger --depth."
-
-const notInSearch =
-  "Unreached: nothing was violated, but the search did not reach every goal, so its result means little. Try larger budgets, or a larger --depth if you set one."
 
 const nothingChecked =
   "Unreached: nothing was checked, since no run took a step, or no run evaluated a property. Try more --runs or a larger --depth, or name properties with --property."
@@ -34,27 +17,48 @@ const nothingChecked =
 const hasCheckedAnything = (verdict: CheckResult["verdict"], { properties }: Pick<Report, "properties">): boolean =>
   verdict !== "unreached" || properties.some((property) => property.verdict === "unreached")
 
-const despiteKnownBugs: Partial<Record<CheckResult["verdict"], string>> = {
-  passed: "Passed: no new violation, only known bugs. This is no proof.",
-  holds:
-    "Holds once the known bugs are fixed in the model: every reachable state was visited, and none violates a property.",
-  "holds-to-bound":
-    "Holds to the bound that you set, once the known bugs are fixed in the model. Beyond it nothing is known.",
+/** What a verdict says, given the known bugs that the check has hit and the losses that its scenario allows. */
+function describeVerdict(checked: CheckResult): string {
+  const { verdict, report, met = [] } = checked
+  const hasKnownBugs = met.length > 0
+  const noViolation = hasKnownBugs ? "there was no new violation" : "nothing was violated"
+  const onceFixed = hasKnownBugs ? ", once the known bugs are fixed in the model" : ""
+  const apartFromLosses = allowedLossesOf(checked).length > 0 ? ", apart from allowed losses" : ""
+  const noneViolates = `none violates a property${apartFromLosses}`
+  const ofRuns = hasKnownBugs ? noViolation : `none of these runs violated a property${apartFromLosses}`
+  const searchFurther =
+    report.engine === "random"
+      ? "Try more --runs or a larger --depth."
+      : "Try larger budgets, or a larger --depth if you set one."
+  const meanings: Record<CheckResult["verdict"], string> = {
+    holds: `Holds${onceFixed}: every reachable state was visited, and ${noneViolates}.`,
+    "holds-to-bound": `Holds up to the bound that you set${onceFixed}: every state within the bound was visited, and ${noneViolates}. Nothing is known about the states beyond it.`,
+    passed: `Passed: ${ofRuns}. This is not a proof: more runs, or another seed, may still find a violation.`,
+    violated: "Violated: these steps violate a property.",
+    reached: "Reached: these steps lead to the goal.",
+    undecided: `Undecided: ${noViolation}, but the check ended too early to decide. Try smaller sizes or higher limits.`,
+    unreached: `Unreached: ${noViolation}, but ${describeMissedGoals(report)}, so this is not a pass. ${searchFurther}`,
+  }
+  return meanings[verdict]
 }
 
-/** A meaning with what it rests on: fixed bugs, allowed losses, and the assumptions of the model. */
-function addCaveats(plain: string, checked: CheckResult): string {
+function describeMissedGoals({ properties }: Report): string {
+  const missed = properties.filter(({ verdict }) => verdict === "unreached").length
+  if (missed === 0) return "not every goal was reached"
+  return `${formatCount(missed, "goal")} ${missed === 1 ? "was" : "were"} not reached`
+}
+
+/** The same, followed by what it rests on: the known bugs, and the assumptions of the model. */
+function describeWithCaveats(checked: CheckResult): string {
   const { verdict, met = [] } = checked
-  const { system } = checked.scenario
-  const hasLosses = allowedLossesOf(checked).length > 0
-  const sentences =
-    met.length > 0
-      ? [
-          despiteKnownBugs[verdict] ?? plain.replace("nothing was", "nothing else was"),
-          "The real system still has these bugs, and --strict fails on them.",
-        ]
-      : [hasLosses ? plain.replace("a property.", "a property, apart from allowed losses.") : plain]
-  return [...sentences, ...(isPassingVerdict(verdict) && system.assumes ? [system.assumes] : [])].join(" ")
+  const { assumes } = checked.scenario.system
+  const them = met.length === 1 ? "it" : "them"
+  const knownBugs = `The check hit ${formatCount(met.length, "known bug")} that the real system still has. To fail on ${them}, add --strict.`
+  return [
+    describeVerdict(checked),
+    ...(met.length > 0 ? [knownBugs] : []),
+    ...(isPassingVerdict(verdict) && assumes ? [assumes] : []),
+  ].join(" ")
 }
 
 /** The names of the `leadsTo` properties with a verdict. */
@@ -87,7 +91,7 @@ export function explainVerdict(checked: CheckResult): string {
   const inconclusive = isGoalSearch ? undefined : (explainOpenLeadsTo(checked) ?? describeInconclusive(checked))
   if (inconclusive !== undefined) return inconclusive
   if (report.engine === "random")
-    return hasCheckedAnything(verdict, report) ? addCaveats(meanings[verdict], checked) : nothingChecked
+    return hasCheckedAnything(verdict, report) ? describeWithCaveats(checked) : nothingChecked
   const { provedDepth, properties } = report
   const isHealingOpen = properties.some(
     (one) => ["afterHealing", "leadsTo"].includes(one.kind) && one.verdict === "undecided",
@@ -96,7 +100,7 @@ export function explainVerdict(checked: CheckResult): string {
     verdict === "undecided" && provedDepth !== undefined
       ? ` Proved so far: no violation on any path of up to ${formatCount(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`
       : ""
-  return `${addCaveats(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${describeCollision(report)}${describeSample(report)}`
+  return `${describeWithCaveats(checked)}${proved}${describeCollision(report)}${describeSample(report)}`
 }
 
 const describeCollision = (report: Report): string =>
@@ -122,7 +126,7 @@ export function explainPass(checked: CheckResult): string {
   const fixed = "with the known bugs fixed in the model"
   const claim =
     report.engine === "random"
-      ? `Random runs are no proof.${met.length === 0 && changed.length > 0 ? ` They ran ${fixed}.` : ""}`
+      ? `Random runs are not a proof.${met.length === 0 && changed.length > 0 ? ` They ran ${fixed}.` : ""}`
       : `Proved ${scope}${met.length + changed.length > 0 ? `, but only ${fixed}` : ""}.`
   return `${claim}${describeCollision(report)}${describeSample(report)} ${scenario.system.assumes ?? ""}`.trimEnd()
 }

@@ -13,13 +13,17 @@ export function describeChanges(checked: CheckResult): readonly string[] {
   const actions = addedActions(checked.scenario.system)
   return [
     ...describeChangedRules(checked),
-    ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} looked for new differences`]),
+    ...(directed === 0
+      ? []
+      : [`${formatCount(directed, "more run")} looked for other cases in which the changed rules differ`]),
     ...(actions.length === 0 ? [] : [`With your actions: ${actions.join(", ")}`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
     ...(leftOut.length === 0
       ? []
-      : [`Skipped in the runs in which your rules decided against them: ${leftOut.join(", ")}`]),
+      : [
+          `Properties that restate an original rule, and were skipped in the runs in which your rule differed: ${leftOut.join(", ")}`,
+        ]),
   ]
 }
 
@@ -68,7 +72,7 @@ export function describeCause(checked: CheckResult, violation: Violation): reado
 export const describeOwnViolations = ({ ownViolations = {}, verdict }: CheckResult): readonly string[] =>
   Object.entries(verdict === "violated" ? {} : ownViolations).map(
     ([property, bug]) =>
-      `Your property ${property} is violated by the known bug ${bug}. This verdict assumes its fix, and --strict shows the counterexample`,
+      `Your property ${property} is violated by the known bug ${bug}. This verdict assumes that the bug is fixed. To see the counterexample, add --strict`,
   )
 
 /** Why a check without a violation is undecided because of the user's rules or properties, if it is. */
@@ -77,9 +81,9 @@ export function describeInconclusive(checked: CheckResult): string | undefined {
   if (idleRules.length > 0) return describeIdleRules(checked)
   const unhealed = unreadProperties.filter((name) => checked.properties.some((one) => one.name === name))
   if (unhealed.length > 0)
-    return `Undecided: no run checked ${formatList(unhealed)}, because only some runs go on until the system settles. Make more --runs.`
+    return `Undecided: no run checked ${formatList(unhealed)}, because only some runs go on until the system settles. Raise --runs.`
   if (unreadProperties.length > 0)
-    return `Undecided: no run could check ${formatList(unreadProperties)}, because none had a cluster with elections. Make more --runs, or set kraft.grain.`
+    return `Undecided: no run could check ${formatList(unreadProperties)}, because none had a cluster with elections. Raise --runs, or set kraft.grain.`
   if (newLosses.length === 0) return describeRareRules(checked) ?? describeDoubts(checked)
   const original =
     stopped === undefined ? "the original rules never do" : "the search of the original rules was stopped before it did"

@@ -21,8 +21,8 @@ import {
   warnOfBounds,
 } from "./summary.ts"
 
-/** Without the lines on the user's properties, on guarantees, on clusters and on faults, which come first. */
-const linesMax = 10
+/** In terminal rows. The summary is the report without its lines on the user's properties, guarantees, clusters and faults. */
+const rowsMax = { summary: 12, report: 20 } as const
 
 /** Lines for the list of known bugs and for each list in a warning. The first layout that fits is used. */
 const layouts = [
@@ -34,8 +34,8 @@ const layouts = [
 ] as const
 
 /**
- * The short report of a passing check, followed by the lines of `ending`. Lists of names are shortened until their part fits ten
- * terminal rows. No warning is ever dropped: if there are too many, they share one long line.
+ * The short report of a passing check, followed by the lines of `ending`. Lists of names are shortened until the report fits
+ * `rowsMax`. No warning is ever dropped: if there are too many, they share one long line.
  */
 export function formatPassReport(
   checked: CheckResult,
@@ -47,7 +47,7 @@ export function formatPassReport(
   const notes = formatNoteLines(checked, io)
   const lists = warningLists(checked)
   const bugLines = (most: number): readonly string[] => [
-    ...formatNameList("Bugs of the modelled release (see bugs ID; --strict fails)", bugs, io, most, "  "),
+    ...formatNameList("Known bugs hit (quorate bugs ID explains one; --strict fails on them)", bugs, io, most, "  "),
     ...(knownBugFile === undefined ? [] : [`  Their traces: ${dirname(dirname(knownBugFile))}`]),
   ]
   const formatWith = (layout: { readonly bugs: number; readonly warning: number }): readonly string[] => [
@@ -64,14 +64,17 @@ export function formatPassReport(
     ...ending,
   ]
   const uncoloured = formatVerdictLine(checked, { hasColour: false })
+  const plain = formatPlainLines(checked, io)
+  const countRows = (lines: readonly string[]): number =>
+    lines.reduce((rows, line) => rows + Math.ceil(line.length / io.width), 0)
+  const room = Math.min(rowsMax.summary, rowsMax.report - countRows(plain))
   // The notes on the files of a cluster are too many for one line.
   const fits = (lines: readonly string[]): boolean =>
-    checked.scenario.source !== undefined ||
-    [uncoloured, ...lines].reduce((rows, line) => rows + Math.ceil(line.length / io.width), 0) <= linesMax
+    checked.scenario.source !== undefined || countRows([uncoloured, ...lines]) <= room
   return [
     formatVerdictLine(checked, io),
     ...formatOwnViolations(checked, io),
-    ...formatPlainLines(checked, io),
+    ...plain,
     ...(layouts.map(formatWith).find(fits) ?? [...formatUnwrappedLines(checked, lists, bugLines(1), io), ...ending]),
   ]
 }
@@ -144,8 +147,7 @@ function warningLists(checked: CheckResult): readonly WarningList[] {
 function allowedOutcomes({ properties, report }: CheckResult): WarningList {
   const allowed = properties.filter(isNotice).map(({ name }) => name)
   const seen = allowed.filter((name) => report.properties.some((one) => one.name === name))
-  const title = "Losses or anomalies that occur by design"
   return seen.length === 0
-    ? [`${title}, not seen in this check`, allowed]
-    : [`${title}; ${seen.length} of ${formatCount(allowed.length, "type")} seen`, seen]
+    ? ["Losses or anomalies that are possible by design, but did not occur", allowed]
+    : [`Losses or anomalies that occurred by design (${seen.length} of ${formatCount(allowed.length, "type")})`, seen]
 }

@@ -61,7 +61,7 @@ export function formatOtherProperties(checked: CheckResult): readonly string[] {
   const { report } = checked
   if (report.engine === "random" && open > 0)
     return [
-      `  ${formatCount(open, "other property", "other properties")} not violated in ${formatCount(report.runs, "run")}, which decides nothing`,
+      `  The runs stopped at this violation, so ${formatCount(open, "other property is", "other properties are")} undecided`,
     ]
   const parts = [
     ...(kept === 0 ? [] : [`${formatCount(kept, "other property", "other properties")} held`]),

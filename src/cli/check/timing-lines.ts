@@ -51,12 +51,12 @@ export function formatTimingsReport(
 
 const describeComplete = ({ complete, settled }: TimingsReport): string =>
   complete === 0
-    ? "No timing had every event."
+    ? "In each timing, at least one event was impossible."
     : `Every event was possible in ${formatNumber(complete)} of them. In ${formatNumber(settled)} of those, the cluster settled before each event.`
 
 function explainResult(checked: CheckResult): string {
   if (checked.verdict === "passed")
-    return `Random timings are no proof, and no other fault or order of events was tried. ${checked.scenario.system.assumes ?? ""}`
+    return `Random timings are not a proof, and no other fault or order of events was tried. ${checked.scenario.system.assumes ?? ""}`
   return checked.isGoalSearch ? "No timing reached the goal. Try more --runs." : explainVerdict(checked)
 }
 

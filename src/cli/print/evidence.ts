@@ -41,7 +41,7 @@ export function findEvidence(
     .map(({ release, name }) => ({ release, file: `spec/tapes/${name}` }))
   const isRead = system !== "compaction" && line !== undefined && compareVersions(line, historyFrom) >= 0
   const releases = formatList([...new Set(tapes.map(({ release }) => release))])
-  const reading = isRead ? "the history of its source" : "its known bugs"
+  const reading = isRead ? "its commit history" : "its known bugs"
   if (tapes.length > 0)
     return {
       tapes,

@@ -61,7 +61,7 @@ test("profiles says which profiles a recording backs, for the model of its mode"
     "  zookeeper-3.9.4: Backed by 1 recording of real zookeeper-3.9.4",
   ])
   expect(out("kafka-3.9")).toMatch(
-    /model cluster\n.*history of its source, but by no recording .*model kraft\n.*1 recording of real/s,
+    /model cluster\n.*its commit history, but by no recording .*model kraft\n.*1 recording of real/s,
   )
   expect(JSON.parse(out("kafka-3.9", "--json")).profiles).toMatchObject([
     { system: "cluster", tapes: [] },

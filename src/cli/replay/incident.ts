@@ -63,8 +63,8 @@ function describeExempt({ incident, system, config }: IncidentTrace): readonly s
   )
   const [ofLoss] = exemptFromLoss
   return [
-    ...(ofLoss === undefined ? [] : [`${ofLoss} exempts this loss, and is not counted.`]),
-    ...(others.length === 0 ? [] : [`These faults exempt ${joinTruncated([...new Set(others)], 3)}.`]),
+    ...(ofLoss === undefined ? [] : [`This loss does not count as a violation of ${ofLoss}.`]),
+    ...(others.length === 0 ? [] : [`Not checked after these faults: ${joinTruncated([...new Set(others)], 3)}.`]),
   ]
 }
 
@@ -103,7 +103,9 @@ function decideOutcome(trace: IncidentTrace, judgement: Judgement, recorded: () 
   if (!incident.checksAll) {
     const verdict = explainNoViolation(trace, happened < events.length, recorded)
     const more =
-      verdict === "not-reproduced" ? ["No other property was checked. Without `property`, all are."] : notFixed[verdict]
+      verdict === "not-reproduced"
+        ? ["No other property was checked. To check all, remove `property` from the file."]
+        : notFixed[verdict]
     const sentences = [`${ran}, and ${property.name} is not violated`, ...more]
     return undecidedIfUnexercised(trace, { verdict, exitCode: 0, sentences })
   }

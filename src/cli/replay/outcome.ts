@@ -56,7 +56,7 @@ export const notFixed = {
     "This is not evidence of a fix: the new configuration only rules out these steps. quorate check says whether other steps violate the property.",
   ],
   "not-reproduced": [
-    "This is not evidence of a fix: without --set, these steps do not violate the property. They never did, or the model or the property has changed.",
+    "This is not evidence of a fix: without --set, these steps do not violate the property. Either they never did, or the model or the property has changed.",
   ],
 } as const satisfies Record<NoViolationVerdict, readonly string[]>
 
@@ -64,7 +64,7 @@ const moduleChanged =
   "If you have changed your module, it now handles these steps. quorate check says whether other steps violate the property."
 
 const settleHint =
-  "The cluster has not settled there: messages or timeouts are still pending. If the file lists only faults and requests, add --settle."
+  "The cluster has not settled after the last step that ran: messages or timeouts are still pending. If the file lists only faults and requests, add --settle."
 
 /** The result of a trace, and what it has lost. */
 export function describeReplay(

@@ -1,5 +1,4 @@
 import type { CellDifference, SurvivalAdvice } from "../../commands/survive/advice.ts"
-import { noFailure } from "../../commands/survive/failures.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
@@ -7,18 +6,19 @@ import { createStyles, type Io } from "../io.ts"
 import { isUnavoidable } from "./table.ts"
 import { formatNames } from "./text.ts"
 
+/** What clients can do if a column of the table is ok. The column of the records has the name of what is kept. */
 const ofKafka = {
   keepsRecords: "acknowledged records",
-  writes: "acks=all writes",
-  reads: "reads",
-  groups: "consumer groups",
-  transactions: "transactions",
-  newTopics: "new topics",
+  writes: "write with acks=all",
+  reads: "read",
+  groups: "use consumer groups",
+  transactions: "use transactions",
+  newTopics: "create topics",
 } as const
 
-const namesBySystem = {
+const wordsBySystem = {
   kafka: ofKafka,
-  zookeeper: { ...ofKafka, keepsRecords: "acknowledged writes", writes: "writes" },
+  zookeeper: { ...ofKafka, keepsRecords: "acknowledged writes", writes: "write" },
 }
 
 /** A change that was tried, and a sentence for what it brings and one for what it costs. */
@@ -30,11 +30,11 @@ export function describeAdvice(advice: SurvivalAdvice, { system, events, otherTo
       : ` (checked for ${formatNames(topics)})`
   const kept = `no acknowledged record is lost in any sequence of up to ${formatCount(events, "event")}, unless a disk is lost`
   const benefits = [
-    ...meets.map((requires) => `survives ${requires}`),
+    ...meets.map((requires) => `the cluster survives ${requires}`),
     ...(keepsRecords ? [kept] : []),
-    ...describeByFailure(system, gains, "keep working", "are kept"),
+    ...describeByFailure(system, gains, true),
   ]
-  const stops = describeByFailure(system, costs, "stop", "are lost")
+  const stops = describeByFailure(system, costs, false)
   return [
     change + of,
     `Benefit: ${benefits.join("; ")}.`,
@@ -51,32 +51,42 @@ export function formatAdviceLines(advice: SurvivalAdvice, survival: Survival, io
   ]
 }
 
-/** `after "1 broker" or "rolling restart", reads and new topics keep working`. Failures with the same differences share a sentence. */
+/** `clients can create topics if 1 broker fails or during a rolling restart`. Failures with the same differences share a clause. */
 function describeByFailure(
   system: Survival["system"],
   differences: readonly CellDifference[],
-  ofClients: string,
-  ofRecords: string,
+  isGain: boolean,
 ): readonly string[] {
-  const names = namesBySystem[system]
-  const texts = [
-    ...groupBy(
-      differences.filter(({ fails }) => !isUnavoidable(fails)),
-      ({ fails }) => fails,
-    ),
-  ].map(([fails, same]) => {
-    const clients = same.flatMap(({ what }) => (what === "keepsRecords" ? [] : names[what]))
-    const parts = [
-      ...(clients.length === 0 ? [] : [`${formatList(clients)} ${ofClients}`]),
-      ...(clients.length === same.length ? [] : [`${names.keepsRecords} ${ofRecords}`]),
-    ]
-    return { fails, says: parts.join(", and ") }
+  const words = wordsBySystem[system]
+  const avoidable = differences.filter(({ fails }) => !isUnavoidable(fails))
+  const effects = [...groupBy(avoidable, ({ fails }) => fails)].map(([fails, same]) => {
+    const uses = same.flatMap(({ what }) => (what === "keepsRecords" ? [] : words[what]))
+    const ofClients = isGain ? `clients can ${formatList(uses)}` : `clients cannot ${formatList(uses, "or")}`
+    const ofRecords = `${words.keepsRecords} are ${isGain ? "kept" : "lost"}`
+    const parts = [...(uses.length === 0 ? [] : [ofClients]), ...(uses.length === same.length ? [] : [ofRecords])]
+    return { when: describeRow(fails), says: parts.join(", and ") }
   })
-  const atOnce = texts.filter(({ fails }) => fails === noFailure.says).map(({ says }) => `with no failure, ${says}`)
-  const later = groupBy(
-    texts.filter(({ fails }) => fails !== noFailure.says),
-    ({ says }) => says,
-  )
-  const quoted = (same: typeof texts): readonly string[] => same.map(({ fails }) => `"${fails}"`)
-  return [...atOnce, ...[...later].map(([says, same]) => `after ${formatList(quoted([...same]), "or")}, ${says}`)]
+  return [...groupBy(effects, ({ says }) => says)].map(([says, same]) => {
+    const conditions = same.map(({ when }) => when)
+    return `${says} ${formatList(conditions, "or")}`
+  })
+}
+
+/** The rows whose label is not just what fails. Some labels continue the row above them, and mean nothing alone. */
+const rowConditions: Readonly<Record<string, string>> = {
+  nothing: "while nothing fails",
+  "rolling restart": "during a rolling restart",
+  "without waiting for the ISR": "during a rolling restart that does not wait for the ISR",
+  "with 1 broker down": "during a rolling restart with 1 broker down",
+  "with 1 server down": "during a rolling restart with 1 server down",
+  "and then 1 broker": "if 1 broker fails after the quorum is lost",
+}
+
+/** A row of the table of failures, as a condition. */
+function describeRow(label: string): string {
+  const condition = rowConditions[label]
+  if (condition !== undefined) return condition
+  const isOne = label.startsWith("1 ")
+  if (label.endsWith(" cut off")) return `if ${label.replace(" cut off", isOne ? " is cut off" : " are cut off")}`
+  return `if ${label} ${isOne ? "fails" : "fail"}`
 }

@@ -18,7 +18,7 @@ export function describeDowntime({ downtimeLimits }: Survival, showsAll: boolean
   )
   const shown = showsAll || limits.length <= 3 ? limits : [...limits.slice(0, 2), "--all lists the longer limits"]
   return [
-    `Compacted topics: a broker that is down must be back in sync within delete.retention.ms: ${shown.join("; ")}. Later, it can bring back deleted keys or aborted records, or block read_committed consumers. See ${program} bugs returning-key`,
+    `Compacted topics: a broker that is down must be back in sync within delete.retention.ms: ${shown.join("; ")}. If it returns later, it can bring back deleted keys or aborted records, or block read_committed consumers. See ${program} bugs returning-key`,
     "After a longer downtime, check that these partitions have a leader on another broker. Then remove their directories from the stopped broker, so that it replicates them from the start.",
   ]
 }

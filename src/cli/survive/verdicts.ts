@@ -117,7 +117,8 @@ function formatViolation(
   { system }: Survival,
   limit: number,
 ): string {
-  const old = isBrokenAlready || brokenAlready === 0 ? "" : `, ${formatNumber(brokenAlready)} of them already`
+  const old =
+    isBrokenAlready || brokenAlready === 0 ? "" : `, ${formatNumber(brokenAlready)} of them even before anything fails`
   const where =
     partitions.length === 0
       ? ""

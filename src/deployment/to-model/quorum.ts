@@ -23,7 +23,9 @@ export function convertQuorum(
   const notes = [
     ...(voters.every(({ id, seat }) => id === seat)
       ? []
-      : [`The model numbers the ${kind}s from 1. Their ids are ${voters.map(({ id }) => id).join(", ")}.`]),
+      : [
+          `The model numbers the ${kind}s from 1. In your cluster, their ids are ${voters.map(({ id }) => id).join(", ")}.`,
+        ]),
     ...(observers.length === 0 ? [] : [`The result does not cover ${formatCount(observers.length, "observer")}.`]),
   ]
   const doubts = all.length > votersMax ? [`the model has only ${votersMax} of the ${all.length} voters`] : []

@@ -92,7 +92,8 @@ export function listAssumptions({ knownSettings = [] }: System, facts: SettingFa
 /** One note for all assumptions, if there are any. */
 export function describeAssumptions(assumptions: readonly Assumption[]): readonly string[] {
   const parts = assumptions.map(
-    ({ name, value, inKafka }, index) => `${name}=${value} (${index === 0 ? "Kafka's default is " : ""}${inKafka})`,
+    ({ name, value, inKafka }, index) =>
+      `${name}=${value} (${index === 0 ? "Kafka's default is " : "Kafka's is "}${inKafka})`,
   )
   return parts.length === 0 ? [] : [`Assumed: ${parts.join(", ")}`]
 }

@@ -23,6 +23,6 @@ test("a table shows the servers that do not fit beside the text, and names the o
     "                server 4   server 5",
     "  at the start  follows 4  follows 5",
     "  after 1       down 4     down 5",
-    "  No room for: committed",
+    "  Columns left out: committed",
   ])
 })

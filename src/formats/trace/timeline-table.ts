@@ -61,8 +61,8 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
   const isLiveness = timeline.isHealed || hasLoop || (timeline.isEndlessWait === true && style.isBroken)
   const { stepOfLoss = Number.POSITIVE_INFINITY } = style.isBroken ? {} : style
   const losing = lines.find((line) => hasState(line) && line.last >= stepOfLoss)
-  const legend = `${losing ? "!: the loss. " : ""}${style.legend ?? ""}`.trim()
-  const footer = [constant && `Unchanged: ${constant}`, hidden && `No room for: ${hidden}`, legend]
+  const legend = `${losing ? "! marks the loss. " : ""}${style.legend ?? ""}`.trim()
+  const footer = [constant && `Unchanged: ${constant}`, hidden && `Columns left out: ${hidden}`, legend]
     .filter(Boolean)
     .join(". ")
   const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>

@@ -62,7 +62,7 @@ describe("the story of a trace", () => {
              committed with the earlier ACK of
              server 1, although it is on the
              disk of server 3 only
-        No room for: committed"
+        Columns left out: committed"
     `)
   })
 
@@ -95,7 +95,9 @@ describe("the story of a trace", () => {
         expect([file, lines.filter((line) => line.length > width)]).toEqual([file, []])
         expect([file, lines.filter((line) => line.startsWith("✗")).length]).toEqual([file, 1])
         // The servers that do not fit, and the names of the omitted columns, come below the steps.
-        const below = lines.findIndex((line) => /^ {16}(broker|controller|server|ZooKeeper) \d|No room for/.test(line))
+        const below = lines.findIndex((line) =>
+          /^ {16}(broker|controller|server|ZooKeeper) \d|Columns left out/.test(line),
+        )
         // Two of its steps are whole elections, whose votes are the point of the trace.
         const hasElections = file === "bugs/skipped-voters.yaml"
         if (last <= 15 && !hasElections) expect([file, (below > 0 ? below : lines.length) <= 32]).toEqual([file, true])

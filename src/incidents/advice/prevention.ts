@@ -134,7 +134,7 @@ function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
 export function describePreventions({ tried, found }: Preventions, isSettled: boolean): readonly string[] {
   const [all, these] = isSettled ? ["These events", "these events lose"] : ["Such timings", "this timing loses"]
   if (found.length === 0)
-    return tried.length === 0 ? [] : [`${all} lose a record also with ${formatList(tried, "or")}.`]
+    return tried.length === 0 ? [] : [`${all} still lose a record with ${formatList(tried, "or")}.`]
   return found.map(
     ({ setting, price }) =>
       `With ${setting}, ${these} nothing${price.length === 0 ? "" : `, but ${formatList(price)}`}.`,

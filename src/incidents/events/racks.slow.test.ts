@@ -55,7 +55,7 @@ describe.each([
       "write orders-2",
       "crash 2",
     )
-    expect(describeEnding(incident, true)).toContain("Replicas: orders-2 is on 3; orders-1 is on 2.")
+    expect(describeEnding(incident, true)).toContain("Replicas: orders-2 is on broker 3; orders-1 is on broker 2.")
   })
 
   test("the loss of one of three racks cannot stop the internal topics", () => {

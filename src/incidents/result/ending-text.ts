@@ -62,12 +62,15 @@ function describeReplicas({ ending, last }: IncidentRun): readonly string[] {
   )
   const placed = ending.replicas
     .filter(({ brokers }) => brokers.length < all.length)
-    .map(({ partition, brokers }) => `${partition} is on ${brokers.join()}`)
+    .map(
+      ({ partition, brokers }) => `${partition} is on ${brokers.length === 1 ? "broker" : "brokers"} ${brokers.join()}`,
+    )
   const more = placed.length > shownMax ? ` --json has ${placed.length - shownMax} more.` : ""
   return placed.length === 0 ? [] : [`Replicas: ${placed.slice(0, shownMax).join("; ")}.${more}`]
 }
 
-const notFinal = "No loss is final: what was missing is on a server that can lead, or has been deleted."
+const notFinal =
+  "No loss remains at the end: whatever went missing is on a server that can lead, or has since been deleted."
 
 const describeNoLoss = (troubles: readonly Trouble[]): string =>
   troubles.some(({ losesOffsets }) => losesOffsets) ? "No record of these events is lost." : "Nothing is lost."
@@ -92,7 +95,7 @@ function describeTroubles(troubles: readonly Trouble[]): readonly string[] {
       const others = same.map((one) => one.subject)
       return `${subject} ${says}.${others.length === 0 ? "" : ` The same holds for ${listSome(others)}.`}`
     }),
-    ...(rest.length === 0 ? [] : [`More troubles: ${listSome(rest)}. --json has them all.`]),
+    ...(rest.length === 0 ? [] : [`Also affected: ${listSome(rest)}. --json has them all.`]),
   ]
 }
 
@@ -103,7 +106,7 @@ export function describeLosses(lost: readonly Loss[], isKafka: boolean): readonl
   const rest = own.slice(shownMax).map(({ record }) => record)
   return [
     ...own.slice(0, shownMax).map(describeLoss),
-    ...(rest.length === 0 ? [] : [`Lost too: ${joinTruncated(rest)}.`]),
+    ...(rest.length === 0 ? [] : [`Also lost: ${joinTruncated(rest)}.`]),
     ...(others.length === 0
       ? []
       : [`Lost: ${formatCount(others.length, "transaction")} that ZooKeeper had committed (${listSome(others)}).`]),
@@ -151,4 +154,4 @@ export function nameOutage(troubles: readonly Trouble[]): string | undefined {
 }
 
 export const describeExemption = ({ property, says }: Exemption): string =>
-  `Allowed: ${says}. So ${property} is not counted.`
+  `Allowed: ${says}. This does not count as a violation of ${property}.`

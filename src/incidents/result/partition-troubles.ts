@@ -77,7 +77,10 @@ function judgeIsr(
   const because = `${formatBrokers(silent, "and")} cannot replicate it`
   const refuses = "so it takes no write with acks=all"
   if (isr.length < least)
-    return { kind: "below-min-isr", says: `is below min.insync.replicas ${least} with the ISR ${isr}, ${refuses}` }
+    return {
+      kind: "below-min-isr",
+      says: `has the ISR [${isr}], which is below min.insync.replicas=${least}, ${refuses}`,
+    }
   if (isr.length - silent.length < least)
     return {
       kind: "below-min-isr",
@@ -113,7 +116,7 @@ export const listStaleLeaders = (state: KafkaClusterState): readonly Trouble[] =
         (broker): Trouble => ({
           kind: "degraded",
           subject: stored.partition,
-          says: `has a former leader, broker ${broker}, that still takes writes from the clients that know no better`,
+          says: `has a former leader, broker ${broker}, that still takes writes from clients with stale metadata`,
         }),
       ),
   )

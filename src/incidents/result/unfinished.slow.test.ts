@@ -20,7 +20,7 @@ test("the reassignment of a deleted topic stays in ZooKeeper, until another cont
   )
   const { ending } = runOf("cluster", kafka, ...events, "delete-controller-znode", next)
   expect(ending).not.toContain("reassignment")
-  expect(ending).toContain("other-0 is on 2,3,1")
+  expect(ending).toContain("other-0 is on brokers 2,3,1")
 })
 
 describe("a leader that is stopped", () => {

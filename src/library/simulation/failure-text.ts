@@ -37,7 +37,7 @@ export function describeFailure(
     describeRun(shown, property),
     ...(fixes.length === 0
       ? nameCause(link, property)
-      : [`A known bug hides this violation, so the run has the fix of ${ids}.`]),
+      : [`A known bug would hide this violation, so the run above uses the fix for ${ids}.`]),
     ...save(shown, property),
   ]
 }

@@ -1,3 +1,6 @@
+// Finds the parts of a scenario that made no difference in a check, so that a pass does not seem to cover them: rule
+// choices without effect, budgets that no run spent, and the user's actions that never ran.
+
 import { sameData } from "../../engine/data.ts"
 import { exhaustive, type Model, sampleRuns } from "../../engine/index.ts"
 import type { ChangedRule } from "../../formats/spec/chosen.ts"
@@ -11,7 +14,10 @@ import type { UnusedCheckInput } from "../../search/report.ts"
 import { sumSpentBudgets } from "../../search/tally.ts"
 import type { EngineResult } from "./outcome.ts"
 
-/** The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */
+/**
+ * The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and
+ * repeats an exhaustive search of at most so many states.
+ */
 const limits = { runs: 240, states: 50_000 } as const
 
 export const hasVisitedAll = ({ report }: EngineResult): boolean =>

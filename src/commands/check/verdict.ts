@@ -1,4 +1,5 @@
-// The verdict of a check: that of its engine, unless a doubt withdraws it.
+// Decides the verdict of a check. It is that of the engine, unless a doubt withdraws a pass. A doubt is a reason why
+// the runs say too little, such as a named property whose situation never occurred, or a setting without effect.
 
 import type { Report, Verdict } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
@@ -95,7 +96,9 @@ function findUnusedValues(scenario: Scenario, request: CheckOptions, found: Find
   ]
 }
 
-/** The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run. */
+/**
+ * The wrong rules that have no effect in the scenario's own cluster, nor in any alternative of `vary` that had a run.
+ */
 function findSettingsIdleEverywhere(scenario: Scenario, searched: EngineResult["searched"]): readonly Doubt[] {
   const { system, config } = scenario
   let idle = findIdleSettings(system, config)

@@ -1,3 +1,6 @@
+// The interface between the test and a system. `kafka/` and `zookeeper/` each implement `TestedServer`, and throw these
+// errors to say why a request has no response that can be checked.
+
 import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
 import type { ClientSecurity } from "../../wire/access.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "./concurrent/workload.ts"
@@ -17,7 +20,10 @@ export class MissingResponseError extends Error {
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOfferedError extends Error {}
 
-/** A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the server. */
+/**
+ * A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the
+ * server.
+ */
 export class BlockedError extends Error {
   /** The request has changed nothing, so the run can go on with its next command. */
   readonly isHarmless: boolean
@@ -39,7 +45,9 @@ export interface RuleViolation {
   readonly mayLag: boolean
 }
 
-/** Backoff in milliseconds while a server is not ready. It starts low because a short lag should not slow a run down. */
+/**
+ * Backoff in milliseconds while a server is not ready. It starts low because a short lag should not slow a run down.
+ */
 export const retryBackoff = { first: 5, max: 200 }
 
 /** The test ends before a request has its response, so there is nothing to check. */
@@ -64,7 +72,10 @@ export interface TestRunClient {
   close(): Promise<void>
 }
 
-/** A live server, or a cluster of them, that has been found safe to test. */
+/**
+ * A live server, or a cluster of them, that has been found safe to test. The test reaches it only through this
+ * interface. Everything that it creates there has a name with the test's prefix, and `close` removes it.
+ */
 export interface TestedServer<Offer = unknown> {
   /** Describes the server, such as "3 brokers". */
   readonly about: string
@@ -75,10 +86,13 @@ export interface TestedServer<Offer = unknown> {
   concurrentBlockers?(feature: string): string | undefined
   /** How the test has adapted to the server. */
   notes?(): readonly string[]
-  /** Once `isOver`, a client that waits for the server may throw `TestStoppedError`. It avoids the API versions in `without`. */
+  /**
+   * Once `isOver`, a client that waits for the server may throw `TestStoppedError`. It avoids the API versions in
+   * `without`.
+   */
   newClient(isOver: () => boolean, without: readonly string[]): TestRunClient
   /** The clients of the second phase. */
-  createWorkload(assignment: WorkloadContext): ConcurrentWorkload
+  createWorkload(context: WorkloadContext): ConcurrentWorkload
   isAlive(): Promise<boolean>
   /** The API versions that the server offers, and those that were used so far. */
   versions(): readonly VersionUse[]

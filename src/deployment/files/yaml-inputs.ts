@@ -1,3 +1,6 @@
+// Sorts YAML and JSON inputs into Compose projects, Kubernetes resources and Helm values, and calls the reader of each.
+// In a folder with several variants of a file, it chooses the one to read.
+
 import { basename, dirname, relative, sep } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { joinTruncated } from "../../support/nearest.ts"
@@ -70,7 +73,10 @@ export function readYaml(sources: readonly InputSource[], profiles: readonly str
 
 const isMoreValues = ({ file, foundIn }: InputSource): boolean => foundIn === undefined && /values/.test(basename(file))
 
-/** A broken file is left to the end, because it may turn out not to be an input. It fails at once if it is meant for Kafka. */
+/**
+ * A broken file is left to the end, because it may turn out not to be an input. It fails at once if it is meant for
+ * Kafka.
+ */
 function* parseDocuments(source: InputSource, { errors }: InputReadState): Generator<YamlPart> {
   const { text = "", file } = source
   let isTemplate = true
@@ -86,7 +92,10 @@ function* parseDocuments(source: InputSource, { errors }: InputReadState): Gener
   }
 }
 
-/** The named files belong together. Without any, each folder gives one file, since the others are usually variants of it. */
+/**
+ * The named files belong together. Without any, each folder gives one file, since the others are usually variants of
+ * it.
+ */
 function groupDocuments(
   documents: readonly Document[],
   defaults: readonly string[],

@@ -1,3 +1,6 @@
+// Computes how long a broker may stay down before its replicas of compacted topics can miss a tombstone, which depends
+// on `delete.retention.ms`.
+
 import { groupBy } from "../../support/collections.ts"
 import { truncateLine } from "../../support/text.ts"
 import { type ConfiguredTopic, cleanerDefaults, type InputSetting } from "../files/setting.ts"
@@ -38,7 +41,10 @@ function readValue(
   return value
 }
 
-/** The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst one counts. */
+/**
+ * The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst
+ * one counts.
+ */
 export function computeDowntimeLimits(
   layout: ClusterLayout,
   listed: ReadonlyMap<string, ConfiguredTopic>,

@@ -1,3 +1,5 @@
+// Compares what Kafka and the model show of one topic after a round. A "side" is one of the two.
+
 import { sameData } from "../../engine/data.ts"
 import { changedFields, ofTopic } from "./changes.ts"
 import type { PartitionView, RecordedRound } from "./recording.ts"
@@ -14,7 +16,10 @@ export interface TopicObservation {
 /** How two sides differ. A difference in state hides one in the response, and that hides one in leader epochs. */
 export interface ObservationMismatch {
   readonly kind: "state" | "answer" | "epoch"
-  /** Fields of a partition, or `exists`, `partitions`, `controller`, `lockedOut`, `answer`. `event`: the model cannot follow. */
+  /**
+   * Fields of a partition, or `exists`, `partitions`, `controller`, `lockedOut`, `answer`. `event`: the model cannot
+   * follow.
+   */
   readonly fields: readonly string[]
 }
 
@@ -47,7 +52,10 @@ export function eventName({ server, requests }: RecordedRound, topic: string): s
   return server.role === "broker" ? server.is : `${server.is} quorum`
 }
 
-/** How far the real leader epoch of each partition is ahead of the model's. One difference then counts only once. */
+/**
+ * How far the real leader epoch of each partition is ahead of the model's. Later rounds are compared with that lead, so
+ * that one extra epoch is reported once, and not after every round.
+ */
 export const computeEpochLeads = (real: TopicObservation, model: TopicObservation): readonly number[] =>
   real.partitions?.map(({ epoch }, index) => epoch - (model.partitions?.[index]?.epoch ?? 0)) ?? []
 
@@ -86,7 +94,10 @@ export function signatureOf({ kind, event, fields, real, model }: LockstepDiffer
   return `${kind} after ${event}${kind === "state" ? `: ${fields.join(", ")}` : ""}${answers}`
 }
 
-/** The events of servers and the requests for one topic, with what they showed of that topic. The last round always stays. */
+/**
+ * The events of servers and the requests for one topic, with what they showed of that topic. The last round always
+ * stays.
+ */
 export function extractTimeline(rounds: readonly RecordedRound[], topic: string): readonly RecordedRound[] {
   const only = <T>(byTopic: Readonly<Record<string, T>>): Readonly<Record<string, T>> =>
     Object.fromEntries(Object.entries(byTopic).filter(([name]) => name === topic))

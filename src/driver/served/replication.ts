@@ -36,7 +36,10 @@ export class ReplicationDriver {
     )
   }
 
-  /** Carries over to the channels of each partition what a step of a broker has sent or dropped. */
+  /**
+   * Each partition has its own fetch channels here, so that it can settle alone. This moves the messages that a
+   * broker's step has put into the model's shared channels, and drops the fetches of brokers that have stopped.
+   */
   followBrokers(): void {
     const { state, kraft, fetches } = this.#cluster
     for (const { link } of this.#links)
@@ -48,7 +51,9 @@ export class ReplicationDriver {
         for (const channels of fetches.values()) dropFetches(kraft.kafka, channels, broker)
   }
 
-  /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
+  /**
+   * After an append, only messages need to move. After any other change, brokers may also have to send a request again.
+   */
   settle(partition: PartitionName, isDisturbed: boolean): SettleOutcome {
     const { state, kraft, fetches } = this.#cluster
     const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])

@@ -4,7 +4,8 @@
 // 1. Every change of the state is a step of the model, so the steps of the results are an ordinary trace.
 // 2. An event happens, or its result says why not. An event that does not happen has taken no step.
 // 3. A race only changes the order of protocol steps, or postpones some. It adds no step that the model does not have.
-// 4. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its response.
+// 4. Nothing settles within a list. Protocol steps run there only for a request of the event itself, and only until its
+//    response.
 
 import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
 import {
@@ -32,7 +33,11 @@ export interface SimulationSetup<S extends DrivenState = DrivenState> {
   readonly unsupported: Readonly<Record<string, string>>
 }
 
-/** A cluster between two events. */
+/**
+ * A cluster between two events: the state of the model, and what earlier events have left behind, such as steps that
+ * are held back. It is immutable, so a caller can apply different events to the same value. The invariants at the top
+ * of this file say how `applyEvent` makes the next one.
+ */
 export interface Simulation<S extends DrivenState = DrivenState> extends ClusterMemory<S> {
   readonly setup: SimulationSetup<S>
   readonly state: S
@@ -89,7 +94,10 @@ export function settleSimulation<S extends DrivenState>(before: Simulation<S>): 
   return finish(before, draft, happened, 0)
 }
 
-/** Applies an event, and lets the cluster settle unless the next one is of the same list. A `pace` gives it another timing. */
+/**
+ * Applies an event, and lets the cluster settle unless the next one is of the same list. A `pace` gives it another
+ * timing.
+ */
 export function applyEvent<S extends DrivenState>(
   before: Simulation<S>,
   event: PlannedEvent,

@@ -1,3 +1,6 @@
+// The broker settings of a real cluster for replays and recordings. The timeouts are short, so that a round ends soon,
+// and far apart, so that they expire in a predictable order.
+
 import type { ClusterShape } from "../../../driver/instance/recording.ts"
 import type { RealClusterPlan } from "../../../real-servers/kafka-settings.ts"
 import type { ServerProperties } from "../../../real-servers/server-processes.ts"
@@ -10,19 +13,24 @@ export interface RealClusterOptions extends Pick<RealClusterPlan, "settings" | "
   readonly say?: (line: string) => void
 }
 
-/** A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another. */
+/**
+ * A broker needs two thirds of its session to notice that its ZooKeeper server is paused, and then has to find another.
+ */
 export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealClusterOptions): number {
   return sessionMs ?? (mode === "zookeeper" && quorum > 1 ? 12_000 : 5000)
 }
 
 /**
- * A follower leaves the ISR long after it loses its session. So the two timers do not race, and a slow one has time. But most
- * writes in a network partition wait for this timer, so with relays it is short. A cut causes no race: without writes, nobody lags.
+ * The value of `replica.lag.time.max.ms`. It is much longer than the session, so that the two timers do not race. With
+ * relays it equals the session, because most writes during a network partition wait for it. That causes no race, since
+ * no follower lags until something is written.
  */
 export const lagMsOf = ({ hasRelays }: ClusterShape, sessionMs: number): number =>
   hasRelays ? sessionMs : sessionMs + 15_000
 
-/** A leader looks for slow followers twice per `replica.lag.time.max.ms`, so it notices one up to half a period late. */
+/**
+ * A leader looks for slow followers twice per `replica.lag.time.max.ms`, so it notices one up to half a period late.
+ */
 export const lagDetectionFactor = 1.5
 
 /** With KRaft, a broker forwards a request again if the controller has not responded in this time. */

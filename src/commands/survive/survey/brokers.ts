@@ -1,3 +1,6 @@
+// Reads the brokers of a running cluster, with their racks and their settings. It connects only to the addresses in the
+// URL, unless `allowAdvertised` is set.
+
 import { type ConfiguredTopic, cleanerDefaults, type ObservedProcess } from "../../../deployment/files/setting.ts"
 import { replicaIds } from "../../../deployment/interpret/parts.ts"
 import { groupBy } from "../../../support/collections.ts"
@@ -14,7 +17,9 @@ import { notAuthorized, read, type SurveySession } from "./session.ts"
 
 type Running = KafkaResponses["Metadata"]["brokers"]
 
-/** All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced. */
+/**
+ * All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced.
+ */
 export async function fetchBrokers(
   { connection, place }: SurveySession,
   running: Running,

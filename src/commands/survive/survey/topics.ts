@@ -1,3 +1,5 @@
+// Reads the topics of a running cluster: their partitions, their settings and their eligible leader replicas.
+
 import {
   type ConfiguredTopic,
   type InputSetting,
@@ -21,7 +23,9 @@ interface Topics {
   readonly defaults: readonly InputSetting[]
 }
 
-/** The topics with their partitions and settings. `needsMinimum` is false if an option replaces `min.insync.replicas`. */
+/**
+ * The topics with their partitions and settings. `needsMinimum` is false if an option replaces `min.insync.replicas`.
+ */
 export async function fetchTopics(
   session: SurveySession,
   listed: readonly Listed[],

@@ -1,3 +1,5 @@
+// Turns one merged Compose service into a `Container`, and reads the Kafka or ZooKeeper server that it runs.
+
 import { parseImage } from "../../../formats/spec/images.ts"
 import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
 import { splitWords } from "../containers/shell.ts"
@@ -15,7 +17,10 @@ export interface ComposeService extends InputLocation {
   readonly layers: readonly ComposeLayer[]
 }
 
-/** The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's disk. */
+/**
+ * The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's
+ * disk.
+ */
 export function readServer(
   { name, file, line, layers }: ComposeService,
   declared: ComposeDeclarations,

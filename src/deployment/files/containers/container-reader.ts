@@ -1,3 +1,6 @@
+// Gives the readers of images and commands access to one container's variables and mounted files. It collects their
+// notes, and records the configuration files that the server looks for, so that a missing one can be reported.
+
 import { posix } from "node:path"
 import { type ContainerImage, findImageRelease, guessRelease, parseImage } from "../../../formats/spec/images.ts"
 import type { InputGap } from "../setting.ts"
@@ -44,7 +47,9 @@ export class ContainerReader {
   readonly notes: InputNote[] = []
   /** The paths of configuration files that the server reads and that are not among the inputs. */
   readonly missing: string[] = []
-  /** The commands that may change settings in unseen ways: scripts that are not among the inputs, and unknown launchers. */
+  /**
+   * The commands that may change settings in unseen ways: scripts that are not among the inputs, and unknown launchers.
+   */
   readonly unreadScripts = new Set<readonly string[]>()
   /** The commands that run a script whose text was read. */
   readonly inlinedScripts = new Set<readonly string[]>()
@@ -131,7 +136,9 @@ export class ContainerReader {
     return Object.entries(values).map(([name, value]) => ({ name, value, ...this.place, ...source }))
   }
 
-  /** The settings of the first mounted file among some paths. They are empty if the file is mounted and cannot be read. */
+  /**
+   * The settings of the first mounted file among some paths. They are empty if the file is mounted and cannot be read.
+   */
   file(...paths: readonly string[]): readonly DraftSetting[] | undefined {
     const lines = this.lines(...paths)
     return lines && parseDrafts(lines)

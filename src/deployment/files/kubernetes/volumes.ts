@@ -1,3 +1,5 @@
+// Resolves the volumes of a pod: which file a container sees at a path, and whether its data outlives the pod.
+
 import { posix } from "node:path"
 import { YamlPart } from "../yaml-part.ts"
 import { type KubernetesResource, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
@@ -83,8 +85,8 @@ export class PodVolumes {
   }
 
   /**
-   * The file at a path of a container. An init container often copies it from a ConfigMap into an empty volume that both share, so
-   * a file with that name in such an init container counts too.
+   * The file at a path of a container. An init container often copies it from a ConfigMap into an empty volume that
+   * both share, so a file with that name in such an init container counts too.
    */
   fileAt(container: YamlPart, path: string): YamlPart | undefined {
     const mount = this.mountAt(container, path)

@@ -1,3 +1,5 @@
+// Finds the configuration errors with which a KRaft process does not start, or cannot find its quorum.
+
 import { joinTruncated } from "../../../support/nearest.ts"
 import { type ConfiguredProcess, locationOf } from "../../files/setting.ts"
 import { controllersOf, parseAddress, votersIn } from "../addresses.ts"
@@ -62,7 +64,10 @@ function controllerListenerOf(process: ConfiguredProcess): string {
   return found?.split("://")[1] ?? ""
 }
 
-/** A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside DNS. */
+/**
+ * A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside
+ * DNS.
+ */
 function checkBootstrapServers(
   process: ConfiguredProcess,
   all: readonly ConfiguredProcess[],

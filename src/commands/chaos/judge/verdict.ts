@@ -1,5 +1,6 @@
 import { formatList } from "../../../support/text.ts"
 import { describeExit } from "../core/events.ts"
+import { stoppedVerdict } from "../core/finished-run.ts"
 import { timeoutSecondsMax } from "../core/injector.ts"
 import { compareHarm, isLiveness, propertyTraits } from "../harm.ts"
 import type { ApplicationProperty, FaultRun } from "../types.ts"
@@ -10,6 +11,11 @@ import type { KafkaRunState } from "./run-state.ts"
 import type { RecordFinding } from "./sequences.ts"
 import { hasInputSource, isCheckedSink, mainSinks } from "./specification.ts"
 import { lateOutputWait } from "./waits.ts"
+
+/*
+ * Gives the verdict on a run that has ended. It takes the worst violation of an enabled property, unless something
+ * other than a bug could explain that. The run is then undecided, and the message names the option that settles it.
+ */
 
 export interface ApplicationViolation extends RecordFinding {
   readonly property: ApplicationProperty
@@ -37,7 +43,7 @@ export const recordsHint = ({ spec }: KafkaRunState): string =>
 /** What makes the whole run unfit as evidence. */
 function findHarnessProblem({ events, spec, matches }: KafkaRunState): UndecidedRunReason | undefined {
   const ending = events.end[0]?.ending
-  if (ending === "stopped") return { cause: "stopped", message: "the run was stopped" }
+  if (ending === "stopped") return stoppedVerdict.undecided
   if (ending === "never-started")
     return {
       cause: "start",

@@ -4,7 +4,7 @@ import type { StartedBrokers } from "../cluster/real/start.ts"
 import { startBrokers } from "../cluster/real/start.ts"
 import { startServedCluster } from "../cluster/served.ts"
 import { findLongestDelay } from "../core/events.ts"
-import type { FinishedRun, PlanRunRequest } from "../core/finished-run.ts"
+import { type FinishedRun, type PlanRunRequest, stoppedVerdict } from "../core/finished-run.ts"
 import type { RunLog } from "../core/log.ts"
 import { clusterLogSource } from "../core/log-hints.ts"
 import { wasOverloaded } from "../core/overload.ts"
@@ -21,6 +21,8 @@ import type { FaultPlan } from "../types.ts"
 import type { KafkaRunContext, KafkaRunSetup } from "./context.ts"
 import { KafkaRunJournal } from "./journal.ts"
 import { runApplication } from "./run-application.ts"
+
+/* One run on Kafka from start to verdict: starts a cluster, runs the application on it, and has the journal judged. */
 
 /** A run that has ended, with its verdict. */
 export interface FinishedKafkaRun
@@ -81,21 +83,24 @@ async function executePlan(
     if (stalled) onStall(evaluate(stalled))
   })
   journal.seal()
-  return evaluate(journal.runState)
+  const result = evaluate(journal.runState)
+  // A stop also cuts the final shutdown and the last reads short, so outputs may only seem to be missing.
+  return context.setup.shouldStop?.() ? { ...result, ...stoppedVerdict, checks: {} } : result
 }
 
 /** Runs one plan on a new cluster. */
 export async function runKafkaPlan(
   given: KafkaRunSetup,
-  order: PlanRunRequest<FinishedKafkaRun>,
+  request: PlanRunRequest<FinishedKafkaRun>,
 ): Promise<FinishedKafkaRun> {
-  const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * order.index }
-  // The run's time begins when its brokers are ready. If their start is interrupted, the run stops at once, on the model.
-  const real = setup.realServers && (await startBrokers(setup, setup.realServers, order.onStep))
+  const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * request.index }
+  // The run's time begins when its brokers are ready. If their start is interrupted, the run stops at once, on the
+  // model.
+  const real = setup.realServers && (await startBrokers(setup, setup.realServers, request.onStep))
   if (setup.realServers && !real) setup.shouldStop = () => true
   const journal = new KafkaRunJournal(setup)
-  return withRunContext({ setup, journal }, order, async (base) =>
-    executePlan(await createContext(base, { ...setup, ...base.setup }, journal, real), order),
+  return withRunContext({ setup, journal }, request, async (base) =>
+    executePlan(await createContext(base, { ...setup, ...base.setup }, journal, real), request),
   ).finally(() => real?.client.close())
 }
 

@@ -21,7 +21,7 @@ const wordsBySystem = {
   zookeeper: { ...ofKafka, keepsRecords: "acknowledged writes", writes: "write" },
 }
 
-/** A change that was tried, and a sentence for what it brings and one for what it costs. */
+/** A change that was tried, followed by what it brings and what it costs. */
 export function describeAdvice(advice: SurvivalAdvice, { system, events, otherTopics }: Survival): readonly string[] {
   const { change, topics, gains, costs, keepsRecords, meets = [], stopgap } = advice
   const of =
@@ -37,11 +37,14 @@ export function describeAdvice(advice: SurvivalAdvice, { system, events, otherTo
   const stops = describeByFailure(system, costs, false)
   return [
     change + of,
-    `Benefit: ${benefits.join("; ")}.`,
-    ...(stops.length === 0 ? [] : [`Trade-off: ${stops.join("; ")}.`]),
+    `Benefit: ${toSentences(benefits)}`,
+    ...(stops.length === 0 ? [] : [`Trade-off: ${toSentences(stops)}`]),
     ...(stopgap === undefined ? [] : [`Until then, ${stopgap} lets consumer groups work while nothing fails.`]),
   ]
 }
+
+const toSentences = (clauses: readonly string[]): string =>
+  clauses.map((clause) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`).join(" ")
 
 export function formatAdviceLines(advice: SurvivalAdvice, survival: Survival, io: Io): readonly string[] {
   const [change, ...sentences] = describeAdvice(advice, survival)

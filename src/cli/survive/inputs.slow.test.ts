@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { compose, described, kraftNodes, service, withZooKeeper } from "../../../test/helpers/survive/operator-files.ts"
 import { minimum, survive, three } from "../../../test/helpers/survive/survive-command.ts"
+import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
+import { expectTranscript } from "../../../test/helpers/transcript.ts"
 
 describe("several clusters", () => {
   const single = (zookeeper: string, id: number, copies: number) =>
@@ -100,9 +102,10 @@ test("options apply to topics that have their own settings, and a note says so",
   expect(out).toContain("--replication 2 replaces the replication factor and assignment of 1 topic")
 })
 
-test("a single broker has its row, and the advice is about brokers and copies", () => {
-  const { out } = survive(compose(withZooKeeper(1, { KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1 })))
-  expect(out).toMatch(/transactions\n1 broker +STOP +STOP +STOP +kept +STOP +STOP\n/)
+test("a single broker has its row, and the advice is about brokers and copies", async () => {
+  const file = temporaryFile("compose.yaml", compose(withZooKeeper(1, { KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1 })))
+  const { out } = await expectTranscript("transcripts/single-broker.txt", ["survive", file, "--events", "1"])
+  expect(out).toContain("Does not survive any broker")
   expect(out).toContain("Smallest change that survives more: 3 brokers and replication factor 3")
 })
 

@@ -1,3 +1,7 @@
+/**
+ * The state of brokers and clients at a cold start, and the replica assignment of the topics that exist then. Both
+ * modes build their initial state from it.
+ */
 import { emptyChannels } from "../network/channels.ts"
 import { allLinks, linkName } from "../network/state.ts"
 import { newBroker } from "./actions/brokers/lifecycle.ts"
@@ -8,7 +12,7 @@ import type { KafkaHistory } from "./history.ts"
 import { brokerProcess, clientProcess, partitionName, replicaName } from "./names.ts"
 import type { BrokerId, DataPlane, KafkaClientState, TopicName } from "./state.ts"
 
-/** How the data plane splits into components. */
+/** How the engine splits the state of brokers and clients into components. */
 export const dataPlaneComponents = {
   brokers: "eachField",
   metadata: "each",

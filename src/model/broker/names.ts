@@ -1,3 +1,4 @@
+/** The names that serve as keys in the state, such as `broker1`, `orders-0` and `1/orders-0`. Most are cached. */
 import { memoizeOne } from "../memoized.ts"
 import type { ProcessName } from "../network/state.ts"
 import type { BrokerId, PartitionName, ReplicaName, TopicName } from "./state.ts"

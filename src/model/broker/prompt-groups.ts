@@ -1,3 +1,8 @@
+/**
+ * The configuration key `prompt` makes a search smaller: the actions that it selects happen as soon as they are
+ * possible, instead of at any later time. These are the actions of brokers and clients for each of its values. `from`
+ * names the channels whose messages a group of actions handles.
+ */
 import type { PromptGroup } from "../network/prompt-groups.ts"
 import type { DataPlane } from "./state.ts"
 

@@ -1,3 +1,8 @@
+/**
+ * A second process can start with the id of a running broker, and take over that id. The state then has the new process
+ * under the id, and keeps the old one in `replaced`, with its replicas and its connected clients. Those clients keep
+ * using the old process until their connections close.
+ */
 import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { Step } from "../../engine/index.ts"

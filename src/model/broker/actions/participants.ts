@@ -1,3 +1,7 @@
+/**
+ * The parameters of actions, such as a broker and a partition, and the lists of all their combinations. An action
+ * offers such a list as its `choices`, and its guard decides which of them are possible in a state.
+ */
 import type { Kafka } from "../config.ts"
 import type { BrokerId, PartitionName } from "../state.ts"
 

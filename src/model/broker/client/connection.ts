@@ -1,3 +1,7 @@
+/**
+ * The connections of clients to brokers: sending a produce request, and telling whether a request can still get a
+ * response. The model has no clock, so the actions for timeouts and retries use these tests instead of timers.
+ */
 import type { Draft } from "immer"
 import type { Visible } from "../../../engine/model.ts"
 import { connected, send } from "../../network/channels.ts"

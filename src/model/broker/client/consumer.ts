@@ -1,3 +1,8 @@
+/**
+ * How a consumer chooses the replica to read from, finds its first position, and detects that the log was truncated
+ * after a leader change (KIP-320). The functions whose names begin with `finds` or `would` look at the brokers' state,
+ * which a real client cannot do. Guards use them to leave out requests whose responses would change nothing.
+ */
 import type { Draft } from "immer"
 import type { Visible } from "../../../engine/model.ts"
 import { send } from "../../network/channels.ts"

@@ -1,3 +1,7 @@
+/**
+ * Keeps the deprecated fields `batch` and `sending` in the state of a client, for users' programs that still read them.
+ * They are computed from `pipeline` after each action that changes it, and the model itself never reads them.
+ */
 import { type Action, current, type Model } from "../../../engine/index.ts"
 import { clientProcess } from "../names.ts"
 import type { KafkaClientState, OutstandingRequest, ProducerBatch } from "./state.ts"
@@ -16,7 +20,7 @@ type WithClients<C = KafkaClientState> = { readonly clients: Readonly<Record<str
 
 export type WithOlderFields<S> = Omit<S, "clients"> & WithClients<KafkaClientState & DeprecatedClientFields>
 
-/** The model with these fields in its clients. They follow from the others, so it has as many states. */
+/** Adds the deprecated fields to the clients of a model. They are derived, so the number of states stays the same. */
 export function withOlderFields<S extends WithClients>(
   model: Model<S>,
   produceRequests: number,
@@ -48,7 +52,7 @@ const producing = [
   "ConnectionTimesOut",
 ]
 
-/** The action also updates these fields, in the clients that have them. */
+/** Wraps an action so that it also updates the deprecated fields, in the clients that have them. */
 export const keepOlderFields = <S extends WithClients>(action: Action<S>): Action<S> =>
   !producing.includes(action.name)
     ? action

@@ -1,3 +1,8 @@
+/**
+ * The queue of a producer's unfinished work: the batches that it keeps for retries, and the requests that wait for a
+ * response. A batch has one record, and the record's `value` identifies both the batch and its request. The `stamp` of
+ * a batch has the producer's id, epoch and sequence number, and is null unless the producer is idempotent.
+ */
 import type { Draft } from "immer"
 import type { Kafka } from "../config.ts"
 import type { BrokerId, KafkaClientState, PartitionName, ProducerBatch } from "../state.ts"

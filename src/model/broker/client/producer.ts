@@ -1,3 +1,8 @@
+/**
+ * How a producer numbers its batches, and how it reacts to produce responses. A batch has one record. An idempotent
+ * producer gives each batch a `stamp` with its producer id, producer epoch and sequence number. If the leader reports a
+ * gap in the sequence numbers, the producer bumps its epoch and numbers the partition's batches again from 0.
+ */
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"

@@ -1,3 +1,11 @@
+/**
+ * Writes what consumers have read to `history`, which only the properties read. They use it to check that a consumed
+ * record stays in the log, that a consumer notices a truncation, and that the latest offset never falls.
+ *
+ * After an in-sync replica has lost data (`history.atRisk`), Kafka no longer guarantees the old records from that
+ * offset on. A record that is committed after the loss is guaranteed again, so its read is marked with
+ * `committedEpoch`.
+ */
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import { replicaName } from "../names.ts"
@@ -41,8 +49,9 @@ export function recordSkip({ history }: Draft<DataPlane>, { client, partition }:
 }
 
 /**
- * A record that is committed after a data loss commits all records before it. So earlier reads that this log still has must stay
- * again. That does not hold once a leader has used an offset twice, because replicas may then differ below a common record.
+ * A record that is committed after a data loss also commits all records before it. So this marks the earlier reads that
+ * the log still has as guaranteed again. That does not hold once a leader has used an offset twice, because replicas
+ * may then differ below a common record.
  */
 function recordSurvivors(
   { history }: Draft<DataPlane>,
@@ -57,7 +66,9 @@ function recordSurvivors(
       read.committedEpoch = Math.max(committedEpoch, read.committedEpoch ?? -1)
 }
 
-/** Records whether the log has another record before this one than the one that the consumer read last. */
+/**
+ * Records an unnoticed truncation: at the previous offset, the log now has a different record than the consumer read.
+ */
 function recordUnnoticed(
   draft: Draft<DataPlane>,
   { client, broker, partition }: Reader,

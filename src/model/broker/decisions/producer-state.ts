@@ -1,3 +1,11 @@
+/**
+ * What a broker knows about each producer: its epoch, its last five batches and its open transaction. A leader needs
+ * this to recognize a retry and to check the next sequence number. Kafka maintains this state as it appends. The model
+ * computes it from the log when it is needed, and from `deletedBatches` for the records that retention has deleted.
+ *
+ * The entry of an idempotent producer has its numbers in `producer`, and that of a transaction has them in `content`. A
+ * batch takes one entry for each record, and `offsetDelta` is the entry's position in its batch.
+ */
 import { findFirstKept } from "../replica/sparse-log.ts"
 import type { DeletedBatch, ReplicaLogEntry } from "../state.ts"
 
@@ -55,7 +63,7 @@ export function producerState<Marker>(
   let isComplete = false
   let isOpen = false
   let lastMarker: ProducerState<Marker>["lastMarker"] = null
-  /** Takes the last record of a batch, or a marker. */
+  /** Reads the last record of a batch, or a marker. `isComplete` is set once older batches no longer matter. */
   function take(epoch: number, { sequence, isExpired }: Partial<Header>, offset: number, delta = 0): void {
     isComplete ||= isExpired === true
     if (producerEpoch < 0 && !isComplete) producerEpoch = epoch

@@ -37,7 +37,7 @@ export function assignReplicas(
 export const shiftOf = (partition: number, brokers: number, { shift, firstPartition }: AssignmentStart): number =>
   shift + Math.floor(partition / brokers) - Math.max(0, Math.floor((firstPartition - 1) / brokers))
 
-/** `assignReplicas` with a bug that no version of Kafka makes: the second replica is on the same broker as the first. */
+/** A mutant of `assignReplicas`, which no release has: the second replica is on the same broker as the first. */
 export const assignWithRepetition = (
   brokers: readonly BrokerId[],
   partitions: number,

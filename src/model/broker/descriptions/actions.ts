@@ -1,3 +1,7 @@
+/**
+ * The sentences with which a counterexample's timeline describes actions. Each entry has who acts, what it does, and
+ * optionally a mark for a minor event. A name in braces is filled in from the action's parameters.
+ */
 import type { ActionDescriptions } from "../../timeline-parts.ts"
 
 const broker = "broker {broker}"

@@ -1,3 +1,7 @@
+/**
+ * Text for counterexamples in which a broker gives new clients wrong metadata. `where` has the details of the
+ * violation, and its field `answers` is the metadata that the broker returns.
+ */
 import type { Happening, Step, Where } from "../../../engine/index.ts"
 import { formatBrokerIds } from "../../timeline-parts.ts"
 import type { DataPlane } from "../state.ts"

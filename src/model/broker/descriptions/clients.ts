@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: what clients have read and learned in one step, and which records were
+ * acknowledged. Each function compares the states before and after the step. `selectWhere` takes pairs of a condition
+ * and a text, and keeps the texts whose condition holds.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"

@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: who received which message in a step, and which requests the step
+ * rejected. Rejections are found by looking for errors among the messages that the step added to the channels.
+ */
 import type { Happening, Step } from "../../../engine/index.ts"
 import { describeReceipt, formatProcess } from "../../network/descriptions.ts"
 import { type Channels, splitLink } from "../../network/state.ts"
@@ -11,7 +15,7 @@ const controller = "controller {controller}"
 const leader = "broker {leader}"
 const follower = "broker {follower}"
 
-/** Of steps that handle a message: who receives it, what it is, and who has sent it. */
+/** For each action that handles a message: the receiver, the name of the message, and the sender. */
 const messages: Readonly<Record<string, readonly [to: string, message: string, from: string]>> = {
   HandleLeaderAndIsr: [broker, "LeaderAndIsr", controller],
   HandleUpdateMetadata: [broker, "UpdateMetadata", controller],
@@ -43,7 +47,10 @@ const messages: Readonly<Record<string, readonly [to: string, message: string, f
   HandleMetadataResponse: [client, "metadata", broker],
 }
 
-/** What a step did that handled a message. Without ZooKeeper, the controller has no number. */
+/**
+ * Describes a step that handled a message. With KRaft such a step has no parameter `controller`, so the controller is
+ * named without a number.
+ */
 export function describeDelivery({ action, choice }: Step): readonly Happening[] {
   const message = messages[action]
   if (message === undefined) return []

@@ -1,3 +1,7 @@
+/**
+ * Decides which partitions and which client the timeline of a counterexample shows. `where` has the details that the
+ * violated property has reported, such as a partition, a replica or a client.
+ */
 import type { Where } from "../../../engine/index.ts"
 import { clientProcess, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../state.ts"

@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: when a follower has records that its leader lacks, and why it stops
+ * fetching. `was` and `is` are the follower's replica before and after a step, and `source` is the leader's replica.
+ * `selectWhere` keeps the texts whose condition holds.
+ */
 import { linkName } from "../../network/state.ts"
 import { selectWhere } from "../../timeline-parts.ts"
 import { noBroker } from "../ids.ts"

@@ -1,3 +1,9 @@
+/**
+ * Builds the part of a counterexample's timeline that both modes share: brokers, partitions and clients. A `Story`
+ * turns states into text. `summary` gives the columns for one state, `happenings` the events of one step, `messages`
+ * what is in flight, `place` the sentence about the violation, and `reasons` why a healed cluster makes no progress.
+ * `where` has the details of the violation, which decide what is shown.
+ */
 import type { Happening, Step, Story, Where } from "../../../engine/index.ts"
 import { describeAction, type TimelinePart } from "../../timeline-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
@@ -80,7 +86,7 @@ function describeChanges(
   })
 }
 
-/** A clause names its partition, unless the timeline is of that one alone. */
+/** Adds the partition's name to an event, for timelines that are not about that partition alone. */
 const addPartitionName = (partition: PartitionName, { does, implies = [], ...rest }: Happening): Happening => ({
   ...rest,
   does: rest.who === partition ? does : `${does} (${partition})`,

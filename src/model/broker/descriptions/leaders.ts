@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: what a leader commits in a step, and where it relies on outdated knowledge
+ * of the ISR or of its followers. `was` and `is` are the leader's replica before and after the step. `selectWhere`
+ * keeps the texts whose condition holds.
+ */
 import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
@@ -41,7 +46,10 @@ export function describeLeader(
 export const isSameSet = (a: readonly BrokerId[], b: readonly BrokerId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id))
 
-/** What the high watermark of a leader has passed, and which members of the ISR it has misjudged. */
+/**
+ * Describes the records that a leader has just committed. If a member of the stored ISR lacks them, the text says why
+ * the leader did not wait for it. Only the first explanation that applies is used.
+ */
 function describeCommits(
   was: Replica | null,
   is: Replica,

@@ -1,3 +1,7 @@
+/**
+ * Names the in-flight messages of brokers, clients and the controller, and summarizes their content, for the timeline
+ * of a counterexample. Messages about partitions that the timeline does not show are left out.
+ */
 import type { InFlightMessage, Where } from "../../../engine/index.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import type { Channels } from "../../network/state.ts"

@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: the names of records, such as `r1`, and how a step has changed a log.
+ * `was` and `is` are the replica before and after the step.
+ */
 import type { Replica, ReplicaLogEntry } from "../state.ts"
 import { diffLogs } from "./log.ts"
 

@@ -1,3 +1,7 @@
+/**
+ * Adapts the timeline of a counterexample to runs in which a second process has taken over a broker's id. The old
+ * process gets a column of its own, and the steps of clients that are still connected to it say "old broker".
+ */
 import type { Happening, Story } from "../../../engine/index.ts"
 import { isServing } from "../liveness.ts"
 import { findOldProcesses, startsSecondProcess, withProcess } from "../replaced-process.ts"

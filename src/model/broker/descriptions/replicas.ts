@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: how one step has changed a replica's role, log and high watermark. `was`
+ * and `is` are the replica before and after the step. `selectWhere` keeps the entries whose condition holds.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { selectWhere } from "../../timeline-parts.ts"
 import { isUp } from "../liveness.ts"

@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: how one step has changed the stored metadata of a topic or a partition, in
+ * ZooKeeper or in KRaft's metadata log. `was` and `is` are the values before and after the step. `selectWhere` keeps
+ * the entries whose condition holds.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { selectWhere } from "../../timeline-parts.ts"
 import { indexOf, topicOf } from "../names.ts"

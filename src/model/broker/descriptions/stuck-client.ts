@@ -7,7 +7,10 @@ import type { StoredMetadata } from "../stored-metadata.ts"
 import { findShownClient } from "./focus.ts"
 import { findStoredPartition } from "./stored.ts"
 
-/** Where the knowledge of the client that a property is about differs from the cluster at rest. */
+/**
+ * Explains a liveness violation about a client. Returns one sentence for each way in which the client's knowledge
+ * differs from the cluster, after the faults have healed and the cluster has settled.
+ */
 export function explainStuckClient(state: DataPlane, metadata: StoredMetadata, where: Where): readonly string[] {
   const name = findShownClient(where) ?? ""
   const client = state.clients[name]

@@ -9,7 +9,10 @@ import { brokerIds } from "./focus.ts"
 import { isSameSet } from "./leaders.ts"
 import { findStoredPartition } from "./stored.ts"
 
-/** Where the brokers of a cluster at rest differ from the stored state of the partition that a property is about. */
+/**
+ * Explains a liveness violation about a partition, after the faults have healed and the cluster has settled. The
+ * sentences say what is wrong with the stored ISR, and give the most basic problem of each running broker.
+ */
 export function explainStuckReplicas(
   state: DataPlane,
   metadata: StoredMetadata,

@@ -1,3 +1,7 @@
+/**
+ * The columns in which a counterexample's timeline shows the state of the cluster after a step. If the violation is
+ * about one partition, each broker's column has its role and its log. Otherwise it has all the broker's records.
+ */
 import type { Summary, Where } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import { selectWhere } from "../../timeline-parts.ts"

@@ -1,3 +1,7 @@
+/**
+ * The sentence with which a counterexample states a violation. A property reports the details as the fields of `where`,
+ * and this file has the templates that they are filled into, by property.
+ */
 import type { Where } from "../../../engine/index.ts"
 import { fillTemplate } from "../../timeline-parts.ts"
 import { type BootstrapResponse, describeWrongResponse } from "./bootstrap-responses.ts"

@@ -1,3 +1,8 @@
+/**
+ * When a leader responds to produce requests with acks=all, which wait in `leadership.waiting`. Each acknowledgement is
+ * also written to `history`, together with whether enough replicas really had the record, for the durability
+ * properties.
+ */
 import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import { send } from "../../network/channels.ts"

@@ -1,3 +1,7 @@
+/**
+ * How a leader appends the batch of a producer, or the entries of a transaction, to its log. The functions marked "for
+ * the properties" only write to `history`. A served cluster, whose clients are real programs, skips most of them.
+ */
 import type { Draft } from "immer"
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"

@@ -1,3 +1,8 @@
+/**
+ * What a lost disk or a lost log tail does to a broker's replicas. Besides damaging the logs, these functions write to
+ * `history`, which only the properties read. It lets them tell a loss that Kafka allows from a violation: `atRisk` has
+ * the first offset that an in-sync replica has lost, and `lostEpochs` has the last leader epoch of each damaged log.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../../engine/draft/index.ts"
 import type { Kafka } from "../../config.ts"
@@ -70,7 +75,7 @@ export function loseFlushedSegments(kafka: Kafka, draft: Draft<DataPlane>, broke
   }
 }
 
-/** Whether nobody else is in the ISR or eligible. With ZooKeeper, the ISR is never empty. */
+/** Whether no other broker is in the ISR or is an eligible leader replica. With ZooKeeper, the ISR is never empty. */
 const isLastToLead = (stored: CommittedPartition | undefined, broker: BrokerId): boolean =>
   stored !== undefined && [...stored.isr, ...(stored.elr ?? [])].every((one) => one === broker)
 

@@ -7,7 +7,10 @@ import { rejectWaitingProduces } from "../../replica/acknowledgements.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../../state.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../participants.ts"
 
-/** The disk with one replica fails, with ZooKeeper or with KRaft. */
+/**
+ * The action in which the disk with one replica fails. The ZooKeeper mode and KRaft each pass the rule that the action
+ * cites, and `react`, which says what the broker then does.
+ */
 export const failDiskAction = <S extends DataPlane>(
   kafka: Kafka,
   rule: string,

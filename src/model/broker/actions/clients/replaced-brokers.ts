@@ -1,3 +1,8 @@
+/**
+ * When a second process takes over the id of a running broker, clients can stay connected to the old process, which is
+ * kept in `state.replaced`. The actions of clients know nothing about this. They are run on a view of the state in
+ * which the old process takes the place of the new one.
+ */
 import { type Action, action } from "../../../../engine/model.ts"
 import { type Budgets, hasBudget } from "../../../budgets.ts"
 import { drop } from "../../../network/channels.ts"

@@ -1,3 +1,7 @@
+/**
+ * Request timeouts of clients. The model has no clock, so a request times out only if the client cannot reach the
+ * broker, or if no response can come any more. After a timeout the client marks its metadata as stale.
+ */
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { linkName, type ProcessName } from "../../../network/state.ts"
 import { canReach, closeConnection, isAlive, mayStillBeAcknowledged } from "../../client/connection.ts"
@@ -7,7 +11,7 @@ import { brokerProcess, clientProcess } from "../../names.ts"
 import type { BrokerId, DataPlane, KafkaClientState, OutstandingRequest, PartitionName } from "../../state.ts"
 import { type BrokerAndClient, brokersAndClients, clientsAndPartitions } from "../participants.ts"
 
-/** The request that times out. The partition is there if a producer can have several. */
+/** Identifies the request that times out. It has a partition only if a producer can have several requests in flight. */
 interface TimedOut {
   readonly client: number
   readonly partition?: PartitionName

@@ -82,7 +82,10 @@ export function shrinkIsrJointly(kafka: Kafka): Action<DataPlane> {
   })
 }
 
-/** For a driver with a clock, which names the followers whose time is up, whatever has held them back. No driver replaces rules. */
+/**
+ * The same removal for a caller that has a clock and names the followers whose lag time is up, whatever has held them
+ * back. A search never takes this action, because it has no choices. Such a caller does not replace rules.
+ */
 export const removeLaggingFollowers = (kafka: Kafka): Action<DataPlane> =>
   action<DataPlane, LaggingFollowers>("RemoveLaggingFollowers", {
     kind: "fault",
@@ -127,7 +130,7 @@ function isCandidate(kafka: Kafka, state: Visible<DataPlane>, { leader, follower
 const isBehind = (kafka: Kafka, fetchOffset: number | null | undefined, logEndOffset: number): boolean =>
   fetchOffset !== logEndOffset || removesSilentFollowers(kafka)
 
-/** The original of `leaveIsr` (Partition.isFollowerOutOfSync). */
+/** Kafka's own version of the rule `leaveIsr`, which a user can replace (Partition.isFollowerOutOfSync). */
 function isOutOfSync(kafka: Kafka, input: LeaveIsrInput): boolean {
   const fetchOffset = input.logEndOffsets[input.follower]
   return fetchOffset === undefined || (input.isLagTimeExceeded && isBehind(kafka, fetchOffset, input.logEndOffset))
@@ -188,7 +191,10 @@ function canFetch(state: Visible<DataPlane>, { leader, follower, partition }: Re
   )
 }
 
-/** A healthy follower that a replaced rule removes has not failed. Otherwise that rule would earn its own exemption from durability. */
+/**
+ * Removes followers, and records as failed only those that cannot catch up. If a healthy follower that a user's rule
+ * removes counted as failed, a wrong rule would cause its own exemption from the durability properties.
+ */
 function removeWithoutFault(
   kafka: Kafka,
   draft: Draft<DataPlane>,

@@ -1,3 +1,7 @@
+/**
+ * What the active KRaft controller keeps in memory, and how its responses depend on commits. It responds only when the
+ * records behind a response are committed, so a failover drops the responses that still wait.
+ */
 import type { Draft } from "immer"
 import type { Kafka } from "../broker/index.ts"
 import type { KraftBehaviour } from "./behaviour.ts"
@@ -26,7 +30,10 @@ export function newController(
 export const canRespond = (rules: KraftBehaviour, log: MetadataLog, offset: number): boolean =>
   respondsBeforeCommit(rules) || offset <= log.committed
 
-/** Nobody gets a response about records that were not committed when the controller was replaced, though some may be in the end. */
+/**
+ * Drops the responses about records that were not committed when the controller was replaced, even though the next
+ * controller may still commit some of those records. `keeps` is the last offset that survives.
+ */
 export function dropResponses(draft: Draft<KraftCluster>, keeps: number): void {
   const { metadataLog, controllerChannels, followers } = draft
   for (const link of Object.keys(controllerChannels))

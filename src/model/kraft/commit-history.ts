@@ -1,3 +1,8 @@
+/**
+ * Updates `history`, which only the properties read, when KRaft metadata is committed: which topics are deleted, which
+ * reassignment was accepted, and which elections may have lost records. This waits for the commit because a controller
+ * failover can undo an uncommitted decision.
+ */
 import type { Draft } from "immer"
 import { sameData } from "../../engine/data.ts"
 import { original } from "../../engine/draft/index.ts"
@@ -50,7 +55,7 @@ function recordRegistrations(draft: Draft<KraftCluster>, committed: number): voi
   if (waiting.length < history.lossy.length) history.lossy = waiting
 }
 
-/** The requests before the accepted one are over. */
+/** Forgets the reassignment requests that came before the one whose target is now committed. */
 function recordReassignments({ history }: Draft<KraftCluster>, metadata: MetadataImage, isNewest: boolean): void {
   for (const [partition, registration] of Object.entries(metadata.partitions)) {
     const known = history.reassigned[partition]

@@ -1,3 +1,7 @@
+/**
+ * Converts KRaft's metadata to `StoredMetadata`, the form in which the properties read the metadata of both modes. A
+ * version of the metadata never changes, so each conversion is cached.
+ */
 import { type CommittedPartition, indexOf, type StoredMetadata, targetReplicas, topicOf } from "../broker/index.ts"
 import { committedVersion } from "./metadata-log.ts"
 import type { KraftCluster, MetadataImage } from "./state.ts"

@@ -1,3 +1,8 @@
+/**
+ * KRaft's metadata log. The model stores no records. For each batch it stores a version, which is the whole metadata
+ * after that batch, and `committed` is the offset of the last committed one. Versions that no broker or controller will
+ * read again are dropped, so the list is never empty but need not start at offset 0.
+ */
 import type { Draft } from "immer"
 import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
@@ -63,8 +68,9 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
 }
 
 /**
- * A controller that lacks old versions skips to the committed one. That is not the same as a truncation and a fetch where it can
- * miss a record of the voters. Returns the last offset that such a controller shares with the leader.
+ * A controller that lacks the dropped versions skips to the committed one. If it could miss a record of the voters that
+ * way, the result would differ from a real truncation and fetch. For such a controller, this returns the last offset
+ * that it shares with the leader, so that the versions from there on are kept.
  */
 function findRereadStart(versions: readonly VersionedMetadata[], voter: Draft<Voter>): number | undefined {
   if (versions[0]?.voters === undefined) return undefined

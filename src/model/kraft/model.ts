@@ -1,3 +1,8 @@
+/**
+ * Builds the model `kraft` from a configuration. `kraftCluster` collects the actions, adds transactions and a user's
+ * changes to the rules, and derives the state at which runs start from a cold start. Finally it applies `prompt`, which
+ * makes the selected actions happen as soon as they are possible.
+ */
 import { applyEffect } from "../../engine/draft/index.ts"
 import type { Components, Model } from "../../engine/model.ts"
 import {
@@ -92,7 +97,7 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
 
 /** The crash of the active controller. Without voters, it is a failover that loses the uncommitted records. */
 function findControllerCrash({ kraft, sites }: KraftClusterConfig, state: KraftCluster): SiteCrash | undefined {
-  // A rack has that process only for its network partitions.
+  // A rack lists the process `controller` only so that its network partitions include it, and not to crash it.
   if (!hasActiveController(sites)) return undefined
   if (kraft.grain === "log")
     return { action: "ChangeController", budget: "controllerFailovers", choice: { keeps: state.metadataLog.committed } }
@@ -154,7 +159,7 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     [...config.prompt.flatMap((kind) => promptActions[kind]), ...promptDiskReports(config)],
     cold,
   )
-  // Stored traces begin at the state that single ISR changes lead to.
+  // The start state is computed without joint ISR changes, because saved traces begin at that state.
   const starting = { ...cold, actions: cold.actions.filter(({ name }) => name !== "ShrinkIsrJointly") }
   const atRest = computeStartState(config.start, beforeInput(starting), kafka, startBroker)
   const initial =

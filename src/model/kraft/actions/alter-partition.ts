@@ -1,3 +1,8 @@
+/**
+ * The AlterPartition exchange with KRaft. The controller decides on a request at once, and puts the response into the
+ * channel with `committedAt`, the offset of the metadata that the response depends on. The leader can receive it only
+ * when that offset is committed. A leader retries a request if neither it nor its response is in flight.
+ */
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../broker/actions/participants.ts"

@@ -1,3 +1,8 @@
+/**
+ * The life of a broker with KRaft: it registers, reads the metadata log, is unfenced, and may shut down. A heartbeat
+ * and its response are one step. `decideHeartbeat` computes what the next heartbeat would do, so that the action is
+ * possible only when it changes something.
+ */
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { recordFailure } from "../../broker/fault-history.ts"
 import type { BrokerId } from "../../broker/index.ts"

@@ -47,7 +47,9 @@ const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
     },
   })
 
-/** Nobody decides about a request while the quorum has no active controller. */
+/**
+ * Allows these actions only while the quorum has an active controller. If the voters are not modelled, it always has.
+ */
 const whileActive = (
   { isActive }: Kraft,
   voters: readonly VoterId[],
@@ -57,7 +59,7 @@ const whileActive = (
     ? actions
     : actions.map((one) => ({ ...one, guard: (state, choice) => isActive(state) && one.guard(state, choice) }))
 
-/** Everything that can happen. */
+/** The actions of the quorum, the controller, the brokers, the clients and the administrators. */
 export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly VoterId[]): Action<KraftCluster>[] => [
   ...checkpointActions(kraft.kafka),
   ...(voters.length === 0 ? quorumActions(kraft) : votersActions(kraft, voters, budgets)),

@@ -10,7 +10,10 @@ interface Choice {
   readonly broker: BrokerId
 }
 
-/** Brokers that fetch at once read batch by batch. Others get several as one change. */
+/**
+ * A broker reads committed metadata: either the next batch alone, as a broker does that keeps up, or all batches up to
+ * the newest as one change, as a broker does that has fallen behind.
+ */
 export const readMetadataAction = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, Choice & { readonly upTo: "next" | "newest" }>("ReadMetadata", {
     kind: "protocol",

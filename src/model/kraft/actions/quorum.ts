@@ -1,3 +1,7 @@
+/**
+ * The controller quorum at the coarsest level of detail, `grain: log`. There are no voters, only one metadata log. A
+ * commit is one step, and so is a controller failover, which can lose records that were not committed.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { commit, dropResponses, newController } from "../active-controller.ts"

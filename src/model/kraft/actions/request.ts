@@ -4,7 +4,11 @@ import type { ControllerDecision } from "../controller/decision.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, MetadataImage } from "../state.ts"
 
-/** A request that leaves the metadata changed, within a budget. `after` is undefined where nobody would ask. */
+/**
+ * Builds the action for an administrator's request, which spends one unit of `budget`. `after` returns the new
+ * metadata, an error, or undefined if the request makes no sense in this state. The action is possible only if the
+ * metadata changes. `andThen` makes further changes to the state before the controller appends the new metadata.
+ */
 export const adminRequestAction = <C>(
   name: string,
   budget: string,

@@ -1,3 +1,8 @@
+/**
+ * How a broker's process starts and stops with KRaft. `followers[broker]` is the broker's state as a reader of the
+ * metadata log. Its `stoppedCleanly` stands for Kafka's clean shutdown file, and holds the broker epoch at the last
+ * clean stop. At the next registration it tells the controller whether the broker may have lost records.
+ */
 import type { Draft } from "immer"
 import { checkpointAtShutdown } from "../../broker/actions/brokers/checkpoints.ts"
 import { type BrokerLifecycle, stopServing } from "../../broker/actions/brokers/lifecycle.ts"

@@ -1,3 +1,9 @@
+/**
+ * How a KRaft broker applies the metadata log. It replaces the metadata that it gives to clients, and then goes through
+ * the partitions that have changed: it becomes their leader or follower, or deletes its replica. A new
+ * `min.insync.replicas` takes effect only after the partitions have changed. `followers[broker].position` is the offset
+ * that the broker has read, and is null before its first read after a start.
+ */
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
 import { current } from "../../../engine/draft/index.ts"

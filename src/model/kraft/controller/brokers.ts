@@ -1,3 +1,8 @@
+/**
+ * What the KRaft controller decides when a broker registers, is fenced or unfenced, shuts down, or reports a failed log
+ * directory. Each function takes the metadata and returns the metadata after the decision. The ELR of a partition is
+ * its set of eligible leader replicas (KIP-966).
+ */
 import type { BrokerId, PartitionName } from "../../broker/index.ts"
 import type { BrokerRegistration, MetadataImage, ReplicaTopicIds } from "../state.ts"
 import {
@@ -25,8 +30,8 @@ const withoutReplicasOf = (rules: ControllerRules, metadata: MetadataImage, brok
   )
 
 /**
- * A broker leaves all ISRs, and after an unclean stop all ELRs. The controller also visits the partitions in which it is eligible,
- * and those that its index lists without a reason.
+ * A broker leaves all ISRs, and after an unclean stop all ELRs. The controller finds the partitions through its index
+ * from brokers to ELRs, so it also visits those for which that index has a stale entry.
  */
 function withIndexedPartitionsChanged(
   rules: ControllerRules,

@@ -1,3 +1,9 @@
+/**
+ * What the KRaft controller knows about the log directory of each replica (KIP-858). The model has no directory ids. A
+ * broker's registration lists only the exceptions: replicas in a failed directory (`offline`), on a disk that has been
+ * replaced (`onOldDisk`), or without a reported directory (`unassigned`). A replica of the first two kinds cannot be
+ * elected. Each list maps a partition to its topic id, so that it does not apply to a later topic of the same name.
+ */
 import { type BrokerId, type PartitionName, topicOf } from "../../broker/index.ts"
 import { withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"

@@ -1,3 +1,8 @@
+/**
+ * Applies a change of partitions to the KRaft metadata. `withChange` collects what the decision needs, such as the
+ * brokers that may lead and the effective `min.insync.replicas`. It then lets `changePartition` compute the new leader,
+ * ISR and epochs, and returns the new metadata.
+ */
 import { extensionOf } from "../../blame-rules.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/index.ts"
 import { partitionName, topicOf } from "../../broker/index.ts"
@@ -55,7 +60,8 @@ export function withChange(
   if (before === undefined) return metadata
   const { without, ...change } = asked
   const topic = topicOf(partition)
-  // Kafka throws when it looks for the directory of a broker that is no replica. The callers notice that by its election.
+  // Kafka throws when it looks up the directory of a broker that is not a replica. Here such a broker is accepted, and
+  // the callers treat its election as that exception.
   const hasDirectory = (broker: BrokerId): boolean =>
     !before.replicas.includes(broker) || hasOnlineDirectory(metadata, broker, partition)
   const context = {
@@ -79,8 +85,9 @@ export function withChange(
 }
 
 /**
- * Kafka builds all changes of a request from the state before it. Only a topic's first partition matters to the others, as their
- * replication factor. So one after another, the changes are the same in this order.
+ * Puts partition 0 of each topic last. Kafka builds all changes of a request from the state before the request, whereas
+ * the model applies them one after another. A change depends on no other partition than partition 0, whose replica
+ * count serves as the replication factor, so this order gives the same result.
  */
 export const firstPartitionsLast = (partitions: readonly PartitionName[]): readonly PartitionName[] => [
   ...partitions.filter((partition) => !partition.endsWith("-0")),
@@ -101,7 +108,7 @@ export function withChanges(
   return now
 }
 
-/** The input of `electLeader` that only a module with its own state gets. */
+/** The extra input of the rule `electLeader`, which a user's rules get only if they have a state of their own. */
 export const buildExtendedInput = (
   { replaced }: ControllerRules,
   { brokers }: MetadataImage,

@@ -58,7 +58,7 @@ export function withZeroedEntries(
   return withEntries(metadata, entries)
 }
 
-/** How often the index lists a partition for a broker without a reason. */
+/** The number of stale entries of a partition for a broker. A null partition stands for one of a deleted topic. */
 export const countStaleEntries = (
   { staleElrs = [] }: MetadataImage,
   broker: BrokerId,

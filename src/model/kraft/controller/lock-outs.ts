@@ -1,3 +1,8 @@
+/**
+ * Bugs of the KRaft controller that keep a broker out of the cluster: the controller throws each time that it handles
+ * the broker's registration, or the heartbeat that would unfence it. One cause is a deleted topic that is still in the
+ * index of eligible leader replicas. The other is a last known leader that a reassignment has removed.
+ */
 import type { BrokerId } from "../../broker/index.ts"
 import type { MetadataImage } from "../state.ts"
 import { applyRegistration, type BrokerIncarnation, endsEligibility, unfenceBroker } from "./brokers.ts"

@@ -15,7 +15,10 @@ import { describeMetadataLog, explainStuckBrokers, hasLostMetadata } from "./met
 import { describeMetadataReads, describeUnreadMetadata } from "./reading.ts"
 import { actionDescriptions, violationTemplates } from "./templates.ts"
 
-/** The timeline shows a decision when the controller makes it. The decision is committed later, or lost. */
+/**
+ * The part about brokers reads the newest metadata, so the timeline shows a decision when the controller makes it, even
+ * though the decision may later be lost instead of committed.
+ */
 const brokers = createKafkaTimeline<KraftCluster>((state) => toStoredMetadata(newestVersion(state).metadata))
 
 /** What a trace of a cluster with KRaft shows: its quorum, the decisions of its controller, and its brokers. */
@@ -46,7 +49,7 @@ export const createKraftTimeline = (hasVoters: boolean, rules: Rules = {}): Stor
       },
       {
         ...brokers,
-        // Going back to older metadata elects nobody.
+        // A failover that loses metadata brings back earlier leaders, which must not be described as an election.
         happenings: (before, after, ...rest) =>
           brokers.happenings(
             hasLostMetadata(before, after) ? { ...before, metadataLog: after.metadataLog } : before,

@@ -1,3 +1,8 @@
+/**
+ * Text for counterexamples with KRaft: what the controller has decided about brokers in one step, and why a broker
+ * stays out of a healed cluster. `was` and `is` are a broker's registration before and after the step. `selectWhere`
+ * keeps the entries whose condition holds.
+ */
 import type { Happening, Where } from "../../../engine/index.ts"
 import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
@@ -63,7 +68,9 @@ function describeRegistration(
   )
 }
 
-/** A broker that is fenced loses its partitions in the same decision. */
+/**
+ * A broker should lose its leaderships in the decision that fences it, so the timeline points out any that it keeps.
+ */
 const describeKeptRoles = (
   [old, { partitions }]: readonly [MetadataImage, MetadataImage],
   broker: BrokerId,

@@ -1,3 +1,7 @@
+/**
+ * Text for counterexamples with KRaft: the metadata that brokers have not read yet, and their surprising reactions to
+ * the metadata that they read in a step.
+ */
 import type { Happening, InFlightMessage, Where } from "../../../engine/index.ts"
 import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.ts"
 import { formatLeader } from "../../broker/descriptions/messages.ts"
@@ -24,7 +28,7 @@ export function describeUnreadMetadata(state: KraftCluster, where: Where): reado
   )
 }
 
-/** What brokers have read, where they do not act on it as a reader expects. */
+/** Describes a broker that keeps a replica that it was told to drop, or whose ISR is reset by a change that it knew. */
 export function describeMetadataReads(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
   return brokerIds(after).flatMap((id) => {
     const position = after.followers[id]?.position ?? null
@@ -42,7 +46,9 @@ export function describeMetadataReads(before: KraftCluster, after: KraftCluster,
   })
 }
 
-/** Whether a state that is no news to a leader changes its ISR, or the change that it waits for. */
+/**
+ * Whether reading a partition state that the leader already knew has changed its ISR, or dropped its pending change.
+ */
 const isIsrResetBy = (read: PartitionRegistration, was: Replica, { leadership }: Replica): boolean =>
   read.partitionEpoch <= was.partitionEpoch &&
   was.leadership !== null &&

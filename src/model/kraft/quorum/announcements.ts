@@ -1,3 +1,8 @@
+/**
+ * How KRaft controllers learn of a new quorum leader, or of its resignation. A voter is told by BeginQuorumEpoch or
+ * EndQuorumEpoch. A controller that is not among the leader's voters finds the leader by fetching from its bootstrap
+ * servers. Each exchange is one step, which is possible only if it changes one of the two controllers.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { carries } from "../../network/channels.ts"

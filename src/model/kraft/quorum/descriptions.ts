@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: the roles, votes and logs of the KRaft controllers. The events of a step
+ * are found by comparing each controller before it (`was`) and after it (`is`). `selectWhere` keeps the entries whose
+ * condition holds.
+ */
 import type { Happening, Step, Summary, Where } from "../../../engine/index.ts"
 import { describeRestartWithMembers } from "../../member-lists.ts"
 import { type ActionDescriptions, describeAction, selectWhere, type TimelinePart } from "../../timeline-parts.ts"

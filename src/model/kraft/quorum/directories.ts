@@ -1,3 +1,8 @@
+/**
+ * In a dynamic quorum, a voter is identified by its id and the id of its metadata directory (KIP-853). A controller
+ * with a new disk has another directory id, so it is only an observer although the voters still list its number.
+ * `directory` is undefined for a controller that has its first disk.
+ */
 import type { VersionedMetadata } from "../state.ts"
 import {
   areConnected,

@@ -1,3 +1,11 @@
+/**
+ * The role changes of KRaft controllers, and the commit of metadata by the quorum leader.
+ *
+ * The log of the newest leader is not in that controller's own state. It is the cluster's `metadataLog`, which the
+ * active controller appends to and brokers read. `takeOver` moves a log there, and `retire` copies it back. So role
+ * changes go through `changeVoter`, which retires the controller first. A new leader becomes the active controller when
+ * the first record of its epoch is committed.
+ */
 import type { Draft } from "immer"
 import { original } from "../../../engine/draft/index.ts"
 import { commit, dropResponses, newController } from "../active-controller.ts"
@@ -23,7 +31,9 @@ export function changeVoter(draft: Draft<KraftCluster>, id: VoterId, to: Partial
 export const fail = (draft: Draft<KraftCluster>, id: VoterId, failure: ControllerFailure): void =>
   changeVoter(draft, id, { isUp: false, role: "unattached", failure })
 
-/** The newest leader keeps its log, which it has flushed by then. What was not committed has no response. */
+/**
+ * If this is the newest leader, it gets its log back, flushed to disk. Responses about uncommitted records are lost.
+ */
 function retire(draft: Draft<KraftCluster>, id: VoterId): void {
   const { controller, metadataLog, quorum } = draft
   if (controller.voter !== id) return
@@ -53,7 +63,7 @@ export function becomeLeader(kraft: Kraft, draft: Draft<KraftCluster>, id: Voter
   const versions = [...log, firstVersionOf(voter.epoch, last)] as Draft<VersionedMetadata>[]
   recordElection(draft, id)
   changeVoter(draft, id, { role: "leader", leader: id })
-  // A majority has moved on, so nobody will follow.
+  // A later epoch already has a leader, so this one keeps its log to itself and does not take over.
   if (voter.epoch < draft.controller.epoch) {
     voter.log = versions
     return

@@ -12,7 +12,7 @@ import { areConnected, type KraftQuorumState, type Voter, type VoterChoice, type
 export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const choices: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
 
-  /** The voters that a change would leave. Undefined where the leader rejects it. */
+  /** Builds the action for a change of the voters. `after` returns the new voters, or undefined if it is rejected. */
   const changeTo = (
     name: string,
     cites: readonly string[],
@@ -118,7 +118,7 @@ function hasCaughtUp(state: KraftQuorumState, id: VoterId): boolean {
   return voterIn(state, voter).catchUpAt?.[ownKey(state, id)] === 0
 }
 
-/** A bug of all releases with a dynamic quorum. */
+/** A bug of all releases with a dynamic quorum: the late response of a removed voter makes the leader throw. */
 const failsAtLateAcknowledgement = ({ rules }: Kraft): boolean => rules.lateAcknowledgement === "fails"
 
 /** Before 4.2 (KAFKA-19400), a new voter fetched nothing until its record was committed, which could need that fetch. */

@@ -1,3 +1,4 @@
+/** The two quorums of KRaft, for elections and for commits. Both are majorities, unless a user replaces the rule. */
 import { applyRule } from "../../apply-rule.ts"
 import type { Kraft } from "../kraft.ts"
 import { majorityOf, type VoterId } from "./voters.ts"

@@ -1,3 +1,9 @@
+/**
+ * Replication of the metadata log among KRaft controllers. A log is a list of versions, each of which is the whole
+ * metadata at one offset. A fetch first tells the leader where the follower's log ends, which the leader keeps in
+ * `ends`, and then appends. So the leader counts a record towards a commit only at the follower's next fetch. A fetch
+ * whose last version the leader lacks truncates the follower's log instead.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"

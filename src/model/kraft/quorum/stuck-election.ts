@@ -1,7 +1,9 @@
 import type { KraftCluster } from "../state.ts"
 import { areConnected, isAsUpToDate, lastVersionOf, majorityOf, type VoterId, votersOf } from "./voters.ts"
 
-/** Why no running controller of a quorum at rest becomes its leader. */
+/**
+ * Explains a liveness violation: for each running controller of a settled quorum, why it does not become the leader.
+ */
 export function explainStuckElection(state: KraftCluster): readonly string[] {
   const running = Object.keys(state.quorum)
     .map(Number)

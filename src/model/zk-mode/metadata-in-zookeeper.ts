@@ -1,3 +1,7 @@
+/**
+ * Converts ZooKeeper's nodes to `StoredMetadata`, the form in which the properties read the metadata of both modes. It
+ * uses the tree with everything that the ensemble has committed, which a single server may not have yet.
+ */
 import { targetReplicas } from "../broker/decisions/reassignment.ts"
 import type { BrokerId, TopicName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"
@@ -7,7 +11,7 @@ import { assignmentIn } from "./controller/assignments.ts"
 import type { StoredPartition, StoredTopic } from "./controller/state.ts"
 import { paths } from "./paths.ts"
 
-/** A partition with what only ZooKeeper's node of it says. */
+/** A partition with the fields that only the ZooKeeper mode has, such as the version of its state node. */
 type InZooKeeper = CommittedPartition & StoredPartition
 
 interface MetadataInZooKeeper extends StoredMetadata {

@@ -1,3 +1,9 @@
+/**
+ * Builds the model `cluster`, Kafka with ZooKeeper, from a configuration. `cluster` collects the actions of the
+ * ensemble, the brokers and the network, adds transactions and a user's changes to the rules, and derives the state at
+ * which runs start from a cold start. Finally it applies `prompt`, which makes the selected actions happen as soon as
+ * they are possible.
+ */
 import type { Draft } from "immer"
 import type { Components, Model } from "../../engine/model.ts"
 import {

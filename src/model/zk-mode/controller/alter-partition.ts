@@ -1,3 +1,12 @@
+/**
+ * How the controller in the ZooKeeper mode handles AlterPartition. It checks the request against its cached state,
+ * writes the new ISR to ZooKeeper on condition that the node's version is the leader's partition epoch, and responds
+ * when that write returns. `me` is the broker on which the controller runs, and a task is the batch of ZooKeeper
+ * requests that it waits for.
+ *
+ * If the connection breaks after ZooKeeper has made the write, the controller repeats the write and gets a version
+ * conflict. It then rejects a change that is in fact stored, which `unseenWrites` remembers.
+ */
 import type { Draft } from "immer"
 import type { AlterPartitionError, ControllerMessage, IsrChange } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
@@ -179,9 +188,9 @@ const isOwnWrite = (
 ): boolean => !writesUnfenced(kafka) && states[partition]?.version === change.partitionEpoch
 
 /**
- * The controller takes its own write for that of another process. It keeps comparing requests with the old version, but
- * reads ZooKeeper before it changes the state itself. So `states` has what is stored. It checks a reassignment only after a
- * request that has succeeded.
+ * The controller mistakes its own write for that of another process. It keeps comparing requests with the old version,
+ * which `unseenWrites` holds. It reads ZooKeeper before it changes the state itself, so `states` has what is stored. It
+ * checks whether a reassignment is complete only after a request that has succeeded.
  */
 function missOwnWrite(
   kafka: ZkKafka,

@@ -1,3 +1,7 @@
+/**
+ * When the controller sends brokers the list of live brokers (UpdateMetadata) and new partition states (LeaderAndIsr),
+ * including the cases in which older releases sent nothing. `me` is the broker on which the controller runs.
+ */
 import type { Draft } from "immer"
 import { noBroker } from "../../broker/ids.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"

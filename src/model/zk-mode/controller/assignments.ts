@@ -1,3 +1,8 @@
+/**
+ * The controller's cached replica assignments, and the progress of each reassignment. A reassignment is `waiting` while
+ * its new replicas catch up. It is `stalled` if the controller will not look at it again until the leader changes the
+ * ISR, even though it may be complete.
+ */
 import type { Draft } from "immer"
 import { isBeingReassigned, type PartitionAssignment, targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { indexOf, topicOf } from "../../broker/names.ts"

@@ -1,3 +1,9 @@
+/**
+ * How the controller reacts when the brokers that are registered in ZooKeeper change. `live` has the brokers that it
+ * believes to be alive, with their broker epochs. `registered` keeps what it has read until every difference is
+ * handled, which can take several writes to ZooKeeper. A broker that has restarted is first treated as failed, and
+ * waits in `starting` until it is brought online. `me` is the broker on which the controller runs.
+ */
 import type { Draft } from "immer"
 import { replicaName, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
@@ -65,7 +71,10 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
   if (!withholdsBrokerList(controller, gone)) sendMetadataAfterFailure(kafka, draft, me)
 }
 
-/** Kafka sends the list of live brokers with the changes of the dead ones' replicas, and so not at all if each change fails. */
+/**
+ * Whether the other brokers do not hear of a failure. Kafka sends the list of live brokers together with the state
+ * changes of the dead brokers' replicas, so it sends no list if all of those changes fail.
+ */
 function withholdsBrokerList(controller: ZkController, gone: readonly BrokerId[]): boolean {
   const areTracked = activePartitions(controller).flatMap((partition) =>
     gone

@@ -1,3 +1,7 @@
+/**
+ * Builds the controller's requests to brokers from its cached state: LeaderAndIsr, UpdateMetadata and StopReplica. They
+ * travel in order in `controlChannels`. `me` is the broker on which the controller runs.
+ */
 import type { Draft } from "immer"
 import type { PartitionState } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"

@@ -1,3 +1,11 @@
+/**
+ * How a broker becomes the controller, and how it resigns. Each broker watches /controller. If the node is missing, a
+ * broker tries to create it and to raise /controller_epoch in one transaction, which only one broker can win. The
+ * winner starts with an empty cache, and its first event, `failover`, reads everything from ZooKeeper.
+ *
+ * `controllers[me]` is not null while broker `me` believes that it is the controller. A broker learns late that it has
+ * been replaced, so several brokers can believe that at once.
+ */
 import type { Draft } from "immer"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"

@@ -1,3 +1,8 @@
+/**
+ * The event loop of the controller on broker `me`. An event carries no data, and begins with a read of ZooKeeper. The
+ * controller then works through it in tasks. A task is one batch of ZooKeeper requests, and the controller does nothing
+ * else until their response arrives. So it has at most one task, and is idle when `task` is null.
+ */
 import type { Draft } from "immer"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
@@ -47,7 +52,10 @@ export function sendTask(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerI
   request(draft, brokerProcess(me), buildOperations(kafka, controller, controller.task), purpose)
 }
 
-/** Whether an unexpected error ends the event here. It happens once, and drops the changes of brokers that are not handled yet. */
+/**
+ * Whether a fault has armed an unexpected error for this point, so that the event ends here. The error happens once,
+ * and the controller forgets the broker changes that it has read and not yet handled.
+ */
 export function failsAt(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,

@@ -1,3 +1,8 @@
+/**
+ * What the controller on broker `me` does when the ZooKeeper reads that begin an event have returned. It updates its
+ * cache from them, and `continueWork` then derives the necessary writes from the cache. The largest event is the
+ * failover, in which a new controller fills its empty cache and sends its first requests to the brokers.
+ */
 import type { Draft } from "immer"
 import { lacksTopicIds } from "../../broker/replica/partition-state.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"

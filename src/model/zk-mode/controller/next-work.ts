@@ -1,3 +1,9 @@
+/**
+ * Decides what the controller on broker `me` does next within an event. It keeps no list of steps. After each response
+ * from ZooKeeper it looks at its cached state for work that is left: partition states to write, deletions,
+ * reassignments, broker changes and so on. Work that needs ZooKeeper starts a task, and the loop pauses until the
+ * task's response arrives. The event ends when no work is left.
+ */
 import type { Draft } from "immer"
 import type { BrokerId } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"

@@ -1,3 +1,4 @@
+/** Turns the results of the controller's ZooKeeper reads into its cached brokers, topics and partition states. */
 import type { Draft } from "immer"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"

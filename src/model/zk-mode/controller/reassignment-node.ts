@@ -1,3 +1,7 @@
+/**
+ * Reassignments that a tool requests through the node /admin/reassign_partitions. The controller starts the requests
+ * that it reads there, collects the completed and rejected ones in `finished`, and then rewrites the node without them.
+ */
 import type { Draft } from "immer"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"

@@ -1,3 +1,8 @@
+/**
+ * What the controller does when ZooKeeper has responded to a write of a reassignment: either of the replica assignment,
+ * or of the partition's leader and ISR. It updates its cache, tells the brokers, and moves the reassignment to the step
+ * `to` that the write was sent with. A replica is tracked if Kafka's ReplicaStateMachine knows it.
+ */
 import type { Draft } from "immer"
 import { targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { replicaName, topicOf } from "../../broker/names.ts"
@@ -107,7 +112,10 @@ export function handleReassignmentWrite(
   return true
 }
 
-/** Replicas that leave the ISR are announced after the last of them, and not if the topic is being deleted. */
+/**
+ * Whether the brokers are told of this write. When replicas leave the ISR one by one, the brokers are told only after
+ * the last write, and not at all if the topic is being deleted.
+ */
 function isAnnouncedWrite(
   controller: ZkController,
   { partition, next }: PartitionTransition,

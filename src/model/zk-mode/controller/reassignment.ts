@@ -1,3 +1,12 @@
+/**
+ * The state machine of a partition reassignment in the ZooKeeper mode. The usual order of its steps is `asked` (store
+ * the old and new replicas together), `deciding` (bump the leader epoch), `waiting` (until the new replicas are in the
+ * ISR), `removing` (stop the old replicas) and `storing` (store the target alone). `dropping` first stops replicas that
+ * only a replaced reassignment wanted.
+ *
+ * A step that writes to ZooKeeper starts a task, which names the next step as `to`. The reassignment moves there only
+ * when the write has succeeded. `me` is the broker on which the controller runs.
+ */
 import type { Draft } from "immer"
 import { reassignElection } from "../../broker/decisions/leader-election.ts"
 import { reassignTo, targetReplicas } from "../../broker/decisions/reassignment.ts"

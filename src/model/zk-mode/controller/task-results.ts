@@ -1,3 +1,9 @@
+/**
+ * What the controller on broker `me` does with ZooKeeper's response to its task, the batch of requests that it was
+ * waiting for. A write can end in three ways. If it succeeded, the controller updates its cache and tells the brokers.
+ * If a partition state had another version, it reads that state again. If the check of the controller epoch failed, the
+ * write was fenced: another controller has been elected.
+ */
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkResult } from "../../zookeeper/index.ts"

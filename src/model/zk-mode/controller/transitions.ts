@@ -1,3 +1,12 @@
+/**
+ * Computes the leader and ISR that each partition should have in the ZooKeeper mode. A transition is the write that
+ * replaces a stored partition state, on condition of its version. Transitions are derived from the controller's cache,
+ * and computing them changes nothing.
+ *
+ * Kafka leaves some partitions as they are, which the cache records: `unelected` partitions wait for a later event
+ * before an election, `leftAlone` brokers stay in ISRs although they are dead, and the state of a `notCreated`
+ * partition exists although the controller believes that it failed to create it.
+ */
 import { controlledShutdownElection, firstElection, offlineElection } from "../../broker/decisions/leader-election.ts"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"

@@ -1,3 +1,8 @@
+/**
+ * The ZooKeeper requests for each kind of controller task: the reads with which an event begins, and the writes that
+ * follow. Every write is a multi that first checks the version of /controller_epoch, so that ZooKeeper rejects the
+ * writes of a controller that has been replaced.
+ */
 import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
 import type { PartitionName, TopicName } from "../../broker/state.ts"
 import type { ZkOperation, ZkWrite } from "../../zookeeper/index.ts"

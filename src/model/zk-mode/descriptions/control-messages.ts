@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample in the ZooKeeper mode: the messages between the controller and the brokers,
+ * and why a broker has ignored a LeaderAndIsr or StopReplica request.
+ */
 import type { Happening, InFlightMessage, Step, Where } from "../../../engine/index.ts"
 import { describeRejections } from "../../broker/descriptions/deliveries.ts"
 import {

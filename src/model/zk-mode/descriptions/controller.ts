@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample in the ZooKeeper mode: broker registrations, controller elections and
+ * resignations. The events of a step are found by comparing the states before it (`was`) and after it (`is`).
+ * `selectWhere` keeps the entries whose condition holds.
+ */
 import type { Happening, Step, Summary } from "../../../engine/index.ts"
 import { brokerIds } from "../../broker/descriptions/focus.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
@@ -10,7 +15,7 @@ import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
-/** The elected controller, and the other brokers that treat themselves as it. */
+/** The column with the elected controller, and any other brokers that believe that they are the controller. */
 export function controllerColumn(state: ClusterState): Summary {
   const elected = metadataInZooKeeper(state).controller?.broker
   const others = brokerIds(state).filter((id) => id !== elected && state.controllers[id])

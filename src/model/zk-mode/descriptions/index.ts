@@ -1,3 +1,8 @@
+/**
+ * Builds the timeline of a counterexample in the ZooKeeper mode. There are two views, and the details of the violation
+ * (`where`) select one. For a Kafka property the timeline shows the brokers, and only the roles of the ZooKeeper
+ * servers. For a ZooKeeper property it shows the servers with their transactions.
+ */
 import type { Story, Summary, Where } from "../../../engine/index.ts"
 import { withReplacedProcesses } from "../../broker/descriptions/replaced.ts"
 import { fillViolationTemplate } from "../../broker/descriptions/violations.ts"
@@ -55,7 +60,7 @@ export const clusterTimeline: Story<ClusterState> = {
   needlessLegend: (end) => brokers.needlessLegend?.(end) ?? [],
 }
 
-/** The servers that do not serve; while all do, a reader of Kafka need not see them. */
+/** Blanks the columns of ZooKeeper servers that work, because only their outages matter for a Kafka property. */
 const keepOutages = (summary: Summary): Summary =>
   Object.fromEntries(Object.entries(summary).map(([name, role]) => [name, isServingRole(role) ? "" : role]))
 

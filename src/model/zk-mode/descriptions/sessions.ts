@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: the brokers' writes to ZooKeeper, the errors and watch events that they
+ * receive, and their lost connections.
+ */
 import type { Happening, InFlightMessage, Step } from "../../../engine/index.ts"
 import { brokerIds } from "../../broker/descriptions/focus.ts"
 import { formatLeader } from "../../broker/descriptions/messages.ts"

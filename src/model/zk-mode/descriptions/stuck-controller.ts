@@ -1,3 +1,8 @@
+/**
+ * Explains a liveness violation in the ZooKeeper mode, after the faults have healed and the cluster has settled. It
+ * compares what the brokers and the elected controller believe with what ZooKeeper stores, and returns a sentence for
+ * each difference. `selectWhere` keeps the sentences whose condition holds.
+ */
 import type { Where } from "../../../engine/index.ts"
 import { brokerIds } from "../../broker/descriptions/focus.ts"
 import { formatLeader } from "../../broker/descriptions/messages.ts"

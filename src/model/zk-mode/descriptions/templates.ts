@@ -1,3 +1,7 @@
+/**
+ * The sentences with which counterexamples describe the actions and violations of the ZooKeeper mode. A name in braces
+ * is filled in from the action's parameters, or from the details of the violation.
+ */
 import type { ViolationTemplates } from "../../broker/descriptions/violations.ts"
 import type { ActionDescriptions } from "../../timeline-parts.ts"
 

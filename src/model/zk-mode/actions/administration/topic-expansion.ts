@@ -1,3 +1,9 @@
+/**
+ * Adding partitions to a topic in the ZooKeeper mode. The broker that is the controller reads the topic's node, and in
+ * a later step writes the whole assignment back with the new partitions, so it can overwrite a change made in between.
+ * The old command-line tool reads and writes the node itself, in one step. In both cases the topic grows to the largest
+ * number of partitions that its configuration allows.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"

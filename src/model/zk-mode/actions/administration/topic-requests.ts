@@ -1,3 +1,8 @@
+/**
+ * How the controller's broker responds to admin requests about topics, with Kafka's error codes. Each function
+ * validates a request and starts its write to ZooKeeper. `answer` is the error code. `timesOut` tells from a later
+ * state whether the request is still waiting for its effect to show in the broker's metadata.
+ */
 import type { Draft } from "immer"
 import { isReplicaList } from "../../../broker/decisions/reassignment.ts"
 import { partitionName, topicOf } from "../../../broker/names.ts"

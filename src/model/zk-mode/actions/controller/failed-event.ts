@@ -4,7 +4,10 @@ import type { FailingPoint } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 
-/** The next event that reaches a point fails there. The controller only logs the error (KafkaController.process). */
+/**
+ * Builds a fault that arms an unexpected error in the controller: the next event that reaches the chosen point fails
+ * there. The controller only logs the error (KafkaController.process).
+ */
 const defineFailure =
   (name: string, budget: string, rule: string, points: readonly FailingPoint[]) =>
   (kafka: ZkKafka): Action<ClusterState> =>

@@ -9,7 +9,10 @@ import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { idleController } from "../administration/serving-controller.ts"
 
-/** The newest controller repeats the election of a partition without a leader. If it is deposed, its successor does so anyway. */
+/**
+ * The controller with the highest epoch repeats the election of a partition without a leader. If that controller has
+ * been replaced, its successor holds the election anyway.
+ */
 export function retryElection(kafka: ZkKafka): Retry<ClusterState> {
   const findNewest = ({ controllers }: Visible<ClusterState>): BrokerId =>
     kafka.brokers.reduce((a, b) => ((controllers[b]?.epoch ?? 0) > (controllers[a]?.epoch ?? 0) ? b : a))

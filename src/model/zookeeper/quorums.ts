@@ -1,3 +1,9 @@
+/**
+ * Which sets of ZooKeeper servers are a quorum. Normally that is a majority of the voters. If servers have a `seat`,
+ * which is a group and a weight, quorums are hierarchical. If they have their own lists of `members`, as during a
+ * rolling change of the configuration, each server counts by its own list. A user can also replace the rules for
+ * election quorums and commit quorums.
+ */
 import { applyRule } from "../apply-rule.ts"
 import { isHierarchicalQuorum, majority, type QuorumShare, type WeightedVoter } from "../quorum/index.ts"
 import type { Rules } from "../rules.ts"

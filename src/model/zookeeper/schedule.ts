@@ -13,7 +13,10 @@ const peers = splitWords(`
   HandleRevalidation HandleSynced HandleRevalidated ExpireLostSession RemoveEphemerals LearnerLeaves LeaderStepsDown
   RestartServer FinishSnapshot`)
 
-/** The fixed order of the steps of an ensemble. See `inFixedOrder`. */
+/**
+ * The order in which a fair schedule runs the actions of an ensemble (`inFixedOrder`). It leads to the state at which
+ * saved traces begin, so it must never change.
+ */
 export const ensembleSchedule = ({ grain }: Pick<ZooKeeperBehaviour, "grain">): readonly string[] =>
   grain === "atomic" ? atomic : peers
 

@@ -1,3 +1,7 @@
+/**
+ * Writes at the level `grain: atomic`, where proposing, logging and committing a transaction are one step. `id` is the
+ * server to which the client is connected. A follower is "in touch" if it follows the leader and can reach it.
+ */
 import { castDraft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import type { Rules } from "../../rules.ts"

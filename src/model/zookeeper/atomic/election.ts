@@ -1,3 +1,8 @@
+/**
+ * Leader changes at the level `grain: atomic`, where an election, a follower's join and a server's departure are one
+ * step each. A server without a leader is `looking`. Normally all servers have the same list of members. With
+ * `hasOwnLists`, as during a rolling change of the configuration, each server counts a quorum by its own list.
+ */
 import { castDraft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"

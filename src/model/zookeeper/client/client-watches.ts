@@ -1,3 +1,8 @@
+/**
+ * The watches that a ZooKeeper client has set. Each maps to the zxid of the last change that the client saw when it set
+ * the watch. They are used to check ZooKeeper's guarantees: no event arrives without a watch, and no response shows a
+ * change before its event. A violation is written to `history.watchFaults` for the properties.
+ */
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZkResult } from "../data/operations.ts"

@@ -1,3 +1,7 @@
+/**
+ * The ZooKeeper client library, as brokers and plain clients use it. A caller sends a batch of operations with a
+ * `purpose`, any value that it gets back with the response. Responses arrive in the order of the requests.
+ */
 import { invariant } from "../../../support/errors.ts"
 import { peekMessage, receive as receiveMessage, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"

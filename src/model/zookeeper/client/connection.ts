@@ -1,3 +1,9 @@
+/**
+ * The connection and session of a ZooKeeper client. A session outlives a connection, so a client that is disconnected
+ * can continue it at another server. Each pending request has a `purpose`, a value that the caller has attached to it.
+ * When a connection closes, the purposes of the requests without a response are returned, because their outcome is
+ * unknown.
+ */
 import { invariant } from "../../../support/errors.ts"
 import { connected, drop, send } from "../../network/channels.ts"
 import { linkName, type ProcessName } from "../../network/state.ts"

@@ -1,3 +1,7 @@
+/**
+ * How a ZooKeeper leader turns an operation into a result and a transaction. A transaction does not hold the operation.
+ * It holds the new value of each changed node, or null for a deleted one. These functions do not change the tree.
+ */
 import { defaultZooKeeperBehaviour, type ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { DataTree, SessionId, ZkTxn, Znode, ZnodePath } from "../state.ts"
 import type { ZkOperation, ZkResult, ZkSuccess, ZkWrite } from "./operations.ts"

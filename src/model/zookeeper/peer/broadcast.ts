@@ -1,3 +1,9 @@
+/**
+ * Zab's broadcast: the way of a transaction from its proposal to the tree. The leader keeps a proposal in `outstanding`
+ * until a quorum has acknowledged it and all earlier proposals are committed. On each server a transaction waits in
+ * `logQueue` for the log thread and, once it is committed, in `commitQueue` for the thread that applies it. A server
+ * acknowledges only what it has logged. `txn.answers` names the server and the client that wait for the result.
+ */
 import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"

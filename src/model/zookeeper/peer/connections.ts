@@ -1,3 +1,8 @@
+/**
+ * The connection between a ZooKeeper leader and a learner, which is a follower or an observer. Packets arrive in order
+ * and without gaps: if one is lost, the connection closes and all others on it are lost too. The learner's `connection`
+ * holds the state for both ends.
+ */
 import { castDraft } from "immer"
 import { connected, drop, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"

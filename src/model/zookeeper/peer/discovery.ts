@@ -1,3 +1,9 @@
+/**
+ * Zab's discovery phase, in which an elected leader and its learners (followers and observers) agree on a new epoch.
+ * Each learner sends the epoch that it has accepted (FOLLOWERINFO). Once a quorum has done so, the leader proposes a
+ * higher one (LEADERINFO). A learner that accepts it promises to follow no earlier leader (ACKEPOCH), and with a quorum
+ * of such promises the leader begins to synchronise. `learners` has the leader's record of each learner.
+ */
 import { castDraft } from "immer"
 import { drop } from "../../network/channels.ts"
 import type { EnsembleSetup } from "../ensemble.ts"

@@ -1,3 +1,4 @@
+/** The older and the wrong rules for agreeing on an epoch. Each is off unless the configuration chooses it. */
 import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"

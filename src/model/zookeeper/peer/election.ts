@@ -1,3 +1,9 @@
+/**
+ * ZooKeeper's fast leader election, as pure functions from a server's election state and a notification to its next
+ * state. A server starts a new round with a vote for itself, and adopts any better vote that it hears of. It finds a
+ * leader in one of two ways. If a quorum of its round has the same vote, it sets `isDecided` and only waits for a
+ * better vote. If servers that already follow or lead report an established leader, it joins that leader.
+ */
 import { type EnsembleSetup, getVoters } from "../ensemble.ts"
 import { keepsQuorum, mayLead } from "../quorums.ts"
 import {

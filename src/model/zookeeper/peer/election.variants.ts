@@ -1,3 +1,4 @@
+/** The rules of fast leader election in older releases. Each is off unless the configuration chooses it. */
 import { type EnsembleSetup, serverIds } from "../ensemble.ts"
 import type { Election, ReceivedVote } from "./state.ts"
 

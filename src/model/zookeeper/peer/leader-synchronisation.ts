@@ -1,3 +1,9 @@
+/**
+ * The leader's side of Zab's synchronisation phase. The leader sends each learner (a follower or an observer) the
+ * missing transactions (DIFF), an order to truncate (TRUNC) or its whole tree (SNAP), and then NEWLEADER. When a quorum
+ * has acknowledged NEWLEADER, the leader's history is committed and it starts to serve. While a tree is being sent,
+ * later packets for that learner wait in `handler.snapshot.queued`.
+ */
 import { fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { counterOf, type Zxid, zxid } from "../data/zxid.ts"
 import type { EnsembleSetup } from "../ensemble.ts"
@@ -120,7 +126,7 @@ export function establish(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader
 /** The transactions of the history that ends with this one, without those that every server has in its snapshot. */
 function historyUpTo({ quorum, zkCompacted }: ZooKeeperDraft["history"], last: Zxid): readonly Zxid[] {
   const found: Zxid[] = []
-  // A leader that rolls into the next epoch shares zxids with the leader of that epoch. Such a history would be a circle.
+  // A leader that rolls into the next epoch shares zxids with that epoch's leader, so the links could form a cycle.
   const before = (at: Zxid): Zxid => ((quorum.before[at] ?? at) < at ? (quorum.before[at] ?? 0) : 0)
   for (let at = last; at > zkCompacted; at = before(at)) if (counterOf(at) !== 0) found.push(at)
   return found

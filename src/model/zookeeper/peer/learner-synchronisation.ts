@@ -1,3 +1,8 @@
+/**
+ * What a learner (a follower or an observer) does between its leader's DIFF, TRUNC or SNAP and UPTODATE. It keeps the
+ * proposals that it receives in `notLogged`. After DIFF it only notes their commits in `committed`, to log and apply
+ * them later. After TRUNC or SNAP it applies each commit in memory until NEWLEADER, when it writes a snapshot.
+ */
 import { castDraft } from "immer"
 import { fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"

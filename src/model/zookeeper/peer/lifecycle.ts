@@ -1,3 +1,8 @@
+/**
+ * How a ZooKeeper server returns to LOOKING, crashes and starts, at the levels `zab` and `server`. What matters in each
+ * case is which state survives. A crash keeps only the disk. A return to LOOKING also keeps the tree in memory, which
+ * can then differ from the disk. A start checks the disk first, and the server stays down if a check fails.
+ */
 import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { emptyTree, fromDraft, itemsFromDraft } from "../data/tree.ts"

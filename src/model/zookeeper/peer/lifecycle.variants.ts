@@ -1,3 +1,7 @@
+/**
+ * What older releases did, and what unreleased fixes do, when a ZooKeeper server returns to LOOKING or starts. Each
+ * rule is off unless the configuration chooses it.
+ */
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { epochOf } from "../data/zxid.ts"
 import type { EnsembleSetup } from "../ensemble.ts"

@@ -1,3 +1,9 @@
+/**
+ * The queue of each client's unfinished requests at a ZooKeeper server, which keeps the responses in the order of the
+ * requests. A request is a batch of operations, and collects their results one by one. A read runs as soon as all
+ * operations before it have a result. A write gets its result when this server applies its transaction. A request whose
+ * connection has closed (`isAbandoned`) keeps its place, but gets no response.
+ */
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"

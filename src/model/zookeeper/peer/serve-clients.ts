@@ -1,3 +1,8 @@
+/**
+ * How a ZooKeeper server handles a client's messages, at the levels `zab` and `server`. It serves reads itself, and
+ * forwards writes, syncs and new sessions to the leader. Before a client continues its session at this server, the
+ * leader must confirm that the session still exists, which ZooKeeper calls revalidation.
+ */
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"

@@ -1,3 +1,9 @@
+/**
+ * The actions of Zab's broadcast phase. The leader sends PROPOSAL, followers log it and send ACK, and the leader sends
+ * COMMIT, or INFORM to observers. With `grain: server`, logging and applying are steps of their own. A learner, which
+ * is a follower or an observer, also receives these packets while it synchronises, and handles them differently then.
+ * The two `Propose` actions stand for writes of clients outside the model.
+ */
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../support/errors.ts"
 import { sharedPath } from "../../data/paths.ts"

@@ -1,3 +1,8 @@
+/**
+ * Actions about the disk of a ZooKeeper server. A snapshot is written in two steps, and the server can apply
+ * transactions in between, so the snapshot is fuzzy. The faults are a restart without snapshots, a restart without the
+ * snapshot that the leader has sent, and a failed write of the accepted epoch.
+ */
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { receive } from "../../../network/channels.ts"

@@ -1,3 +1,9 @@
+/**
+ * When a ZooKeeper server gives up its leader, or its leadership. The model has no clock, so a timeout that must happen
+ * is computed from the state: a learner leaves if it can no longer expect anything from its leader, and a leader steps
+ * down if it can no longer expect a quorum. A learner that leaves a healthy leader is a fault, which spends the budget
+ * `timeouts`. A learner is a follower or an observer.
+ */
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
 import { type EnsembleSetup, getVoters } from "../../ensemble.ts"

@@ -1,3 +1,7 @@
+/**
+ * Builds the actions in which a ZooKeeper leader or learner handles the next packet on their connection. A packet stays
+ * in its channel until the receiver is in a phase that expects it, and holds up the packets behind it.
+ */
 import { type Action, action } from "../../../../engine/model.ts"
 import { peekMessage, receive } from "../../../network/channels.ts"
 import type { EnsembleSetup } from "../../ensemble.ts"

@@ -8,8 +8,11 @@ import { beginExemption, endExemption } from "./faults.ts"
 import { noteIncident } from "./history.ts"
 import { consumerOf, type GroupModelState, type GroupSetup, groupAt, union } from "./state.ts"
 
-// Some incidents are expected if they have a cause. It is tested when the incident happens, and the incident is then not noted,
-// so it cannot hide a later one. These tests use none of the coordinator's rules, because they would share its bugs.
+// Decides whether a bad event in a consumer group has a legitimate cause. An incident is an event that the properties
+// look at, such as a timeout, a fatal error or lost partitions. It is expected after certain faults, as a session
+// timeout is after a crash. The cause is tested when the event happens, and an explained event is not recorded, so it
+// cannot hide a later unexplained one. These tests use none of the coordinator's rules, because they would then share
+// its bugs.
 
 interface Subject {
   readonly draft: Draft<GroupModelState>

@@ -1,3 +1,9 @@
+/**
+ * The actions of the group coordinator: handling a consumer's request, completing a decision once its records are
+ * replicated, and loading the groups after an election. A call on a consumer's connection is first `"sent"`, then
+ * `"held"` by the coordinator, and finally has its response. A `late` request is one that the consumer has abandoned,
+ * and that can still arrive after later ones. The `note` functions write to `history`, for the properties.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"

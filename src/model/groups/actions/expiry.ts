@@ -8,7 +8,10 @@ import { noteExpiry } from "../history.ts"
 import { type GroupModelState, type GroupSetup, groupAt } from "../state.ts"
 import { execute, isServing } from "./runtime.ts"
 
-/** A budget stands in for offsets.retention.minutes (OffsetMetadataManager.cleanupExpiredOffsets). */
+/**
+ * The coordinator deletes an expired offset. The model has no clock, so this is a fault with a budget, which stands in
+ * for offsets.retention.minutes (OffsetMetadataManager.cleanupExpiredOffsets).
+ */
 export function expireOffset(setup: GroupSetup): Action<GroupModelState> {
   const { config, log } = setup
   const partitions = listPartitions(config, config.budgets.partitionsAdded)

@@ -1,3 +1,9 @@
+/**
+ * The expiry of the timers that a coordinator stores beside a group in which classic and KIP-848 members mix. They are
+ * the timers for a classic member's JoinGroup and SyncGroup, and the join timer of a classic rebalance that was running
+ * when the group was upgraded. A timer is a leftover if Kafka keeps it after the group has changed its type. The model
+ * has no clock, so the guards decide from the state whether a timer can run out.
+ */
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"
 import { current } from "../../../engine/draft/index.ts"
@@ -52,7 +58,10 @@ export function findDueKeptTimer(setup: GroupSetup, state: GroupView, choice: Ke
   )
 }
 
-/** The old join timer starts again and again in a group of static members. That is no step. */
+/**
+ * Whether a timer can expire now and would change the group. In a group of static members the old join timer only
+ * restarts, which is left out so that a run can settle.
+ */
 function isDue(setup: GroupSetup, state: GroupView, choice: KeptTimerChoice): boolean {
   const timer = findDueKeptTimer(setup, state, choice)
   if (timer === undefined || !isServing(setup, state, choice.broker)) return false

@@ -1,3 +1,8 @@
+/**
+ * The actions in which a consumer takes part in the group protocol: rebalancing, sending heartbeats, receiving
+ * responses and losing its connection. `it` is one consumer, with its state in `own` and its pending requests in
+ * `connection.calls`.
+ */
 import type { Action } from "../../../engine/model.ts"
 import { awaits, type ConsumerProcess, type ConsumerView, send } from "../consumer/process.ts"
 import { consumerAction, disconnect, endTask, isCallback, protocolOf, receive } from "../consumer/thread.ts"
@@ -13,7 +18,10 @@ import { isServing, previewDecisionAt } from "./runtime.ts"
 const nextHeartbeat = (it: ConsumerView): ClassicHeartbeat | ConsumerGroupHeartbeat | null =>
   awaits(it, "Heartbeat", "ConsumerGroupHeartbeat") ? null : protocolOf(it).heartbeat(it)
 
-/** A heartbeat that changes nothing on either side is no step. Otherwise no run would come to rest. */
+/**
+ * Whether the next heartbeat would change the consumer or the group, which is found by previewing the coordinator's
+ * decision. Other heartbeats are left out, because no run would settle otherwise.
+ */
 export function heartbeatHasEffect(setup: GroupSetup, it: ConsumerView): boolean {
   const { state, own, connection } = it
   const request = nextHeartbeat(it)

@@ -1,3 +1,9 @@
+/**
+ * The expiry of the group coordinator's timers, such as sessions and rebalance timeouts. The model has no clock, so a
+ * timer can expire only while every member that it waits for is silent: paused, stuck in its handler, connected to
+ * another broker, or no longer using that member id. An expiry without a known cause is recorded in `history` as an
+ * incident, for the properties.
+ */
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
@@ -38,7 +44,7 @@ export function isInUse(state: GroupView, broker: BrokerId, id: string): boolean
   return own?.memberId === id || isReturning() || (connection?.calls.some(isComing) ?? false)
 }
 
-/** There is no clock. A timer can run out only while the coordinator hears nothing of its members, and then it must. */
+/** Whether the coordinator on this broker hears nothing from a member, so that a timer for it will run out. */
 function isSilent(state: GroupView, broker: BrokerId, id: string): boolean {
   const own = state.consumers[consumerOf(id)]
   const connection = state.connections[consumerOf(id)]

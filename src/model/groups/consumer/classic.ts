@@ -1,3 +1,9 @@
+/**
+ * A consumer with the classic group protocol. It goes through the phases `unjoined`, `joining` (JoinGroup sent),
+ * `syncing` (SyncGroup sent) and `stable`. The assignment from SyncGroup waits in `received` until the next poll
+ * applies it. `it` is one consumer and `own` is its state, in which `epoch` is the generation and `tasks` is the queue
+ * of work for the application's thread, such as commits and callbacks.
+ */
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { filterSubscribed } from "../assignors.ts"

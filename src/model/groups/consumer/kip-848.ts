@@ -1,3 +1,9 @@
+/**
+ * A consumer with the group protocol of KIP-848. An assignment arrives in a heartbeat response and waits in `received`.
+ * The consumer then queues `tasks` for its application's thread: commit, revoke, assign and acknowledge. After the last
+ * of them the assignment is `applied`, and the next heartbeat reports it. `owes` says what that heartbeat must contain.
+ * `it` is one consumer, and `own` is its state.
+ */
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import type { ConsumerGroupHeartbeat, GroupResponse } from "../coordinator/requests.ts"

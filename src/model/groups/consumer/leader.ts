@@ -1,3 +1,8 @@
+/**
+ * Client-side assignment in the classic protocol. Each member sends its subscription and its claims, the partitions
+ * that it would like to keep, and the group's leader computes the assignment from them. The leader remembers the
+ * partitions that it has assigned in `watched`, so that it can notice new ones.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { assignRanges, assignSticky, filterSubscribed } from "../assignors.ts"

@@ -1,3 +1,11 @@
+/**
+ * A consumer's positions: fetching the committed offsets, committing, and dropping positions along with their
+ * partitions. `it` is one consumer and `own` is its state, in which `uncommitted` lists the partitions whose position
+ * still has to be committed.
+ *
+ * The `note` functions write to `history`, for the properties. Offsets that a consumer could not commit are recorded as
+ * unsaved, because the next owner may then process those records again.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import { noteDropped } from "../causes.ts"
 import type { GroupOffsetCommit, GroupResponse, OffsetFetch } from "../coordinator/requests.ts"

@@ -1,3 +1,7 @@
+/**
+ * The handles through which the rules read and change one consumer, which they call `it`, and the basic operations on a
+ * consumer: sending a request, queuing tasks for its application's thread, and ending its process.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { PartitionName } from "../../broker/ids.ts"

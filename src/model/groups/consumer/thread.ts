@@ -1,3 +1,9 @@
+/**
+ * The application thread of a consumer, as a queue of tasks in `own.tasks`. A task such as sending a commit ends at
+ * once. A callback, the processing of a record and the wait for a commit's response take time: they stay at the head of
+ * the queue until a later action ends them, so other processes can act in between. After every action of a consumer,
+ * its thread runs on to the next task that takes time.
+ */
 import { type Action, type ActionDefinition, action } from "../../../engine/model.ts"
 import type { GroupResponse } from "../coordinator/requests.ts"
 import { noteLostCall, noteRecovery } from "../faults.ts"

@@ -1,3 +1,7 @@
+/**
+ * The rules of classic groups that differ from current Kafka: those of older releases, fixes that no release has, and
+ * mutants, which are wrong on purpose. Each is off unless the configuration chooses it.
+ */
 import { sameData } from "../../../engine/data.ts"
 import { topicOf } from "../../broker/names.ts"
 import { filterSubscribed } from "../assignors.ts"

@@ -1,3 +1,7 @@
+/**
+ * The rules of KIP-848 groups that differ from current Kafka: those of older releases, fixes that no release has, and
+ * mutants, which are wrong on purpose. Each is off unless the configuration chooses it.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import type { ConsumerGroupMetadata, ConsumerMember, MemberIdentity } from "./group.ts"

@@ -1,3 +1,9 @@
+/**
+ * The entry point of the group coordinator's rules. `decide` copies one group, lets the handler for the input change
+ * that copy, and returns the new groups, the records for `__consumer_offsets` and the responses. It does no I/O and
+ * keeps no clock, so its caller appends the records and runs the timers. Most successful responses are `deferred` until
+ * the records are committed, whereas most errors are sent at once. `C` is the type of a committed offset.
+ */
 import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
 import { deleteGroup, deleteOffsets, deleteTopicOffsets, writeTombstones } from "./deletion.ts"
@@ -120,7 +126,10 @@ function handle(op: GroupOperation, input: GroupInput<unknown>, entry: GroupEntr
   }
 }
 
-/** Kafka throws most errors, which sends them at once. These few it returns as it does a result. */
+/**
+ * Whether an error response waits for the log. Kafka throws most errors as exceptions, which sends them at once. It
+ * returns these few like a normal result, so they are sent only when the earlier records are committed.
+ */
 function waitsForLog({ group, rules }: GroupOperation, { kind }: GroupInput<unknown>, error: GroupError): boolean {
   const isResult = kind === "Heartbeat" ? error === "REBALANCE_IN_PROGRESS" : kind === "LeaveGroup" && group !== null
   return isResult && rules.memberErrors !== "atOnce"

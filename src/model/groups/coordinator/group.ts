@@ -1,3 +1,8 @@
+/**
+ * The state of a group at its coordinator, for the classic protocol and for KIP-848 (`type: "consumer"`). The fields
+ * are mutable because each decision works on a copy. Fields that are "only for real clients" are set when the model
+ * serves real Kafka clients, and are absent in a search.
+ */
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { type FixNotes, fixNotesOf, isKnownOnlyFromLog } from "./group.variants.ts"
 

@@ -1,3 +1,7 @@
+/**
+ * The extra state and checks that some unreleased fixes need for a group's members. Each fix is off unless the
+ * configuration chooses it.
+ */
 import type { CoordinatorRules } from "./behaviour.ts"
 import type { ClassicGroupMetadata, ClassicMember, GroupMetadata, MemberIdentity } from "./group.ts"
 import type { GroupInput } from "./requests.ts"

@@ -1,3 +1,9 @@
+/**
+ * JoinGroup for a classic group. A new dynamic member first gets its id with MEMBER_ID_REQUIRED, and is pending until
+ * it joins with that id. The coordinator holds a JoinGroup in `awaitingJoin` until the join phase ends, and the
+ * handlers return null for a held request. A static member that returns takes the place of its predecessor. `op`
+ * collects the records and responses of the decision.
+ */
 import { sameData } from "../../../engine/data.ts"
 import {
   admitsWhileCompleting,
@@ -65,7 +71,10 @@ function holdJoin(op: GroupOperation, member: ClassicMember, { memberId, protoco
   member.profile = { ...profile, clientId, clientHost }
 }
 
-/** While a rebalance is prepared, only those count who have joined (acceptJoiningMember). */
+/**
+ * Whether the group's size limit admits this member. While a rebalance is being prepared, only the members that have
+ * already joined count (acceptJoiningMember).
+ */
 function hasRoom(
   { rules }: GroupOperation,
   { state, members }: ClassicGroupMetadata,

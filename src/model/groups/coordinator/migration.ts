@@ -1,3 +1,8 @@
+/**
+ * Online migration of a group between the protocols. An upgrade turns a classic group into a KIP-848 group, whose
+ * epochs start at the classic generation. A downgrade turns it back when only classic members are left. `op` is the
+ * decision that is being made, and its `codec` reads and writes the subscriptions and assignments of classic members.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { noteSubscribedTopics } from "./deletion.ts"

@@ -1,3 +1,7 @@
+/**
+ * The rules for upgrading and downgrading a group that differ from current Kafka: those of older releases, and fixes
+ * that no release has. Each is off unless the configuration chooses it.
+ */
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import type { CoordinatorRules } from "./behaviour.ts"

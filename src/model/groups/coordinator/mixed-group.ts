@@ -1,3 +1,9 @@
+/**
+ * Classic members in a KIP-848 group, as during a rolling upgrade of the consumers. The coordinator computes their
+ * assignment, and translates its reconciliation into the classic requests: a heartbeat returns REBALANCE_IN_PROGRESS
+ * when the member has something to do, JoinGroup moves it one step towards its target, and SyncGroup returns its
+ * partitions. A member whose `protocols` is null uses KIP-848.
+ */
 import { isBehindGroupEpoch } from "./consumer-group.variants.ts"
 import {
   type ConsumerGroupMetadata,

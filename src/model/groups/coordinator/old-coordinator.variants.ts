@@ -3,7 +3,8 @@ import type { CoordinatorRules } from "./behaviour.ts"
 import { groupState, type MemberIdentity } from "./group.ts"
 import type { GroupOperation } from "./operation.ts"
 
-// Where the coordinator before Kafka 4.0 decided differently (GroupCoordinator.scala).
+// The decisions in which the group coordinator before Kafka 4.0 differed from the current one (GroupCoordinator.scala).
+// "It" in the comments below is that old coordinator.
 
 /** It began a rebalance for each member in the list of a LeaveGroup. */
 export const removesOneByOne = ({ rules }: GroupOperation, leaving: readonly MemberIdentity[]): boolean =>

@@ -1,3 +1,8 @@
+/**
+ * The join phase of a classic rebalance. In the state PreparingRebalance the coordinator holds each member's JoinGroup
+ * in `awaitingJoin`. When all members have joined, or a timer expires, it begins the next generation, chooses the
+ * leader and the assignor, and responds to the held requests. The group is then in CompletingRebalance.
+ */
 import { keepsGeneration } from "./classic.variants.ts"
 import { noteSubscribedTopics } from "./deletion.ts"
 import { type ClassicGroupMetadata, type ClassicMember, metadataOf, rebalanceMsOf } from "./group.ts"

@@ -1,3 +1,8 @@
+/**
+ * Assignment in a KIP-848 group. The coordinator computes a `target` for each member once per group epoch, and each
+ * heartbeat moves its member towards that target. A partition is in `assigned` or `revoking` of at most one member, so
+ * a new owner gets it only after the old one has reported its revocation or has left the group.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { assignRanges, assignSticky } from "../assignors.ts"

@@ -1,3 +1,8 @@
+/**
+ * The records of `__consumer_offsets`, and how a coordinator rebuilds its groups and offsets by replaying them. An
+ * offset that a transaction has written stays pending until the transaction's marker. `C` is the type of a committed
+ * offset.
+ */
 import type { PartitionName } from "../../broker/ids.ts"
 import type { MemberOffset, TxnLogRecord, TxnMarker } from "../../transactions/entries.ts"
 import {

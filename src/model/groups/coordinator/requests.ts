@@ -1,3 +1,7 @@
+/**
+ * The inputs of the group coordinator, and its responses. Besides the requests of consumers and administrators, the
+ * inputs are expired timers and the follow-up work that is due when a record has been committed.
+ */
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import type { CommitsByPartition } from "../../transactions/group/offset-store.ts"
 import type { BaseMember, ConnectionId, MemberIdentity, MemberProtocol } from "./group.ts"

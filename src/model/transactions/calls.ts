@@ -7,9 +7,13 @@ import type { CallName, TransactionalState, TransactionalView, TxnCall } from ".
 import { isLateCall, isOutsideCall, type TransactionSetup } from "./transactions.ts"
 
 /*
- * A request goes to the leader of a partition, and arrives at any broker that treats itself as that leader. So no sender keeps
- * metadata. An error after which the sender only tries again is no step: the request stays on its way. A response arrives at once.
- * A lost response is a late copy of the request that arrives first (see late-requests.ts).
+ * A call is a request of a transaction that has no response yet. Each has a fixed name after its sender, such as
+ * `producer1`. A late call is a duplicate that nobody waits for, and an outside call comes from a real client.
+ *
+ * The network is simpler than that of plain clients. A request is addressed to the leader of a partition, and can
+ * arrive at any broker that believes that it is that leader, so senders keep no metadata. An error after which the
+ * sender would only retry is not a step: the request just stays in flight. A response arrives at once. A lost response
+ * is modelled as a late copy of the request that arrives first (see late-requests.ts).
  */
 
 type OfKind<Kind extends TxnRequest["kind"]> = Extract<TxnRequest, { kind: Kind }>

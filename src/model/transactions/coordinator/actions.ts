@@ -1,3 +1,9 @@
+/**
+ * The actions of the transaction coordinator. Each computes a decision from the coordinator's memory, without changing
+ * anything, and then applies it: either it responds at once, or it appends a new state to its log. An action is not
+ * possible while its sender would only get a retriable error, so the request stays in flight until then. A `place` is
+ * one transactional id at one broker's coordinator.
+ */
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { type CallArrival, callOf, isInFlight, listArrivals } from "../calls.ts"
@@ -100,7 +106,10 @@ export const coordinatorActions = (transactions: TransactionSetup): readonly Act
   ),
 ]
 
-/** What a coordinator makes of a request. With `TxnProduce`, a leader asks about a record, and with KIP-890 that adds the partition. */
+/**
+ * The coordinator's decision about a request. A `TxnProduce` stands for a partition leader's request to verify that
+ * record. With KIP-890 that request also adds the partition to the transaction.
+ */
 export function decideRequest(context: TxnDecisionContext, request: CoordinatorRequest | TxnProduce): TxnDecision {
   switch (request.kind) {
     case "InitProducerId":

@@ -1,3 +1,8 @@
+/**
+ * How the transaction coordinator decides on EndTxn. With KIP-98 the producer keeps its epoch. With KIP-890 the end of
+ * each transaction bumps the epoch, and the response tells the producer the new one. The functions only return a
+ * decision: the response, and the state to write to the log before that response is sent.
+ */
 import { identityOf, type TransactionMetadata, type TxnResult, type TxnStatus } from "../entries.ts"
 import { type EndTxn, success } from "../requests.ts"
 import type { CachedTransaction } from "../state.ts"
@@ -25,7 +30,10 @@ export function endTxn(context: TxnDecisionContext, request: EndTxn): TxnDecisio
     : endInNextEpoch(context, context.known, request)
 }
 
-/** Nothing tells a late request from one that means the open transaction (TransactionCoordinator.endTransactionWithTV1). */
+/**
+ * EndTxn with KIP-98. The epoch stays the same, so the coordinator cannot tell a late request for an earlier
+ * transaction from one for the open transaction (TransactionCoordinator.endTransactionWithTV1).
+ */
 function endInSameEpoch(known: CachedTransaction, { identity, result }: EndTxn): TxnDecision {
   const { state } = known
   const error = checkIdentity(state, identity)
@@ -36,7 +44,7 @@ function endInSameEpoch(known: CachedTransaction, { identity, result }: EndTxn):
   return state.status === completeOf(result) ? { answer: success } : refuse("INVALID_TXN_STATE")
 }
 
-/** TransactionCoordinator.endTransaction. */
+/** EndTxn with KIP-890 (TransactionCoordinator.endTransaction). */
 function endInNextEpoch(context: TxnDecisionContext, known: CachedTransaction, request: EndTxn): TxnDecision {
   const { rules } = context
   const { state } = known
@@ -83,6 +91,6 @@ const isFencedEarly = ({ rules }: TxnDecisionContext, state: TransactionMetadata
   identity.producerEpoch + 1 !== state.producerEpoch &&
   rules.endTxnWhilePrepared === "epochChecked"
 
-/** KAFKA-20785. */
+/** An older rule: a commit of a transaction that the coordinator has aborted gets PRODUCER_FENCED (KAFKA-20785). */
 const fencesLateCommit = ({ rules }: TxnDecisionContext, { result }: EndTxn): boolean =>
   result === "commit" && rules.commitAfterAbort === "fenced"

@@ -1,3 +1,9 @@
+/**
+ * How the transaction coordinator changes the state of a transactional id. It appends the new state to
+ * `__transaction_state`, and keeps it as `pending`. Only when that record is committed does it update its memory, send
+ * the markers of a prepared transaction, and respond. An id has at most one pending write. If the write times out, the
+ * record stays in the log although the coordinator forgets it, so the log and the memory can differ.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
@@ -97,7 +103,10 @@ export function applyDecision(
 const isUnwritable = ({ rules }: TransactionSetup, version: TransactionVersion, state: TransactionMetadata): boolean =>
   version === 0 && state.protocol === "KIP-890" && rules.recordAtVersionZero === "fails"
 
-/** The exception passes the code that would drop the pending change. So the id stays busy until the next load. */
+/**
+ * A write that throws. The exception skips the code that drops the pending change, so the id stays busy until the
+ * coordinator next loads its log.
+ */
 function failWrite(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,
@@ -151,7 +160,7 @@ export const writeActions = (transactions: TransactionSetup): readonly Action<Tr
       if (call !== null) respondAsCoordinator(transactions, draft, call, pending.answer)
     },
   }),
-  // The record stays in the log. This coordinator forgets it, and the next one obeys it.
+  // The record stays in the log. This coordinator forgets the change, but the next one loads it and acts on it.
   action<TransactionalState, CoordinatorAndId>("TimeOutStateWrite", {
     kind: "fault",
     spends: "stateWriteTimeouts",

@@ -1,3 +1,8 @@
+/**
+ * Text for the timeline of a counterexample: what the transaction coordinator has loaded, written and sent in one step.
+ * It is found by comparing the states before and after the step. `call` is the request that the step has handled, and a
+ * late call is a duplicate that nobody waits for.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { noBroker } from "../../broker/ids.ts"
 import { joinWithAnd } from "../../timeline-parts.ts"

@@ -1,3 +1,7 @@
+/**
+ * Builds the part of a counterexample's timeline that is about transactions. It combines a fixed sentence for each
+ * action with what the step has changed at the coordinator, the partition leaders, the group and the producers.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { type ActionDescriptions, describeAction, type TimelinePart } from "../../timeline-parts.ts"
 import { offsetsLog } from "../entries.ts"

@@ -1,3 +1,8 @@
+/**
+ * The arrows in the sequence diagram of a counterexample with transactions: from whom to whom a request or a response
+ * travels in one step. A lane is one participant of the diagram. It is a broker if the model has brokers, and otherwise
+ * a role, such as the coordinator or a partition.
+ */
 import type { Arrow, Happening, InFlightMessage } from "../../../engine/index.ts"
 import { noBroker } from "../../broker/ids.ts"
 import type { BrokerId } from "../../broker/state.ts"

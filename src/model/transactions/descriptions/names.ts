@@ -1,3 +1,4 @@
+/** How the timeline of a counterexample names the coordinators, leaders, log entries and requests of transactions. */
 import { noBroker } from "../../broker/ids.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { offsetsLog, type ProducerIdAndEpoch, type TxnLogContent } from "../entries.ts"

@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: whether a partition leader has appended, rejected or deduplicated a
+ * transaction's record or marker, and what a consumer has read. `t1` is the first transaction of the run.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { producerState } from "../../broker/decisions/producer-state.ts"
 import { noBroker } from "../../broker/ids.ts"
@@ -33,7 +37,8 @@ function describeChosenAction(context: TxnStepContext, request: TxnProduce | Wri
   }
   const atLeader = after.calls[name]?.atLeader
   if (atLeader?.stage === "received") {
-    // The question matters only if a marker can overtake its response, or if it leaves a verification entry for a successor.
+    // The verification is worth a mention only if a marker can overtake its response, or if it leaves a verification
+    // entry for a successor.
     const isReplaced = request.kind === "Produce" && hasSuccessorOfOtherProtocol(context, request)
     const awaitsMarker = producerState({ log: entries }, content.producerId)?.isOpen
     return awaitsMarker || isReplaced || isLateCall(name)

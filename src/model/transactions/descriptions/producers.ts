@@ -1,3 +1,7 @@
+/**
+ * Text for the timeline of a counterexample: the errors and epochs that transactional producers have received in one
+ * step, and the calls that their applications have made. `selectWhere` keeps the texts whose condition holds.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { joinWithAnd, selectWhere } from "../../timeline-parts.ts"
 import type { ProducerNumber } from "../requests.ts"

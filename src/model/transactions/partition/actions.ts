@@ -1,3 +1,12 @@
+/**
+ * The way of a transactional record through its partition leader. Unless the producer already has an open transaction
+ * in the partition, the leader holds the record (`received`) until the coordinator has confirmed that the partition is
+ * in the transaction (`verified`). It then checks the record, appends it (`appended`), and responds once it is
+ * committed. Markers need no verification.
+ *
+ * A marker can end the transaction while a record waits. Appending that record would open a transaction that nobody
+ * ends, so the marker takes away the record's verification guard (`hasGuard`), and the leader rejects the record.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
@@ -155,7 +164,10 @@ function appendChecked(
   if (check === "append") endVerification(transactions, draft, broker, request)
 }
 
-/** The coordinator's response about a record is worth nothing once its transaction may have ended (UnifiedLog.updateProducers). */
+/**
+ * After an append, removes the producer id's verification entry and the guards of its waiting records, because the
+ * transaction that they were verified for may have ended (UnifiedLog.updateProducers).
+ */
 function endVerification(
   { rules, calls }: TransactionSetup,
   draft: Draft<TransactionalState>,

@@ -1,3 +1,9 @@
+/**
+ * A partition leader's checks of a transactional record or marker, as pure functions. `known` is what the log says
+ * about the producer id: its epoch, its last batches and whether a transaction is open. The first record of a
+ * transaction must have a guard, which shows that the coordinator has verified it and that no marker has ended the
+ * transaction since. The small functions at the end select the rules of older releases and of mutants.
+ */
 import type { ProducerState } from "../../broker/decisions/producer-state.ts"
 import { findDuplicateBatch, nextSequence } from "../../broker/decisions/producer-state.ts"
 import type { TransactionRules } from "../config.ts"
@@ -46,7 +52,10 @@ export const checkUnverifiedRecord = (
     ? { error: "INVALID_PRODUCER_EPOCH", isUnverified: true }
     : checkRecord(rules, known, request, false, entry)
 
-/** UnifiedLog.analyzeAndValidateProducerState and ProducerAppendInfo.checkSequence. */
+/**
+ * Checks a record for a duplicate, its epoch, its guard and its sequence number, in this order
+ * (UnifiedLog.analyzeAndValidateProducerState and ProducerAppendInfo.checkSequence).
+ */
 export function checkRecord(
   rules: TransactionRules,
   known: ProducerState<TxnMarker> | null,
@@ -95,34 +104,37 @@ export function checkMarker(
 const isRecognised = ({ decidedAt, coordinatorEpoch }: TxnMarker, last: TxnMarker): boolean =>
   decidedAt !== undefined && coordinatorEpoch === last.coordinatorEpoch && decidedAt <= (last.decidedAt ?? -1)
 
-/** KAFKA-14561. With KIP-890 the leader must still ask, because that adds the partition. */
+/**
+ * Whether a leader appends without asking the coordinator (KAFKA-14561). With KIP-890 it must still ask, because that
+ * request adds the partition to the transaction.
+ */
 const skipsVerification = (rules: TransactionRules, request: TxnProduce): boolean =>
   request.protocol === "KIP-98" && isUnverified(rules, request)
 
-/** KAFKA-15449. */
+/** Whether verification is disabled, or covers only records and not offsets, as before KAFKA-15449. */
 const isUnverified = ({ verification }: TransactionRules, { written }: TxnProduce): boolean =>
   verification === "disabled" || (verification === "recordsOnly" && written.kind === "offset")
 
-/** KAFKA-14884. */
+/** Whether a leader appends a record without a guard, even if a marker came during verification (KAFKA-14884). */
 const ignoresGuard = (rules: TransactionRules, request: TxnProduce): boolean =>
   isUnverified(rules, request) || rules.verificationGuard === "none"
 
-/** KAFKA-14563. */
+/** An older rule: an open transaction of any epoch makes verification unnecessary (KAFKA-14563). */
 const ignoresEpoch = (rules: TransactionRules): boolean => rules.epochBeforeVerification === "ignored"
 
-/** KAFKA-18042. */
+/** An older rule: a record with an outdated epoch goes to verification instead of being rejected (KAFKA-18042). */
 const verifiesOlderEpoch = (rules: TransactionRules): boolean => rules.epochBeforeVerification !== "checked"
 
-/** KAFKA-19690. */
+/** An older rule: a producer that is fenced during verification gets INVALID_TXN_STATE (KAFKA-19690). */
 const checksGuardFirst = (rules: TransactionRules): boolean => rules.fencedWhileVerified === "stateError"
 
-/** KAFKA-18202. */
+/** An older rule: a KIP-890 producer that the log does not know may begin with any sequence number (KAFKA-18202). */
 const acceptsAnyStart = (rules: TransactionRules): boolean => rules.firstSequence === "any"
 
-/** KAFKA-19446. */
+/** An older rule: a late marker with the epoch of an open transaction is appended, and ends it (KAFKA-19446). */
 const appendsLateMarker = (rules: TransactionRules): boolean => rules.sameEpochMarker === "appended"
 
-/** KAFKA-19999. */
+/** A marker with the producer's current epoch is rejected even if no transaction is open (KAFKA-19999). */
 const refusesRepeatedMarker = (rules: TransactionRules): boolean => rules.sameEpochMarker === "refused"
 
 /** A mutant: the marker of a replaced coordinator can end a later transaction. */

@@ -72,8 +72,8 @@ function findSequenceToRemember(
   return sequence < next && rules.verifiedSequence === "ofNewBatches" ? next : sequence
 }
 
-/** The fix of `inherited-guard`. */
+/** The fix of `inherited-guard`: a request with a higher epoch also replaces the entry's protocol. */
 const followsHighestEpoch = (rules: TransactionRules): boolean => rules.verifiedProtocol === "ofHighestEpoch"
 
-/** KAFKA-18575. */
+/** Any marker removes the guard, even the one that has begun the record's own epoch (KAFKA-18575). */
 const removesEveryGuard = (rules: TransactionRules): boolean => rules.verificationGuard === "removedByAnyMarker"

@@ -88,7 +88,7 @@ function fail(draft: Draft<TransactionalState>, producer: ProducerNumber): void 
   draft.producers[producer] = inactiveProducer("failed") as Draft<TxnProducer>
 }
 
-/** Before KIP-360. */
+/** Before KIP-360 a producer could not get its next epoch after a failed send. */
 const cannotRaiseEpoch = ({ rules }: TransactionSetup, state: TransactionalView, producer: ProducerNumber): boolean =>
   protocolInUse(state, producer) === "KIP-98" && rules.epochAfterFailure === "kept"
 
@@ -104,11 +104,11 @@ function giveUpInSameEpoch(
   else abort(transactions, draft, producer)
 }
 
-/** Before KIP-588. */
+/** Before KIP-588 INVALID_PRODUCER_EPOCH for a record was fatal, and the producer did not try to abort. */
 const failsOnOldEpoch = (rules: TransactionRules, error: TransactionError): boolean =>
   error === "INVALID_PRODUCER_EPOCH" && rules.oldEpochError === "fatal"
 
-/** KAFKA-18019. */
+/** An older rule: after INVALID_PRODUCER_ID_MAPPING the producer aborts and gets a new producer id (KAFKA-18019). */
 const recoversFromUnknownId = (
   rules: TransactionRules,
   { kind }: TxnProducerRequest,
@@ -129,7 +129,7 @@ function abortForNewId(
   abort(transactions, draft, producer)
 }
 
-/** KAFKA-9279. */
+/** An older rule: a transaction can commit although the producer has rejected one of its records (KAFKA-9279). */
 const ignoresRefusal = (rules: TransactionRules): boolean => rules.refusedRecord === "ignored"
 
 function skipRecord(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {

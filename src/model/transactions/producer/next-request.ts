@@ -1,3 +1,9 @@
+/**
+ * How a transactional producer works through a transaction. The application's writes and its final commit or abort are
+ * planned when the transaction begins, unless it leaves the end open. The producer has one request in flight, and after
+ * each response `sendNext` sends the next: AddPartitionsToTxn where the protocol needs it, a write, or EndTxn. The
+ * `identity` of a producer is its producer id and epoch.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { send } from "../calls.ts"
@@ -60,7 +66,7 @@ export function sendNext(
   if (!transaction || !identity) return
   const from = { producer, id: idOf(transactions, producer) }
   const protocol = protocolInUse(draft, producer)
-  // The requests to the coordinator are settled by the time that the application calls commit.
+  // If the application has already called commit, the requests to the coordinator keep the protocol of that moment.
   const { number, writes, result, partitions, committedWith = protocol } = transaction
   const [write] = writes
   if (write === undefined) {

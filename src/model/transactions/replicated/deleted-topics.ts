@@ -1,3 +1,8 @@
+/**
+ * Transactions that write to a topic which is deleted during a run. The coordinator skips the marker for a partition
+ * that its broker's metadata lacks, even if that metadata is only out of date. A producer's record for a deleted topic
+ * fails. A topic that is created again under the same name is not the original one, so it counts as deleted.
+ */
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"

@@ -1,3 +1,8 @@
+/**
+ * Merges the timeline of transactions with that of the cluster that stores their logs. The details of the violation
+ * (`where`) decide the emphasis. For a transaction property, the brokers' columns show the end of the coordinator's log
+ * and routine replication is minor. For any other property, the cluster's own columns are shown.
+ */
 import type { Happening, Story, Summary, Where } from "../../../engine/index.ts"
 import type { Replica } from "../../broker/index.ts"
 import { type ActionDescriptions, combineTimelines, describeAction } from "../../timeline-parts.ts"

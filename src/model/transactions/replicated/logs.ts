@@ -1,3 +1,7 @@
+/**
+ * Implements `TransactionLogs`, the interface through which transactions read and append to logs, on the replicas of a
+ * full cluster. So leader changes, the ISR and the high watermark affect transactions as they affect other records.
+ */
 import type { Draft } from "immer"
 import type { Visible } from "../../../engine/model.ts"
 import { applyRule } from "../../apply-rule.ts"
@@ -45,7 +49,10 @@ function leadershipIn({ partitions, brokers }: StoredMetadata, partition: Partit
   return `${leader}/${leaderEpoch}/${brokers[leader ?? noBroker]}`
 }
 
-/** The logs of transactions are the replicas of ordinary partitions. `startOf` is slow, so it is called at most once, on demand. */
+/**
+ * `metadataOf` finds the stored metadata in a state. `startOf` computes the state at the start of a run, which is slow,
+ * so it is called at most once and only on demand.
+ */
 export function replicaLogs<S extends DataPlane>(
   kafka: Kafka,
   metadataOf: (state: S) => StoredMetadata,

@@ -1,3 +1,8 @@
+/**
+ * Adds transactions to a cluster with KRaft or ZooKeeper: their state, their actions and their part of the timeline.
+ * The coordinator's log and the partitions that transactions write to are ordinary replicated partitions of that
+ * cluster.
+ */
 import type { Draft } from "immer"
 import type { Action, Model } from "../../../engine/model.ts"
 import { inStages } from "../../../engine/stages.ts"
@@ -79,13 +84,19 @@ export function withTransactions<S extends DataPlane>(
   return model as unknown as Model<S>
 }
 
-/** A cluster as it comes to rest before a run. The application reads its first input only in the run. */
+/**
+ * The model without the application's offset fetch, for computing the start state. So the application reads its first
+ * input only in the run itself.
+ */
 export const beforeInput = <S extends object>(model: Model<S>): Model<S> => ({
   ...model,
   actions: model.actions.filter(({ name }) => name !== "FetchOffset"),
 })
 
-/** Any step can end a leadership, except those of clients, fetches and checkpoints. */
+/**
+ * Extends the cluster's actions so that a broker drops its transaction state in the step that ends its leadership. The
+ * actions of clients, fetches and checkpoints cannot end a leadership, so they stay as they are.
+ */
 function withResignations(
   transactions: TransactionSetup,
   kafka: Kafka,

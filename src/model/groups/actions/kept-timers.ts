@@ -1,8 +1,9 @@
 /**
  * The expiry of the timers that a coordinator stores beside a group in which classic and KIP-848 members mix. They are
  * the timers for a classic member's JoinGroup and SyncGroup, and the join timer of a classic rebalance that was running
- * when the group was upgraded. A timer is a leftover if Kafka keeps it after the group has changed its type. The model
- * has no clock, so the guards decide from the state whether a timer can run out.
+ * when the group was upgraded. A timer is a leftover if it has outlived its purpose, because an upgrade has ended its
+ * rebalance or because the request that it waits for has arrived after a downgrade. The model has no clock, so the
+ * guards decide from the state whether a timer can run out.
  */
 import type { Draft } from "immer"
 import { sameData } from "../../../engine/data.ts"

@@ -1,3 +1,9 @@
+/**
+ * The arrows of a trace's sequence diagram, and their horizontal positions. Each process has a vertical lane. An
+ * ordinary message is one arrow. A late message, which stays in flight while other things happen, is drawn in three
+ * parts: an arrow from its sender, a vertical track beside the receiver's lane while it waits, and an arrow to the
+ * receiver. A moment is a step of the trace, or one of the substeps of a compound step.
+ */
 import type { Arrow } from "../../engine/index.ts"
 import type { MessageDelivery } from "../trace/deliveries.ts"
 import type { TraceMoment } from "../trace/moments.ts"

@@ -1,3 +1,7 @@
+/**
+ * Texts and marks that the renderers of a sequence diagram share: which step is highlighted, which columns of the state
+ * a step has changed, and the labels of arrows.
+ */
 import type { Summary } from "../../engine/index.ts"
 import type { DrawnArrow } from "./arrows.ts"
 import type { DrawnStep, TraceDiagram } from "./picture.ts"
@@ -25,7 +29,7 @@ export function isMarkedStep(
   return isBroken && step === steps.at(-1) && endlessWait === undefined && steps.every(({ part }) => part !== "healing")
 }
 
-/** Those of some columns that a step has changed. */
+/** The columns among `names` whose value differs from that after the previous step of the diagram. */
 export function listChangedColumns(
   step: DrawnStep,
   names: readonly string[],

@@ -1,3 +1,7 @@
+/**
+ * Lets a person step through a model by hand: it lists the possible next steps, heals the faults, draws the run and
+ * checks the properties. It keeps no state. Each call gets the steps so far, and replays them from the initial state.
+ */
 import { sameData } from "../../engine/data.ts"
 import { heal } from "../../engine/healing.ts"
 import { enabledSteps, type Model, type Property, replay, type Step, type Where } from "../../engine/index.ts"
@@ -65,7 +69,10 @@ export function newExplorer<S extends object>(
   }
 }
 
-/** Whether a run ends in the way after which a property is checked. Some properties are about faults that stay. */
+/**
+ * Whether a liveness property can be checked at the end of this run. The run must have gone on after its faults
+ * stopped. A property that is about lasting faults also requires that none of them was repaired.
+ */
 function isSettledFor<S extends object>(
   { actions }: Model<S>,
   property: Property<S>,

@@ -1,3 +1,8 @@
+/**
+ * Draws an incident as a sequence diagram. An incident is a list of events that a user has written, such as a crash,
+ * and each event leads to many steps of the model. The events become headings above their steps. Unlike a
+ * counterexample, the diagram continues after a violation, with the steps in `later`.
+ */
 import type { Model } from "../../engine/index.ts"
 import type { TraceParts } from "../trace/timeline.ts"
 import { findLanes } from "./lanes.ts"

@@ -1,7 +1,7 @@
 import type { Summary } from "../../engine/index.ts"
 import type { DiagramStep } from "./picture.ts"
 
-/** Processes that send requests stand on the left, and those that only serve others on the right. */
+/** The order of a sequence diagram's lanes: processes that send requests on the left, and servers on the right. */
 const order = [
   "client",
   "producer",

@@ -1,3 +1,9 @@
+/**
+ * Turns a trace into the data of a sequence diagram, which renderers then draw. It replays the steps, and asks the
+ * model's `story` for a sentence about each step and for a summary of each state. The columns of the summary that
+ * belong to processes become lanes, and the others become facts. A moment is a step, or one of the substeps of a
+ * compound step. The moments of a step are drawn together.
+ */
 import type { ActionKind, Model, Step, Summary, Where } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
 import { diffStates, inFull, type StateChanges } from "../trace/changes.ts"
@@ -70,7 +76,7 @@ export interface TraceDiagram<S extends DrawnStep = DiagramStep> {
   readonly ending?: { readonly headings: readonly string[]; readonly sentences: readonly string[] }
 }
 
-/** Steps of healing at most; a healing that never ends has thousands. */
+/** The most steps that are drawn after the faults have stopped. A system that never settles has thousands. */
 export const healingMax = 100
 
 /** Draws a trace from the `story` of its model. */

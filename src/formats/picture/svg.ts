@@ -1,3 +1,8 @@
+/**
+ * Renders the sequence diagram of a trace as a standalone SVG image. The image is built from horizontal strips (`Row`)
+ * that are stacked or overlaid, so only `stackRows` deals with vertical positions. Text cannot be measured without a
+ * browser, so lines are wrapped by an estimated letter width.
+ */
 import type { Summary } from "../../engine/index.ts"
 import { wrapText } from "../../support/text.ts"
 import { type DrawnArrow, locateArrow, locateTrack, type MessageTrack } from "./arrows.ts"

@@ -1,3 +1,8 @@
+/**
+ * Which releases have a bug of the catalogue. An entry says that in words, under `affected` and `fixed`, and those are
+ * parsed into ranges of versions. An entry whose words have no known form gives the ranges under `versions`. A range
+ * can begin and end at several releases, because changes are backported to older release lines such as 3.8.
+ */
 import * as z from "zod"
 import { compareVersions, hasChange, releaseLineOf, versionSchema } from "./versions.ts"
 
@@ -75,7 +80,10 @@ export const findNextFix = (affected: AffectedReleases, version: string): string
     .sort(compareVersions)
     .find((fix) => compareVersions(fix, version) > 0)
 
-/** Why a search differs from an entry. The reason for a line also holds for its patch releases, until the bug comes or goes. */
+/**
+ * The reason that a bug's entry gives for a profile in which the search result differs from the affected releases. A
+ * reason for a release line also holds for its patch releases, unless one of them introduces or fixes the bug.
+ */
 export function findMatrixReason(
   bug: Parameters<typeof parseAffected>[0] & {
     readonly matrix?: readonly { readonly profiles: readonly string[]; readonly because: string }[] | undefined

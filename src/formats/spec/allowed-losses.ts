@@ -1,3 +1,8 @@
+/**
+ * The scenario key `allowedLosses`. Some faults violate a property by design, as an unclean election loses acknowledged
+ * records. The key lists for each such fault, by the name of its budget, what must not count as a failure. This file
+ * validates the key, and wraps the properties so that they make these exemptions.
+ */
 import * as z from "zod"
 import { budgetLeft, isAmong, type Model, type Property, unless } from "../../engine/index.ts"
 import { formatSuggestion } from "../../support/nearest.ts"

@@ -1,3 +1,7 @@
+/**
+ * Reads the bug catalogue, a folder with one YAML file for each bug of Kafka or ZooKeeper. An entry either has the rule
+ * choices and the scenario that reproduce the bug in a model, or says why the bug is out of scope.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"

@@ -1,3 +1,7 @@
+/**
+ * Validates what a user's module adds to a system: properties, replaced rules, state and actions. The module may be
+ * plain JavaScript, so the types guarantee nothing, and each error message says what was expected.
+ */
 import { checkActions, checkProperties } from "../../engine/check-model.ts"
 import type { Action } from "../../engine/index.ts"
 import { explainNotState, isPlainRecord } from "../../engine/intern.ts"

@@ -1,3 +1,7 @@
+/**
+ * Finds a system's rule choices in the schema of its configuration. A rule choice is an enum key that selects a variant
+ * of one behaviour, such as `kafka.truncation`. A profile is the set of choices that matches one release.
+ */
 import { cached } from "../../support/collections.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
 import { choicesAt, keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"

@@ -1,3 +1,7 @@
+/**
+ * Finds what a user has deliberately set in a scenario: rules that differ from those of the release, budgets for
+ * faults, and other values. A check uses this to report a setting that its runs never exercised.
+ */
 import { canSpend, type Model } from "../../engine/index.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
@@ -24,7 +28,10 @@ export interface UserChoices {
   readonly values?: readonly WrittenValue[]
 }
 
-/** Leaves out the rules and budgets that `notesOnNoEffect` names already. */
+/**
+ * Collects the user's choices. Rules and budgets that can have no effect are left out, because the notes of
+ * `notesOnNoEffect` already name them.
+ */
 export function findUserChoices(
   system: System,
   {

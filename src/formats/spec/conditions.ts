@@ -1,3 +1,8 @@
+/**
+ * Some configuration keys have an effect only together with others, such as a budget that needs a certain level of
+ * detail. The schema states these conditions, and this file evaluates them, so that a user can be told that a setting
+ * has no effect.
+ */
 import type { DataPath } from "../../support/problem.ts"
 import { type KeyCondition, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
@@ -26,7 +31,10 @@ export const readWrittenConditions = (description: string): readonly KeyConditio
     isRequired: word.toLowerCase() === "only",
   }))
 
-/** A key without a dot stands beside the one that names it. For a budget, it is among the rules. */
+/**
+ * The path of the key that a condition names. It is looked up beside the key that has the condition, then in the
+ * sections with rule choices, and finally from the root.
+ */
 function resolveKey({ config, rulesAt = [] }: System, key: string, namedBy: DataPath): DataPath {
   const candidates = [namedBy.slice(0, -1), ...rulesAt].map((part) => [...part, key])
   return candidates.find((path) => shapesAt(shapeOf(config), path).length > 0) ?? key.split(".")

@@ -1,3 +1,11 @@
+/**
+ * Computes the complete configuration of a scenario or a trace. Each of these outranks the ones before it: the system's
+ * defaults, the profile (the rule choices of one release), the values in the document, and the overrides of `--set`. A
+ * feature that the profile's release lacks is an error, except that a default budget for it is set to 0.
+ *
+ * A saved trace is different, because nobody chose its values by hand. Its profile is not applied again. But a profile
+ * that an override names replaces the trace's values for all rules that differ between releases.
+ */
 import type { ErrorCode, QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type DataPath, formatPath, inputError } from "../../support/problem.ts"

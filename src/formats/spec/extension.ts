@@ -1,3 +1,11 @@
+/**
+ * Applies a user's extension to a system: their own properties, state and actions, and functions that replace rules of
+ * the model. The result is again a `System`, so the commands need not know about extensions.
+ *
+ * Some built-in properties only restate a rule, so any different rule would violate them. If a user replaces that rule,
+ * such a property is checked in a run only until the user's rule has decided against it. `differenceFlags` is memory
+ * that the threads of a check share, in which they record that a rule has differed or a property was skipped.
+ */
 import { extendModel, type ModelExtension } from "../../engine/extend-model.ts"
 import type { Action, Model, Property, Step } from "../../engine/index.ts"
 import { checkExtension, checkNames } from "./check-extension.ts"

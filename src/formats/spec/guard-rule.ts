@@ -1,3 +1,7 @@
+/**
+ * Calls the function with which a user has replaced a rule of the model, and protects the search from its errors. The
+ * function gets the input of the decision and the original rule, and the user's own state if there is one.
+ */
 import { sameData } from "../../engine/data.ts"
 import { explainNotPlain } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
@@ -9,8 +13,9 @@ export type RuleFunction = (input: unknown, original: (input: unknown) => unknow
 const resultsMax = 10_000
 
 /**
- * Wraps a user's rule for one model, and gives it its input from JSON. The engines cache results and replay steps, so a verdict is true only if the function is pure.
- * Fails with BAD_MODEL if it throws, changes its argument, or returns two results for one input. The model validates the result.
+ * Wraps a user's rule for one model. The wrapper takes the input as JSON text, so that the rule gets a copy. The
+ * engines cache results and replay steps, so a verdict is true only if the function is pure. Fails with BAD_MODEL if
+ * the function throws, changes its argument, or returns two results for one input. The model validates the result.
  */
 export function guardRule(
   name: string,

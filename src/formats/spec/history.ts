@@ -1,3 +1,7 @@
+/**
+ * The history of a rule choice says which value it had in which releases. It is written under `history` in the rule's
+ * entry in `spec/rules`. This file reads and validates the histories, and looks up the value of a given release.
+ */
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { cached } from "../../support/collections.ts"

@@ -1,3 +1,7 @@
+/**
+ * Generates the JSON Schemas with which editors complete and check scenarios, traces and the other YAML files. They are
+ * derived from the zod schemas that validate those files, so the two cannot drift apart.
+ */
 import * as z from "zod"
 import { groupBy } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"

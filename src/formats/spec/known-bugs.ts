@@ -1,3 +1,8 @@
+/**
+ * The scenario key `knownDefects`, which lists the bugs of the catalogue that are expected failures. In a bug's entry,
+ * `choice` has the rule values that cause it, and `mended` has those that fix a bug which the current release still
+ * has. This file finds the listed bugs that a configuration really has, each with the overrides that would fix it.
+ */
 import { join } from "node:path"
 import type { Property } from "../../engine/index.ts"
 import { inputError } from "../../support/problem.ts"

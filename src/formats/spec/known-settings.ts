@@ -1,3 +1,8 @@
+/**
+ * Looks up Kafka's and ZooKeeper's own setting names, such as `min.insync.replicas`, and translates them to the keys
+ * and values of the model. A part is a section of the configuration, such as `kafka` or one topic. The lookup also
+ * supplies the hints for unknown keys.
+ */
 import { cached, isRecord } from "../../support/collections.ts"
 import { findNearest, normaliseName } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
@@ -78,7 +83,10 @@ export function translateValue({ values }: KnownSetting, value: unknown): unknow
 export const isIncluded = (setting: KnownSetting | undefined, value: unknown, present: unknown): boolean =>
   present !== undefined && setting?.includedIn?.[String(value)] === present
 
-/** Hints for the keys of a configuration. They lead into its optional part only if the key means nothing else. */
+/**
+ * Returns a function that gives a hint for an unknown key, such as where it belongs or what it may have meant. A hint
+ * points into an optional part, such as `transactions`, only if the key exists nowhere else.
+ */
 export const newKeyHints =
   (shape: SchemaShape, { knownSettings: settings = [], optionalPart }: Partial<System> = {}): KeyHint =>
   (path) => {

@@ -1,3 +1,7 @@
+/**
+ * Finds the bugs that a real release has, but that a search with its profile cannot show. Either the bug needs a rule
+ * choice that profiles do not set, or the model simplifies the rule so much that it hides the bug.
+ */
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { findMatrixReason, hasBug, parseAffected } from "./affected.ts"

@@ -1,3 +1,7 @@
+/**
+ * Remembers which system and configuration have built a model, without adding a field to the model. A trace names these
+ * two instead of storing the model. A model that a user has written gets a stand-in system, `custom/NAME`.
+ */
 import type { Model } from "../../engine/index.ts"
 import { type OwnSettings, type SettingValues, toSettingsSchema } from "./own-settings.ts"
 import { type System, system } from "./system.ts"

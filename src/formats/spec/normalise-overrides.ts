@@ -1,3 +1,8 @@
+/**
+ * Translates the overrides of `--set` into the model's own paths and values. It reads them in order, because an earlier
+ * one can add the topic that a later one names. Settings for all topics are applied at the end, when the topics are
+ * known, and only to topics without an override of their own. An override that undoes an earlier one gets a note.
+ */
 import { isDeepStrictEqual } from "node:util"
 import { isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"

@@ -1,3 +1,12 @@
+/**
+ * Rewrites a document that uses Kafka's setting names or short forms into the model's own keys, before validation.
+ *
+ * It takes three passes. The first walks the document along the schema, fixes spellings and types, and sets aside each
+ * setting that has its real name (`#borrowed`). The second moves those to the model's keys (`#settle`). The third gives
+ * the settings for all topics to each topic without its own value. `#origins` remembers where each moved value was
+ * written, so that errors point to the user's line. Two spellings with different values are a conflict, and anything
+ * that is not understood stays in place for validation to reject.
+ */
 import { isDeepStrictEqual } from "node:util"
 import { isRecord } from "../../support/collections.ts"
 import { normaliseName } from "../../support/nearest.ts"

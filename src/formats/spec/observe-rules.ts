@@ -1,3 +1,8 @@
+/**
+ * Wraps the functions with which a user has replaced rules of the model. Each call also runs the original rule and
+ * compares the two results. That tells whether the replacement ever mattered, where a counterexample depends on it, and
+ * which built-in properties no longer apply because they only restate the original rule.
+ */
 import { sameData } from "../../engine/data.ts"
 import { extensionKey, readOwnState } from "../../engine/extend-model.ts"
 import { differsOnInvented, guardRule, listReadFields, type RuleFunction } from "./guard-rule.ts"

@@ -1,3 +1,7 @@
+/**
+ * Computes the list for `knownDefects: release`: the bugs that are expected with the profile of an older release. Each
+ * comes with a `correction`, the overrides that change its rules to values without the bug.
+ */
 import { partAt } from "../../support/validate.ts"
 import { hasBug, parseAffected } from "./affected.ts"
 import type { Bug } from "./bugs.ts"
@@ -34,7 +38,7 @@ export function listBugsOfProfile(
     .map((bug) => ({ ...bug, correction: bug.correction.filter(isOfProfile) }))
     .filter(({ correction }) => correction.length > 0)
   const all = withOlderRules([...older, ...findPresent(config, open)], release)
-  // The current rule can have a bug that the old one did not have. Such a fix goes on to the rule without either.
+  // The current value of a rule can have a bug that the old one lacked. The fix then uses the value that has neither.
   const fixed = applyOverrides(
     system,
     config,

@@ -1,3 +1,7 @@
+/**
+ * A system can have one optional part: a configuration key, such as `transactions`, whose presence switches a feature
+ * on.
+ */
 import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { System } from "./system.ts"

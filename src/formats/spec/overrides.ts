@@ -1,3 +1,7 @@
+/**
+ * Parses overrides, which are changes to a configuration in the form `path.to.key=value`, and applies them. The result
+ * is validated by the same schema as a file, and each error names the override that has caused it.
+ */
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"

@@ -1,3 +1,9 @@
+/**
+ * Builds the configuration schemas that the library exports, so that `parse` in a user's test accepts what a scenario
+ * file accepts. It subclasses a model's zod schema through zod's internal constructor. Before the original `parse`
+ * runs, the subclass translates Kafka's setting names, and fills in the rule choices of the named release and
+ * `otherBudgets`.
+ */
 import * as z from "zod"
 import { isRecord } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"

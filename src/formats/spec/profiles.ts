@@ -1,3 +1,8 @@
+/**
+ * A profile makes a model behave like one release, such as `kafka-2.0`. Its file in `spec/profiles` has little more
+ * than the version. Its rule choices are computed from the `history` of each rule in `spec/rules`, which says in which
+ * releases the rule had another value. A release without a profile of its own uses the last profile before it.
+ */
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"

@@ -1,3 +1,8 @@
+/**
+ * Lists the known bugs of one release of Kafka or ZooKeeper. They come from the entries of the bug catalogue, and from
+ * the tickets that the rules in `spec/rules` mention. A rule "hides" a bug if the model simplifies that rule so much
+ * that it cannot show the bug.
+ */
 import { join } from "node:path"
 import { type AffectedReleases, hasBug, parseAffected } from "./affected.ts"
 import { type EvidenceKind, findEvidenceKind } from "./bug-evidence.ts"

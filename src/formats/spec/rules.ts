@@ -1,3 +1,8 @@
+/**
+ * The format of the rule catalogue in `spec/rules`, and its reader. Each rule states one behaviour of Kafka or
+ * ZooKeeper with its source, what older releases did instead, and what the model leaves out. Actions cite rules by
+ * their ids.
+ */
 import { existsSync, readdirSync } from "node:fs"
 import { join, relative } from "node:path"
 import * as z from "zod"

@@ -1,3 +1,9 @@
+/**
+ * Turns a scenario file into something that can be searched. It validates the file, computes the complete
+ * configuration, builds the model, and selects the properties. It also reads what varies between runs (`vary`) and
+ * which failures are expected (`knownDefects`, `allowedLosses`), and collects notes that tell the user how the file was
+ * interpreted.
+ */
 import type * as z from "zod"
 import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"

@@ -1,3 +1,8 @@
+/**
+ * Resolves the key of a `--set KEY=VALUE` to a place in the configuration. The key can use the model's names, Kafka's
+ * own setting names, or both, as in `kafka.topics.orders.min.insync.replicas`. A dot may separate keys or be part of a
+ * name, so the schema and the existing topics decide how the text is split.
+ */
 import { normaliseName } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { keysAt, type SchemaShape, shapesAt } from "../../support/shape.ts"

@@ -1,3 +1,9 @@
+/**
+ * A system is what a scenario names under `model`, such as `kraft`: a configuration schema, and functions that build
+ * the model and its properties from a configuration. `SystemDefinition` is the central type. Its optional fields
+ * connect a system to profiles, to Kafka's setting names and to the phases of `check`. The other types here describe
+ * those fields, and what a user's module can add to a system.
+ */
 import type * as z from "zod"
 import type { ModelExtension } from "../../engine/extend-model.ts"
 import { type Model, type Property, withParentProperties } from "../../engine/index.ts"

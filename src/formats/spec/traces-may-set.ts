@@ -1,3 +1,7 @@
+/**
+ * The scenario key `tracesMaySet`. `check` replays the counterexamples that come with the package if they fit the
+ * scenario. This key lists the settings in which such a trace may differ from the scenario, such as the broker count.
+ */
 import * as z from "zod"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, inputError } from "../../support/problem.ts"

@@ -1,3 +1,8 @@
+/**
+ * The scenario key `vary`, with which one scenario covers several clusters. It has named lists of alternatives, and
+ * each alternative is a group of settings. A search combines one alternative from each list. This file validates the
+ * alternatives, and drops those that conflict with the command line or with the chosen release.
+ */
 import { isDeepStrictEqual } from "node:util"
 import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"

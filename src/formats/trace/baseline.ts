@@ -1,3 +1,9 @@
+/**
+ * Keeps saved traces replayable when defaults change. A trace stores only the part of its configuration that differs
+ * from a baseline, which is a frozen copy of the defaults in `spec/baselines`. For a key that was added or got another
+ * default later, the baseline has the value that keeps the earlier behaviour (`was`). So the same file gives the same
+ * model in later versions. `format-1` stands for the files that were written before baselines existed.
+ */
 import { join } from "node:path"
 import * as z from "zod"
 import { isObject, sameData } from "../../engine/data.ts"

@@ -1,3 +1,8 @@
+/**
+ * Describes the difference between two states for people, as lines such as `brokers.1.status: up → crashed`. It
+ * descends into objects and lists until the values are short, shows a queue as the items that it lost and gained, and
+ * merges equal changes of several processes. The result is only for reading, and a replay does not depend on it.
+ */
 import { isCollection } from "../../engine/collections.ts"
 import { formatData, formatItem, formatKey, isMap, truncateAlike, truncateLine } from "../../support/text.ts"
 

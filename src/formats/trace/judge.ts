@@ -1,3 +1,9 @@
+/**
+ * Replays a saved trace, and decides whether it still violates its property. A safety property is checked after each
+ * step. A liveness property is checked on the trace's loop, or after healing, which lets the system run on without
+ * faults until it settles. A step that is impossible makes the result `refused`, unless the user has changed the
+ * configuration or the rules, in which case the step is skipped.
+ */
 import { sameData } from "../../engine/data.ts"
 import { heal } from "../../engine/healing.ts"
 import {

@@ -1,3 +1,8 @@
+/**
+ * Adds clauses about delayed messages to a timeline, such as "sends a LeaderAndIsr request to broker 2, but it is
+ * delayed" and later "receives the delayed LeaderAndIsr request of step 4". A moment is a step or a substep of the
+ * trace, and its `happenings` are the clauses that describe it. `implies` lists clauses that a new one makes redundant.
+ */
 import type { Happening, InFlightMessage, Model, Where } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
 import { type MessageDelivery, trackDeliveries } from "./deliveries.ts"

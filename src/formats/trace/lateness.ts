@@ -1,3 +1,9 @@
+/**
+ * Decides which messages a timeline points out as delayed. Almost every message waits for some steps, so a message
+ * counts as late only if something important happens while it is in flight. It is shown if its arrival has a visible
+ * effect, or if it is the first late one on its link. `sent` and `ended` are positions in the list of moments, which
+ * are the steps and substeps of the trace.
+ */
 import type { InFlightMessage, Model, Where } from "../../engine/index.ts"
 import { type MessageDelivery, trackDeliveries } from "./deliveries.ts"
 import { isMajor, type TraceMoment } from "./moments.ts"

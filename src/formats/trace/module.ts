@@ -1,3 +1,7 @@
+/**
+ * A trace can depend on a user's own code: a replaced rule, an added action or a property from `--module`. The trace
+ * records that under the key `module`, so that a replay without that code fails with a clear message.
+ */
 import { noDeadlockIn, type Property, type Step } from "../../engine/index.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { inputError } from "../../support/problem.ts"

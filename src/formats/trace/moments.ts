@@ -1,3 +1,8 @@
+/**
+ * Splits a trace into moments, from which timelines and diagrams are built. One step of a model can stand for several
+ * substeps, such as a fault and the messages that are delivered at once after it. Each substep is a moment, with the
+ * states around it and the clauses (`happenings`) with which the model's `story` describes it.
+ */
 import type { Extended } from "../../engine/extend-model.ts"
 import { type Happening, initialState, type Model, replay, type Step, type Where } from "../../engine/index.ts"
 import { isRoot } from "../../engine/initial-states.ts"
@@ -16,7 +21,7 @@ export interface TraceMoment<S> {
 
 export const isMajor = ({ isMinor }: Happening): boolean => isMinor !== true
 
-/** The same moments, in which routine is minor. The step with the number `kept` tells all. */
+/** Marks routine events as minor, which hides them. The step with the number `kept` is left as it is. */
 export const withoutRoutine = <S>(
   moments: readonly TraceMoment<S>[],
   kept: number | undefined,

@@ -1,3 +1,8 @@
+/**
+ * Computes the configuration of a trace file. If the file names a baseline, a frozen copy of the defaults, its missing
+ * keys come from there, so a saved trace outlasts changes of the defaults. A hand-written trace without a baseline is
+ * read like a scenario. Files of the first format name no baseline either, and are recognized by their many keys.
+ */
 import { formatPath, inputError } from "../../support/problem.ts"
 import { collectDefaults, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"

@@ -1,3 +1,8 @@
+/**
+ * For a counterexample with a user's own rules: replays the steps, and says where a replaced rule has decided
+ * differently from the original, and on which input. A stall is a liveness violation, in which the rule may matter
+ * because of a step that it prevents.
+ */
 import { applyStep, enabledSteps, initialState, type Model, type Step } from "../../engine/index.ts"
 import { collectDifferences, type RuleDifference } from "../spec/rule-decisions.ts"
 

@@ -1,3 +1,8 @@
+/**
+ * Joins the events of a timeline's line into one English sentence. Each event has a subject (`who`) and a predicate
+ * (`does`). Events with the same predicate share a plural subject, neighbours with the same subject are joined with
+ * "and", and an event that another one implies is dropped.
+ */
 import type { Happening } from "../../engine/index.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatList } from "../../support/text.ts"

@@ -1,3 +1,7 @@
+/**
+ * Reads the counterexamples that come with the package, in its folder `traces`. It builds no model and skips the parts
+ * that are only for readers, so that many traces can be loaded quickly.
+ */
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Violation } from "../../engine/index.ts"

@@ -1,3 +1,7 @@
+/**
+ * Runs the example of a glossary term. The term lists a few external events, and after each one the model runs its
+ * protocol steps until it settles, or until the action that the event names in `until` is possible.
+ */
 import { runFairly } from "../../engine/healing.ts"
 import { enabledSteps, initialState, type Model, replay, type Step } from "../../engine/index.ts"
 import { inputError } from "../../support/problem.ts"

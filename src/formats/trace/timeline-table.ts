@@ -1,3 +1,8 @@
+/**
+ * Lays out a timeline as a text table for the terminal: step numbers, a sentence, and columns with the state after each
+ * line. Columns that never change go to the footer. If the width is too small, servers move to further tables below,
+ * and the footer names the other columns that were left out.
+ */
 import type { Summary } from "../../engine/index.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, wrapText } from "../../support/text.ts"

@@ -1,3 +1,9 @@
+/**
+ * Condenses a trace into the few lines that a reader needs. The model's `story` describes each step as happenings,
+ * which are clauses such as "broker 1 crashes". A step with only minor happenings shares the line of the next important
+ * step, and a step with several leader changes is split into several lines. The result is data, which timeline-table.ts
+ * lays out. In an incident, which is a list of events that a user has written, each event is a heading above its steps.
+ */
 import { type Happening, initialState, type Model, type Step, type Summary, type Where } from "../../engine/index.ts"
 import { isRoot } from "../../engine/initial-states.ts"
 import { groupBy } from "../../support/collections.ts"
@@ -71,7 +77,7 @@ export interface TraceTimeline {
 /** An incident shows its steps up to this number. Beyond it, nobody would read them, and their states would fill the memory. */
 export const shownStepsMax = 2_000
 
-/** Healing steps at most; a healing that never ends has thousands. */
+/** The most steps that are shown after the faults have stopped. A system that never settles has thousands. */
 const healingMax = 100
 
 /** Builds the timeline of a trace from the `story` of its model; without one, every step has a line with what it changed. */

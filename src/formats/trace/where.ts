@@ -1,3 +1,7 @@
+/**
+ * Formats `where`, the details that a property returns about a violation, for models that have no sentence of their own
+ * for it. For example, `{ broker: 1, leaderEpoch: 2 }` becomes "broker 1, leader epoch 2".
+ */
 import type { Where } from "../../engine/index.ts"
 import { formatData, isMap, truncateAlike } from "../../support/text.ts"
 

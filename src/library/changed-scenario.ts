@@ -1,3 +1,9 @@
+/**
+ * Lets a test pass a modified copy of a scenario, such as `{ ...scenario, properties: [mine] }`, to a search. A search
+ * builds a new model and new properties from `scenario.system` for each cluster that it generates, so it would ignore
+ * the replaced fields. This file detects them by comparing with `asRead`, the fields as they were first built, and
+ * returns a scenario whose `system` produces them. A change that cannot take effect is an error.
+ */
 import { checkProperties } from "../engine/check-model.ts"
 import { sameData } from "../engine/data.ts"
 import type { Property } from "../engine/index.ts"
@@ -15,7 +21,7 @@ import { checkDocument } from "../support/validate.ts"
 import { createDocument } from "../support/yaml/document.ts"
 import { propertiesNamed } from "./checks.ts"
 
-/** A search builds its models and properties from `system`. So this moves there what a user has replaced in `{ ...scenario, … }`. */
+/** Returns the scenario to search, with the user's replaced fields and the `added` properties in its `system`. */
 export function applyChanges(caller: string, given: Scenario, added: readonly Property<object>[]): Scenario {
   checkKeys(caller, given)
   checkProperties(added)
@@ -81,7 +87,7 @@ function withProperties(caller: string, scenario: Scenario, added: readonly Prop
       `${caller}: the built-in property ${shadowed.name} is made anew for each cluster. Select it with defineScenario({ properties: ["${shadowed.name}"] }), or rename yours`,
     )
   const { extension } = base
-  // A control with the original rules takes the user's properties from the extension.
+  // The extension must list the user's properties, because a control run with the original rules reads them there.
   const usersProperties = [
     ...(extension?.properties.filter((one) => scenario.properties.includes(one)) ?? []),
     ...own.filter(({ name }) => builtIn.every((one) => one.name !== name)),

@@ -1,3 +1,8 @@
+/**
+ * The built-in models, configuration schemas and properties as the library exports them. They wrap the internal ones,
+ * which are imported as `plain…`. An exported schema also applies release profiles and accepts Kafka's setting names,
+ * and an exported model remembers the configuration that has built it, so that its violations can be saved as traces.
+ */
 import { createLossJudge } from "../../properties/kafka/durability.ts"
 import { createConditionalProperties } from "../../properties/kafka/expectations.ts"
 import { kafkaProperties as plainKafkaProperties } from "../../properties/kafka/index.ts"

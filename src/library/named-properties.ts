@@ -4,8 +4,9 @@ import { propertiesByName } from "../formats/spec/system.ts"
 import { isSafety } from "../search/plan.ts"
 
 /**
- * The properties of a caller's list that a pass must have exercised. Nobody has named the single built-in properties of a model's whole
- * list, which has a goal or all its safety properties.
+ * Selects the properties that a passing check must have exercised, which means that some run has reached the situation
+ * in their `exercisedBy`. That is required of properties that the caller has picked one by one. A list that has a goal
+ * or all the model's safety properties counts as the model's whole list, whose built-in properties are mostly exempt.
  */
 export function selectNamed<S extends object>(
   model: object,

@@ -1,3 +1,7 @@
+/**
+ * The option names that each function of the library accepts. They are checked at run time, so that a misspelt option
+ * is an error instead of being ignored.
+ */
 import type fc from "fast-check"
 import type { ExhaustiveOptions, ExploreOptions, RunOptions } from "../engine/index.ts"
 import type { SearchOptions } from "../search/plan.ts"

@@ -4,7 +4,11 @@ import { packageRoot } from "../support/package-root.ts"
 
 let hasChecked = false
 
-/** Each copy of fast-check has its own global settings. A peer dependency would keep such a project from installing Quorate at all. */
+/**
+ * Warns once if the user's project has a different copy of fast-check than Quorate. Each copy has its own global
+ * settings, so the project's would be ignored. Making fast-check a peer dependency is no solution, because a project
+ * with another version could then not install Quorate at all.
+ */
 export function warnOfOtherFastCheck(): void {
   if (hasChecked) return
   hasChecked = true

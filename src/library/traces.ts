@@ -1,3 +1,8 @@
+/**
+ * Turns a violation that a test has found into a trace file. A trace stores a system's name and a configuration instead
+ * of the model, so this file first replays the violation to find a system that really reproduces it. If a user has
+ * changed the model so that none does, the trace is marked as needing that model.
+ */
 import { type Model, type Property, type Report, type Run, replay, type Violation } from "../engine/index.ts"
 import { customModelPrefix, customOrigin, type ModelOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { judgeTrace } from "../formats/trace/judge.ts"

@@ -1,3 +1,7 @@
+/**
+ * The types that connect the name of a built-in model, such as `"kraft"`, to its state, its steps and its
+ * configuration, so that a user's tests are checked by the compiler.
+ */
 import type * as z from "zod"
 import type { Action, Model, Property, Step, Violation } from "../engine/index.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"

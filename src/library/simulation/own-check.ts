@@ -2,7 +2,11 @@ import { QuorateError } from "../../support/errors.ts"
 import { formatData } from "../../support/text.ts"
 import type { Simulation } from "./simulate.ts"
 
-/** A promise or a list is never false, so its failure would pass. An `expect` of a test runner returns nothing, or an object of its own. */
+/**
+ * Runs a user's `check` on a simulated cluster. The check fails if it returns false or throws. A promise, a list or
+ * other data is rejected, because it is never false and so would always pass. Class instances are accepted, because a
+ * test runner's `expect` may return one.
+ */
 export function passes(check: ((cluster: Simulation) => unknown) | undefined, cluster: Simulation): boolean {
   const result = check?.(cluster)
   if (result instanceof Promise) {

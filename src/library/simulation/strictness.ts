@@ -14,7 +14,10 @@ export type Strictness = boolean | readonly string[]
 
 const sorts = ["known-bugs", "allowed-losses"]
 
-/** A misspelt name would let the suite pass on the very bug that it should fail on. */
+/**
+ * Validates the option `strict` of `assertRuns`, which makes known bugs and allowed losses fail a suite. A misspelt
+ * name must be an error, because it would let the suite pass on the very bug that it should fail on.
+ */
 export function checkStrictness(strict: unknown): void {
   if (strict === undefined || typeof strict === "boolean") return
   if (!Array.isArray(strict))

@@ -1,3 +1,4 @@
+/** Writes and reads the primitive values of Kafka's and ZooKeeper's wire formats. Numbers are big-endian. */
 import { DecodeError } from "./decode-error.ts"
 
 /** The numbers in Kafka's and ZooKeeper's messages. Those above 2^53 lose digits, and no offset or zxid is so large. */

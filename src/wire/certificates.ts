@@ -1,3 +1,4 @@
+/** Generates TLS certificates for Quorate's own test servers, signed by a CA that exists only in this process. */
 import { generateKeyPair, randomBytes } from "node:crypto"
 import { isIP } from "node:net"
 import { promisify } from "node:util"

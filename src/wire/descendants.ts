@@ -1,3 +1,9 @@
+/**
+ * Finds and signals all processes that a child of ours has started, including those that have detached from it. The
+ * child gets a unique environment variable, which its descendants inherit and which Linux shows under /proc. A process
+ * is identified by its id and its start time, so a later process with the same id is not signalled. On other platforms
+ * nothing is found.
+ */
 import { randomBytes } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 

@@ -1,3 +1,4 @@
+/** Opens a TCP or TLS connection, and translates Node's error codes into messages that say which setting to check. */
 import { connect, isIP, type Socket } from "node:net"
 import { checkServerIdentity, connect as connectWithTls, type SecureContext } from "node:tls"
 import { ConnectionError, formatAsSeconds } from "./connection-error.ts"

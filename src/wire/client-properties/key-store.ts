@@ -1,3 +1,7 @@
+/**
+ * Reads certificates and private keys from the stores that a Kafka client's settings can name: PEM, PKCS12, and Java's
+ * JKS. Node's TLS takes PEM, so the other formats are decoded here.
+ */
 import { createHash, createPrivateKey, type KeyObject, X509Certificate } from "node:crypto"
 import forge from "node-forge"
 import { ByteReader } from "../bytes.ts"

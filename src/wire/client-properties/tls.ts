@@ -1,3 +1,7 @@
+/**
+ * Builds Node's TLS settings from a Kafka client's properties. It accepts the keys of the Java client and those of
+ * librdkafka. Each error names the setting that is at fault.
+ */
 import type { KeyObject, X509Certificate } from "node:crypto"
 import { existsSync, readdirSync, statSync } from "node:fs"
 import { join, resolve } from "node:path"

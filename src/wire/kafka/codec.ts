@@ -1,3 +1,9 @@
+/**
+ * Encodes and decodes Kafka messages from the field definitions of their APIs, so that no API has a codec of its own. A
+ * field that an API version lacks is not on the wire, and is read as its fallback value. In a flexible version, lengths
+ * are varints, and each struct ends with optional tagged fields. Decoding counts the entries of lists against a budget,
+ * so that a malformed message cannot exhaust the memory.
+ */
 import { type ByteReader, ByteWriter, readAll } from "../bytes.ts"
 import { type DecodeBudget, DecodeError, decodePart, prefixError } from "../decode-error.ts"
 import type { WireField, WireFields } from "./fields.ts"

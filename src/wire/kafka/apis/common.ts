@@ -1,3 +1,7 @@
+/**
+ * Field types that many Kafka APIs share. `.or(value)` sets the value of a field that is absent, and `.since` and
+ * `.until` limit the API versions that have it.
+ */
 import { int16, int32, string, uuid } from "../fields.ts"
 
 export const text = string.nullable()

@@ -7,8 +7,9 @@ interface SweptConfig {
 }
 
 /**
- * How the sweep makes a cluster small enough for exhaustive searches: one partition, few records, and only one group of messages
- * that takes its time. `promptGroups` has the other groups for each search. What the scenario makes prompt stays so.
+ * How the sweep makes a cluster small enough for exhaustive searches: it keeps one partition and few records, and lets
+ * only one group of messages be delayed in each search. For each search, `promptGroups` lists the other groups, whose
+ * messages are delivered at once. Groups that are prompt in the scenario stay prompt.
  */
 export function planClusterSweep(
   { prompt, kafka, transactions }: SweptConfig,

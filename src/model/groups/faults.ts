@@ -20,7 +20,10 @@ import {
   without,
 } from "./state.ts"
 
-// Records which member a fault affects, and until when. causes.ts exempts only that member, and only in that period.
+// Records which member a fault affects, and until when. A property must not blame Kafka for what a fault explains, so
+// causes.ts exempts that member, but only in that period. The history has one list for each kind of exemption. For
+// example, a consumer in `displaced` may lose its membership through a fault, one in `missedEpoch` has lost a response
+// with its new epoch, and `orphanedIds` are member ids that no process will remove.
 
 type Exemption = "displaced" | "missedEpoch" | "orphanedIds" | "evicted"
 

@@ -19,7 +19,9 @@ import {
   without,
 } from "./state.ts"
 
-// Keeps the facts that properties check. With `prompt`, many things happen within one step, so a property could not see them itself.
+// Records the facts that properties check. With `prompt`, many things happen within one step, so a property that only
+// looks at the state after the step would miss them. A bad event is therefore recorded as an incident when it first
+// occurs.
 
 export function noteIncident({ history }: Draft<GroupModelState>, incident: GroupIncident, where: Where): void {
   if (history.incidents[incident] === undefined) history.incidents[incident] = where as Draft<Where>

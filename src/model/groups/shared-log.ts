@@ -1,3 +1,7 @@
+/**
+ * Lets the group coordinator keep its records in the logs of the transactions model: it adapts `TransactionLogs` to the
+ * `OffsetsLog` that the coordinator's actions use.
+ */
 import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { Action, Visible } from "../../engine/model.ts"

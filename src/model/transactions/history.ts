@@ -1,3 +1,7 @@
+/**
+ * The history of a run with transactions: what applications have tried and what they were told. The actions record it
+ * through the `note…` functions, so that properties can check it.
+ */
 import type { Draft } from "immer"
 import type { PartitionName } from "../broker/ids.ts"
 import type { TransactionRules } from "./config.ts"

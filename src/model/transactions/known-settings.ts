@@ -1,3 +1,7 @@
+/**
+ * Maps the names of Kafka's settings for transactions to the model's configuration. In each entry, `is` is the key of
+ * the model that the setting stands for, and `says` is the hint for a user.
+ */
 import { assumeIsolation } from "../broker/known-settings/consumer.ts"
 import type { SettingFacts, SettingOutcome } from "../broker/known-settings/facts.ts"
 import { kafkaSettings, listUnusedKeys, withOtherKeys } from "../broker/known-settings/table.ts"

@@ -1,3 +1,7 @@
+/**
+ * A late request is a copy of a request that is still on its way although its sender no longer waits for the response.
+ * Late requests are kept in a fixed number of slots (`calls.late`), which keeps the state finite.
+ */
 import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import { type Action, action } from "../../engine/model.ts"

@@ -4,7 +4,10 @@ import type { EnsembleSetup } from "./ensemble.ts"
 import { peerLevel } from "./peer/level.ts"
 import type { DataTree, ZkTxn, ZooKeeperDraft, ZooKeeperView } from "./state.ts"
 
-/** What actions that exist at every level of detail do differently at each. */
+/**
+ * The operations that depend on how much detail the model has (`grain`). Actions that exist at every level call them
+ * through `levelOf`: a server without an entry in `peers` is at the atomic level.
+ */
 export interface DetailLevel {
   /** Whether a leader accepts writes and has a zxid left. */
   canWrite(state: ZooKeeperView, ensemble: EnsembleSetup, leader: number): boolean

@@ -1,3 +1,7 @@
+/**
+ * Changes of an ensemble's membership by rolling restarts. Each server has its own list of members, and an operator
+ * replaces the lists one server at a time. Meanwhile the servers can disagree on what a majority is.
+ */
 import { type Action, action } from "../../engine/model.ts"
 import { hasBudget, toBudgets } from "../budgets.ts"
 import { listMemberChoices, type MemberList } from "../member-lists.ts"

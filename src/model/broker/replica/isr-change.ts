@@ -1,3 +1,8 @@
+/**
+ * The leader's side of a change of the ISR: when a follower may join, what the request contains, and what the response
+ * does. A leader has at most one pending change for a partition. The change stays pending until it is accepted or
+ * rejected with INELIGIBLE_REPLICA; after any other error this file leaves it pending.
+ */
 import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import type { JoinIsrInput } from "../../rule-inputs.ts"
@@ -81,7 +86,7 @@ export const isPending = ({ leadership, leaderEpoch, partitionEpoch }: Replica, 
   partitionEpoch === change.partitionEpoch &&
   isSameIsr(leadership.pending.isr, change.isr)
 
-/** The controller's response to a change of the ISR takes effect if the change is still the pending one. */
+/** Applies the controller's response to a change of the ISR, if that change is still the pending one. */
 export function settleIsrChange(
   kafka: Kafka,
   draft: Draft<DataPlane>,

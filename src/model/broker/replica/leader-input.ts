@@ -5,7 +5,10 @@ import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName } from "../state.ts"
 import { advancesBelowMinIsr, requiresMoreThanExist } from "./leader.variants.ts"
 import { logEnd } from "./log.ts"
-/** All that a leader knows. Searches are faster if a step reads less of the state, so frequent steps build this only for a replaced rule. */
+/**
+ * Collects all that a leader knows about a partition, as the input of a rule that a user has replaced. Searches are
+ * faster if a step reads less of the state, so frequent steps build this only if the rule is in fact replaced.
+ */
 export function buildLeaderInput(
   kafka: Kafka,
   state: Pick<DataPlane, "brokers" | "replicas">,

@@ -1,3 +1,10 @@
+/**
+ * The operations on a replica's log: appending, truncating, deleting old records, and recovering after a restart. They
+ * also update what depends on the records: the leader epoch cache, the high watermark and the producer state.
+ *
+ * The index of an entry in `log` is its offset, so deleted records leave nulls below `logStart`. The predicates at the
+ * end of the file select old behaviour, or fixes that no release has.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { BrokerBehaviour } from "../config.ts"

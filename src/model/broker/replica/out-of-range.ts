@@ -26,7 +26,10 @@ export function truncateToRange(kafka: Kafka, replica: Draft<Replica>, id: Follo
   }
 }
 
-/** The follower's part of `rejectsDeletedEpoch`. */
+/**
+ * A fix that no release has: a follower whose log ends exactly where the leader's starts has no record left to compare,
+ * so it starts an empty log. The leader's part of the fix is `rejectsDeletedEpoch`.
+ */
 const startsOverAtLogStart = (behaviour: BrokerBehaviour, replica: Draft<Replica>, { logStart }: LogRange): boolean =>
   logStart > 0 && logStart === logEnd(replica) && distrustsDeletedEpochs(behaviour)
 

@@ -1,3 +1,7 @@
+/**
+ * How a broker computes its responses to consumers: to a fetch, and to a request for the latest offset. These functions
+ * only read the state. The predicates at the end of the file select old behaviour and mutants.
+ */
 import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { ClientMessage, ConsumerResult, FetchError } from "../messages.ts"
 import { replicaName } from "../names.ts"

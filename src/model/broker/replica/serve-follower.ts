@@ -1,3 +1,8 @@
+/**
+ * The leader's side of replication. `serveFollowerFetch` computes the response to a fetch without changing anything,
+ * `canRespondNow` decides whether the fetch waits at the leader, and `updateFollower` applies what the fetch has shown
+ * about the follower. The requests with which a follower finds out where to truncate are served here too.
+ */
 import type { Draft } from "immer"
 import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { EpochEndOffset, FetchError, FetchMessage, LogRange } from "../messages.ts"

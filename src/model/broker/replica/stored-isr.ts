@@ -3,8 +3,8 @@ import type { Kafka } from "../config.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName } from "../state.ts"
 
 /**
- * How leaders change the ISR that the cluster has stored. This is all that replicas ask of whoever keeps the metadata; leaders
- * and partition states come to them as `PartitionState`.
+ * How a leader changes the ISR that is stored in the cluster's metadata. Replicas need nothing else from ZooKeeper or
+ * from the KRaft controller. In the other direction, new leaders and ISRs reach them as a `PartitionState`.
  */
 export interface StoredIsr {
   /** Whether a leader can ask for a new ISR now. */

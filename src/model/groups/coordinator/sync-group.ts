@@ -1,3 +1,7 @@
+/**
+ * How the coordinator of a classic group handles SyncGroup. The request of the group's leader contains the assignment.
+ * The requests of all members wait in `awaitingSync` until the record with that assignment is committed.
+ */
 import { hidesLeadership, rebalancesAtSecondAssignment, rebalancesAtSync } from "./classic.variants.ts"
 import { type ClassicGroupMetadata, type ClassicMember, validateMember } from "./group.ts"
 import { generationOf } from "./group.variants.ts"

@@ -1,3 +1,7 @@
+/**
+ * The timeouts of a group. The coordinator has no clock: the timers that are running follow from the group's state, and
+ * the caller decides when one of them fires and passes it to `expire`.
+ */
 import type { GroupMetadata } from "./group.ts"
 import { rebalanceMsOf } from "./group.ts"
 import { cancelTimer, isKept, type KeptTimer } from "./kept-timers.ts"

@@ -1,3 +1,7 @@
+/**
+ * Builds the model that combines consumer groups with transactions. An application connects the two: it consumes
+ * records as a member of the group, and writes its output and its offsets in a transaction.
+ */
 import type { Draft } from "immer"
 import type { Action, Model } from "../../../engine/model.ts"
 import { inStages } from "../../../engine/stages.ts"

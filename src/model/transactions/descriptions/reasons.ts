@@ -1,3 +1,8 @@
+/**
+ * Writes the sentences that say why a counterexample violates its property. They are worked out from the logs in the
+ * last state. Each `explain…` function recognizes one known cause, and the first one that matches is used. If none
+ * does, rules-at-fault.ts names the configured rules that could be the cause.
+ */
 import type { Where } from "../../../engine/index.ts"
 import type { PartitionName } from "../../broker/state.ts"
 import { joinWithAnd, selectWhere } from "../../timeline-parts.ts"

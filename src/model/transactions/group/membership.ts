@@ -1,3 +1,8 @@
+/**
+ * A simplified consumer group with one input partition, for transactions that commit offsets. Each producer has a
+ * consumer with the same number. A whole rebalance is one record in the offsets log, which names the partition's owner
+ * and the generation. The members learn of it later, when they poll.
+ */
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"

@@ -1,3 +1,7 @@
+/**
+ * The logs of transactions without replication, which makes searches smaller. A partition is only the log of its
+ * current leader. Committing is a single step, and a change of the leader may lose entries that are not committed.
+ */
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"

@@ -1,3 +1,8 @@
+/**
+ * ZooKeeper's data tree: the znodes by path, and the open sessions. A transaction contains the complete new value of
+ * each node that it changes, or null for a deleted one, so applying it needs no checks. In a search a tree is
+ * immutable, and servers can share one.
+ */
 import { original } from "../../../engine/draft/index.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { DataTree, SessionId, ZkSession, ZkTxn, Znode, ZnodePath } from "../state.ts"

@@ -1,3 +1,6 @@
+/**
+ * The timeline's text for the steps that are faults or decisions of a client. It is chosen by the name of the action.
+ */
 import type { Happening } from "../../../engine/index.ts"
 import { describeRestartWithMembers } from "../../member-lists.ts"
 import { formatProcess, networkDescriptions } from "../../network/descriptions.ts"

@@ -1,3 +1,8 @@
+/**
+ * The timeline's text for what a step changed on a server's disk: its log, its snapshots and its epochs. Each function
+ * compares the states before and after the step, and returns phrases whose subject is the server. With `grain: atomic`
+ * a server has no entry in `peers`.
+ */
 import { joinWithAnd } from "../../timeline-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import { holds, lastLogged } from "../servers.ts"

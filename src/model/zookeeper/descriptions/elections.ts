@@ -1,3 +1,8 @@
+/**
+ * The timeline's text for elections: changes of a server's role and of its vote, and the moment when it begins to
+ * serve. The `describe…` functions compare the states before and after a step, and return phrases whose subject is the
+ * server.
+ */
 import { sameData } from "../../../engine/data.ts"
 import { connected } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"

@@ -1,3 +1,8 @@
+/**
+ * Builds the timeline that describes a trace of a ZooKeeper ensemble in words. For each step it runs the describers of
+ * this folder, most of which compare the states before and after the step. If none of them has anything to say, the
+ * step is described by the name of its action, as a minor step.
+ */
 import type { Happening, Story } from "../../../engine/index.ts"
 import type { ZooKeeperState } from "../state.ts"
 import { describeChosenAction } from "./actions.ts"

@@ -1,3 +1,7 @@
+/**
+ * The timeline's text for what a step changed in a server's memory: the transactions that wait to be logged, and the
+ * data tree. The phrases have the server as their subject.
+ */
 import { sameData } from "../../../engine/data.ts"
 import { counterOf, type Zxid } from "../data/zxid.ts"
 import type { Peer } from "../peer/state.ts"

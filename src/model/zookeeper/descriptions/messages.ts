@@ -1,3 +1,8 @@
+/**
+ * The timeline's text for messages: those that are in flight, and the one that a step has handled. A step does not
+ * record its message, so `findArrival` derives the channel from the action and its choice, and takes the oldest message
+ * that the channel had before the step.
+ */
 import type { Happening, InFlightMessage } from "../../../engine/index.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import { type LinkName, linkName, splitLink } from "../../network/state.ts"

@@ -1,3 +1,7 @@
+/**
+ * Explains a violation of a property that requires progress. From the last state it writes sentences that say what each
+ * server is still waiting for: votes, a majority of followers, or ACKs.
+ */
 import type { Where } from "../../../engine/index.ts"
 import { linkName } from "../../network/state.ts"
 import { joinWithAnd } from "../../timeline-parts.ts"

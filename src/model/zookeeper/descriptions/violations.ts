@@ -1,3 +1,8 @@
+/**
+ * Writes the sentence that says how a property of ZooKeeper is violated. A violated property returns a `where`, a
+ * record that names the server, client or zxid concerned. The sentence is looked up by the property's name, or by
+ * `where.what` if the property can be violated in several ways.
+ */
 import type { Where } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import { joinWithAnd } from "../../timeline-parts.ts"
@@ -10,7 +15,7 @@ import { asSentence, formatServers, formatVote, formatZxid } from "./format.ts"
 import { formatRivalQuorum } from "./rival-quorum.ts"
 import { formatDifference } from "./trees.ts"
 
-/** The usual parts of a `where` in words, with the state in which the property is violated. */
+/** The state in which the property is violated, and the server, client and zxid of its `where`, already formatted. */
 interface ViolationContext {
   readonly state: ZooKeeperState
   readonly where: Where

@@ -1,3 +1,7 @@
+/**
+ * The requests of clients that wait at a server (`peer.requests`), and what becomes of them when the client's
+ * connection is lost. Reads are dropped. The other operations stay in the queue and are marked as abandoned.
+ */
 import { castDraft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import { isRead } from "../data/operations.ts"

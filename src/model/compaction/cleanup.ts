@@ -1,3 +1,8 @@
+/**
+ * The actions by which replicas remove data: compaction, retention and the expiry of producers. Each replica cleans its
+ * log on its own, so the logs can differ below the high watermark. The cleaner's rules are in cleaner.ts; this file
+ * decides when a pass is possible and how far it goes. Time (`now`) counts whole periods of delete.retention.ms.
+ */
 import { type Action, action, type Visible } from "../../engine/model.ts"
 import type { KeyedBatch } from "./batch.ts"
 import { cleanableEnd, cleanBatches } from "./cleaner.ts"

@@ -1,3 +1,7 @@
+/**
+ * The timeline of the model `compaction`: a column with each broker's log, the text of each step, and a sentence for
+ * each violated property. Names in braces are filled in from the step's choice, or from the place of the violation.
+ */
 import type { Happening, Step, Story } from "../../engine/index.ts"
 import { type ActionDescriptions, describeAction, fillTemplate, joinWithAnd, selectWhere } from "../timeline-parts.ts"
 import type { KeyedBatch, KeyedRecord } from "./batch.ts"

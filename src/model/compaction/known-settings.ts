@@ -1,3 +1,7 @@
+/**
+ * Maps the names of Kafka's settings to the configuration of the model `compaction`. `is` is the key that a setting
+ * stands for. A setting that the model lacks has only `says`, a hint that tells the user what replaces it.
+ */
 import { kafkaSettings, topicSettings, withOtherKeys } from "../broker/known-settings/table.ts"
 
 const policies = {

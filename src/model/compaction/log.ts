@@ -1,3 +1,8 @@
+/**
+ * One replica's log in the model `compaction`, with pure functions that return a changed log. The producer state is not
+ * stored: it is computed by replaying the batches after `snapshot`. So before batches are removed, the snapshot is
+ * moved past them.
+ */
 import { epochsBefore, epochsFrom, epochsWith } from "../broker/decisions/leader-epochs.ts"
 import type { EpochStart } from "../broker/replica/state.ts"
 import { memoizeOn } from "../memoized.ts"

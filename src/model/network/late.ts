@@ -1,3 +1,8 @@
+/**
+ * Implements the setting `late`, a middle way between delivering messages at once and delaying each of them. Each
+ * prompt action is split in two by its guard: on a channel that is not late it happens within the step that enables it,
+ * and on a late channel it is a step of its own. The fault `DelayChannel` makes a channel late.
+ */
 import type { Draft } from "immer"
 import type { Happening, Step, Story } from "../../engine/index.ts"
 import { type Action, action, type Components, type Model } from "../../engine/model.ts"

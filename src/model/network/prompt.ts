@@ -1,3 +1,10 @@
+/**
+ * Implements the setting `prompt`, which makes a search smaller. A prompt action, typically the handling of a message,
+ * is no step of its own: it runs at the end of whichever step has enabled it. One such run is called a delivery.
+ *
+ * Deliveries happen in a fixed order, by action and then by choice, so a step still has exactly one result. The `place`
+ * of a delivery is its position in that order.
+ */
 import type { Draft } from "immer"
 import { applyEffect } from "../../engine/draft/index.ts"
 import type { Action, Model, Step, Visible } from "../../engine/model.ts"

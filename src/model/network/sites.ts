@@ -1,3 +1,9 @@
+/**
+ * Sites are groups of processes that fail together. This file has their configuration, and three actions that it adds
+ * to a model: `CutSite` cuts all links across a site's border, `HealSite` restores them, and `FailSite` runs the
+ * model's own crash action for each process in the site. Each site has its own budgets, so these faults do not use up
+ * those for single links and processes.
+ */
 import type { Draft } from "immer"
 import * as z from "zod"
 import { type Action, action } from "../../engine/model.ts"

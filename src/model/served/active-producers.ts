@@ -1,3 +1,7 @@
+/**
+ * The producer state of a replica in a served cluster. It is not stored, but computed from the log and from the deleted
+ * batches that the replica remembers. To expire a producer, its last entry in the log is marked `isExpired`.
+ */
 import type { Draft } from "immer"
 import { sequenceModulus } from "../broker/decisions/producer-state.ts"
 import { findFirstKept } from "../broker/replica/sparse-log.ts"

@@ -12,7 +12,11 @@ export interface AbortedTransaction {
   readonly stableAfter: number
 }
 
-/** What `stable-offset.ts` reads from a whole log, kept up to date as the high watermark rises (TransactionIndex). */
+/**
+ * The open and aborted transactions of a log, and its last stable offset. A search computes these from the whole log
+ * each time (`stable-offset.ts`). A served log is too long for that, so this index reads only the entries that the high
+ * watermark has passed since the last call (TransactionIndex).
+ */
 export class TransactionIndex {
   /** The first offset of each producer's open transaction, the oldest first. */
   readonly #open = new Map<number, number>()

@@ -1,3 +1,8 @@
+/**
+ * The state of one controller in the KRaft quorum, and functions that read it. A log is a list of versions, each of
+ * which is the metadata after one batch. The newest leader's log is stored as the cluster's `metadataLog` and not in
+ * the voter, so always read a log through `logOf`.
+ */
 import { connected } from "../../network/channels.ts"
 import type { KraftCluster, VersionedMetadata } from "../state.ts"
 
@@ -56,7 +61,7 @@ export interface Voter {
   readonly lacksLeaderEndpoint?: true
   /** Whether it has fetched from that leader. */
   readonly hasFetched: boolean
-  /** Whether it stands although another one does. Random timeouts make that rare. */
+  /** Whether it stands for election while another controller already does. Random timeouts make that rare. */
   readonly isEarly: boolean
   /** The voters that have said yes and no since it asked for votes. A follower keeps the refusals until it fetches. */
   readonly votes: readonly VoterId[]

@@ -1,3 +1,9 @@
+/**
+ * How a leader sends its changes of the ISR to the controller with AlterPartition. For each partition a broker has at
+ * most one request in flight, and one change that waits to be sent (`isrUpdates`). A change is kept until a response
+ * settles it, and is sent again if the response says that the receiver is not the controller or does not know the
+ * broker's epoch yet.
+ */
 import type { Draft } from "immer"
 import { isServing } from "../../broker/liveness.ts"
 import type { ControllerMessage, IsrChange } from "../../broker/messages.ts"

@@ -1,3 +1,8 @@
+/**
+ * Which `min.insync.replicas` a broker's logs use. A broker knows one value for each topic, and reads it again when it
+ * is notified of a change. A log can have its own value in `logSettings`, which was read when the log was created and
+ * takes precedence until it is dropped here.
+ */
 import type { Draft } from "immer"
 import { topicConfig } from "../../broker/config.ts"
 import { replicaName, topicOf } from "../../broker/names.ts"

@@ -1,3 +1,8 @@
+/**
+ * Three rare faults around a running broker's ZooKeeper session: a failed authentication, a session that is never
+ * renewed, and a controller that fails to resign cleanly. The predicates at the end of the file select what each
+ * version of Kafka does then.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { brokerProcess } from "../../broker/names.ts"

@@ -1,3 +1,10 @@
+/**
+ * How a broker registers in ZooKeeper, and what it does after each new connection. It creates the ephemeral node
+ * `/brokers/ids/<id>`, whose czxid becomes its broker epoch. If the node exists already, it looks up which session owns
+ * it. Once it is registered, `resume` repeats the requests whose responses it may have lost.
+ *
+ * Each request carries a `purpose`, by which actions.ts passes the response to one of the `handle…` functions here.
+ */
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"

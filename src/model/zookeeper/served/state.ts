@@ -1,3 +1,7 @@
+/**
+ * The state of a served ensemble, which real ZooKeeper clients connect to. It is the state of the searched model, but
+ * clients are added and removed as they connect, and snapshots keep the logs short.
+ */
 import { castDraft } from "immer"
 import { linkName, type ProcessName } from "../../network/state.ts"
 import { freshClient } from "../client/connection.ts"

@@ -1,3 +1,8 @@
+/**
+ * How the leader expires sessions. The model has no clock, so there are two actions. If a client is dead or cannot
+ * reach the leader through any server, its session expires as a normal step of the protocol. If it is in contact, the
+ * expiry is a fault and spends a budget. `isInContact` decides which case applies.
+ */
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
 import { carries, connected, peekMessage } from "../../network/channels.ts"

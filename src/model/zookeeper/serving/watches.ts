@@ -1,3 +1,8 @@
+/**
+ * Watches at a server: setting them, firing them when the server applies a transaction, and setting them again when a
+ * client reconnects. They belong to a client's connection, and fire once. Only real clients of a served ensemble can
+ * set persistent ones.
+ */
 import { current } from "../../../engine/draft/index.ts"
 import { send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"

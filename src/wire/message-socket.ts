@@ -1,3 +1,7 @@
+/**
+ * Kafka and ZooKeeper both send each message with its length, in four bytes, before it. This file has that framing, and
+ * a client's connection that delivers whole messages to a listener.
+ */
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
 import { ConnectionError } from "./connection-error.ts"
@@ -13,7 +17,9 @@ interface Listener {
   readonly onClose: (failure: ConnectionError) => void
 }
 
-/** A connection to a server whose messages begin with their length: Kafka's and ZooKeeper's do. It trusts no byte. */
+/**
+ * A connection to a server that sends framed messages. A wrong length or an unreadable message closes it with an error.
+ */
 export class MessageSocket {
   readonly #socket: Socket
   readonly #listener: Listener

@@ -1,3 +1,11 @@
+/**
+ * Starts a command so that it can be stopped together with everything that it has started. Three mechanisms work
+ * together: signals go to the command's process group, a `DescendantTracker` finds daemons that have left the group,
+ * and an orphan guard kills them all if Node itself dies.
+ *
+ * When the command exits, its remaining processes are killed. After a SIGTERM they first get the time to finish their
+ * shutdown.
+ */
 import type { spawn as nodeSpawn } from "node:child_process"
 import type { Readable, Writable } from "node:stream"
 import { setTimeout as sleep } from "node:timers/promises"

@@ -1,3 +1,8 @@
+/**
+ * A TCP proxy on the loopback interface, for putting faults between a client and a server. It can pause all connections
+ * or a single one, close a connection, and pass each chunk through an interceptor that may delay or change it. A pause
+ * loses no bytes: they are forwarded in order when it ends.
+ */
 import { connect, type Socket } from "node:net"
 import { Transform } from "node:stream"
 import type { Address } from "./dial.ts"

@@ -1,3 +1,7 @@
+/**
+ * The server's side of the SASL mechanisms PLAIN and SCRAM. A login is a chain of steps: each takes one token of the
+ * client, and returns the reply and the next step.
+ */
 import { randomBytes } from "node:crypto"
 import { cached } from "../support/collections.ts"
 import { type ScramHash, saltedPassword, scramProofs } from "./sasl.ts"

@@ -1,3 +1,8 @@
+/**
+ * The client's side of the SASL mechanisms PLAIN and SCRAM. A mechanism is a function that logs in through `exchange`,
+ * which sends one token and returns the server's reply. The server's side (sasl-server.ts) shares the computation of
+ * SCRAM's proofs.
+ */
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto"
 import { cached } from "../support/collections.ts"
 import type { SaslClient } from "./access.ts"

@@ -1,3 +1,8 @@
+/**
+ * The building blocks with which the messages of Kafka's protocol are declared, such as `int32.since(3).or(-1)`. A
+ * declaration is plain data: the codec reads and writes messages by it, and TypeScript derives the message's type from
+ * the type of each field's `fallback`. A field is immutable, so `since`, `or` and the like return a changed copy.
+ */
 import type { NumberType } from "../bytes.ts"
 
 export type WireFields = { readonly [name: string]: WireField<unknown> }

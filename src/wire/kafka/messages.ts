@@ -1,3 +1,8 @@
+/**
+ * The table of all Kafka APIs that Quorate knows, the types of their messages, and the client's half of the encoding:
+ * writing a request and reading a response. The server's half is in server-side.ts. The length that precedes each
+ * message is not handled here.
+ */
 import { ByteReader, ByteWriter, readAll } from "../bytes.ts"
 import { DecodeBudget, DecodeError, decodePart } from "../decode-error.ts"
 import { adminApis } from "./apis/admin.ts"

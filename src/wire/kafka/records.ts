@@ -1,3 +1,7 @@
+/**
+ * Reads and writes the record batches that Produce and Fetch carry as bytes, and turns them into the records that an
+ * application would get. A batch's `magic` is its format: 0 and 1 are the old message sets, and 2 is the record batch.
+ */
 import { ByteReader } from "../bytes.ts"
 import { DecodeBudget, DecodeError, decodePart } from "../decode-error.ts"
 import { isData, newBatch, type ProducerSequence, type WireBatch } from "./records/batch.ts"
@@ -68,7 +72,7 @@ export function writeBatch(values: readonly string[], producer?: ProducerSequenc
   ])
 }
 
-/** A record as a history shows it. */
+/** A record as it appears in a recorded history. */
 export type RecordTuple = readonly [offset: number, value: string, epoch: number]
 
 export function recordsOf(batches: readonly WireBatch[]): readonly RecordTuple[] {

@@ -1,3 +1,6 @@
+/**
+ * The server's half of Kafka's encoding: reading a request and writing a response. The client's half is in messages.ts.
+ */
 import { ByteReader, ByteWriter } from "../bytes.ts"
 import { DecodeError } from "../decode-error.ts"
 import { headerTags, type MessageStruct, readStruct, writeStruct } from "./codec.ts"

@@ -1,3 +1,8 @@
+/**
+ * Collects a history of a real cluster as lines of JSON. The first line is a header. Each request then has two lines:
+ * `invoke` before it is sent, and `ok`, `fail` or `info` when its outcome is known. The lines of concurrent clients
+ * interleave.
+ */
 import { writeFileSync } from "node:fs"
 
 type Fields = { readonly [name: string]: unknown }

@@ -1,3 +1,8 @@
+/**
+ * Encodes a ZooKeeper client's requests. An operation has the same form as in a recorded history, where `f` is its
+ * name. `forms` chooses between opcodes that do the same, such as `create` and `create2`. Each request comes with the
+ * function that reads its response.
+ */
 import { type JuteReader, JuteWriter } from "./jute.ts"
 import {
   type CheckOperation,

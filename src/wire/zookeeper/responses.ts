@@ -1,3 +1,7 @@
+/**
+ * Decodes a ZooKeeper server's responses for a client, into the field names that a recorded history uses. A response
+ * does not say which operation it belongs to, so the caller passes the operation.
+ */
 import { DecodeError } from "../decode-error.ts"
 import type { JuteReader } from "./jute.ts"
 import {
@@ -131,7 +135,9 @@ export const failedPart = -1
 
 const partOpcodes = ["create", "create2", "setData", "delete", "check"] as const
 
-/** A multi is answered without an error even if it failed: the operation that failed is among its results. */
+/**
+ * The header of a multi's response has no error even if the multi has failed. The error is in the results of its parts.
+ */
 function readMulti(from: JuteReader, { operations }: MultiOperation): ZooKeeperWireResult {
   const results: ZooKeeperWireResult[] = []
   const failures: string[] = []

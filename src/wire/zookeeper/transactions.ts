@@ -1,3 +1,7 @@
+/**
+ * Decodes an entry of a real ZooKeeper server's transaction log. It extracts only closed sessions, created ephemeral
+ * nodes and deleted nodes, and ignores all other changes.
+ */
 import { JuteReader } from "./jute.ts"
 import { opcodes } from "./operations.ts"
 import { hex } from "./responses.ts"

@@ -1,3 +1,7 @@
+/**
+ * The compression codecs of record batches. Reading counts the unpacked bytes against a `DecodeBudget`, so a small
+ * batch cannot fill the memory. Snappy has one code but two forms: with the framing of the xerial library, or raw.
+ */
 import { gunzipSync, gzipSync } from "node:zlib"
 import { type DecodeBudget, DecodeError, decodePart } from "../../decode-error.ts"
 import { type Compression, compressions } from "./batch.ts"
@@ -9,7 +13,7 @@ interface Codec {
   /** In the lowest three bits of the attributes. */
   readonly code: number
   readonly write: (bytes: Buffer) => Buffer
-  /** Throws `DecodeError`, also in place of unpacking more than the room holds. */
+  /** Throws `DecodeError` if the bytes are broken, or if they unpack to more than the budget has left. */
   readonly read: (bytes: Buffer, budget: DecodeBudget) => Buffer
 }
 

@@ -1,3 +1,7 @@
+/**
+ * The parts of the encoding that all three record formats share: the attributes, the offset and length before each
+ * entry, and the checksum.
+ */
 import { type ByteReader, ByteWriter } from "../../bytes.ts"
 import { DecodeError } from "../../decode-error.ts"
 import type { WireBatch } from "./batch.ts"

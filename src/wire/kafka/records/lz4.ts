@@ -1,3 +1,7 @@
+/**
+ * The LZ4 frame format, as Kafka uses it for compressed batches. The reader unpacks real LZ4. The writer only wraps the
+ * bytes in a valid frame, without compressing them.
+ */
 import { ByteReader } from "../../bytes.ts"
 import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"

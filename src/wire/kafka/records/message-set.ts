@@ -1,3 +1,7 @@
+/**
+ * The record formats with magic 0 and 1. Each record is a message with its own offset and CRC. A compressed batch is
+ * one outer message whose value contains the others.
+ */
 import { crc32 } from "node:zlib"
 import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
 import { type DecodeBudget, DecodeError, decodePart } from "../../decode-error.ts"

@@ -1,3 +1,8 @@
+/**
+ * What a broker does with the bytes of a produced batch. `readSingleBatch` checks the framing and reads the producer,
+ * `inspectBatch` validates the checksum and each record, and `withTime` and `placeBatch` write the broker's timestamp,
+ * offset and leader epoch into it. The checks read the bytes in place, and return the error that Kafka would return.
+ */
 import { ByteReader } from "../../bytes.ts"
 import { DecodeBudget, DecodeError } from "../../decode-error.ts"
 import type { WireBatch } from "./batch.ts"

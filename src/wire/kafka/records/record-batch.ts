@@ -1,3 +1,7 @@
+/**
+ * The record format with magic 2. A batch has one header, with the producer and a CRC-32C, followed by its records,
+ * which may be compressed. Each record stores its offset and timestamp as differences from those in the header.
+ */
 import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
 import { type DecodeBudget, decodePart } from "../../decode-error.ts"
 import type { WireBatch, WireRecord } from "./batch.ts"

@@ -1,3 +1,7 @@
+/**
+ * Snappy, in the two forms that Kafka's clients send: one raw block, or several blocks in the framing of the xerial
+ * library. The readers unpack real snappy. The writers produce valid output without compressing it.
+ */
 import { ByteReader, ByteWriter } from "../../bytes.ts"
 import { type DecodeBudget, DecodeError } from "../../decode-error.ts"
 import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"

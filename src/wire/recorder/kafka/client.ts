@@ -19,7 +19,10 @@ export interface BrokerConnector {
   onThrottled?(api: Api, pause: number): void
 }
 
-/** One process of a history. It never repeats a request. */
+/**
+ * A Kafka client whose requests and responses are written to a history, under one process name. It never retries a
+ * request. The outcome is `ok`, `fail`, or `info` if the error leaves open whether a write has happened.
+ */
 export class KafkaClient {
   readonly #cluster: BrokerConnector
   readonly #history: HistoryRecorder

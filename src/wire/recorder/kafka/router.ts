@@ -26,7 +26,7 @@ export class KafkaRouter {
     return this.#brokers[this.#turn % this.#brokers.length] ?? -1
   }
 
-  /** Takes note of the leaders in a response to `metadata`. An old broker cannot undo what a newer one said. */
+  /** Remembers the leaders in a Metadata response, except those with an older leader epoch than it knows already. */
   learn(response: KafkaCallResult<TopicLeaders>): void {
     for (const { name, partitions } of response.type === "ok" ? response.topics : [])
       for (const { partition, leader, epoch } of partitions) {

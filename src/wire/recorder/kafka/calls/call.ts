@@ -1,3 +1,8 @@
+/**
+ * A call describes one Kafka request for the recorder, without sending it: the request itself, how to read the
+ * response, and what the history shows. `f` is the name of the operation in the history. The other files of this folder
+ * build calls, and `KafkaClient` sends them.
+ */
 import type { CallOptions } from "../../../kafka/connection.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../kafka/messages.ts"
 

@@ -1,3 +1,7 @@
+/**
+ * The recorder's requests for finding a coordinator and for a group's offsets. Each function only describes a request:
+ * `f` and `seen` are its name and its fields in the history, and `read` picks what the history shows of the response.
+ */
 import { only } from "../../../kafka/messages.ts"
 import { call, splitPartitionName, type TopicPartitionName, uncertainErrorsWithAcksAll } from "./call.ts"
 import type { PartitionPosition } from "./logs.ts"

@@ -1,3 +1,8 @@
+/**
+ * The recorder's Produce, Fetch and ListOffsets requests, each for one partition. Each function only describes a
+ * request: `f` and `seen` are its name and its fields in the history, and `read` picks what the history shows of the
+ * response.
+ */
 import { only } from "../../../kafka/messages.ts"
 import { type ProducerSequence, readBatches, recordsOf, withoutAborted, writeBatch } from "../../../kafka/records.ts"
 import {

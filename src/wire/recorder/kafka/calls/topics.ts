@@ -1,3 +1,7 @@
+/**
+ * The recorder's requests about topics. Each function only describes a request: `f` and `seen` are its name and its
+ * fields in the history, and `read` picks what the history shows of the response.
+ */
 import { only, type WirePartitionMetadata } from "../../../kafka/messages.ts"
 import { call, uncertainErrors } from "./call.ts"
 

@@ -1,3 +1,7 @@
+/**
+ * The recorder's requests of a transactional producer. Each function only describes a request: `f` and `seen` are its
+ * name and its fields in the history, and `read` picks what the history shows of the response.
+ */
 import { only } from "../../../kafka/messages.ts"
 import { call, splitPartitionName, type TopicPartitionName, uncertainErrorsWithAcksAll } from "./call.ts"
 import { commitOffset } from "./groups.ts"
@@ -19,7 +23,10 @@ function withProducer({
   return { errorCode, producer: { id: `${producerId}`, epoch: producerEpoch } }
 }
 
-/** It never names the present epoch. A fenced producer that does can abort the transaction of its successor. */
+/**
+ * The request never contains the producer's current id and epoch. If a fenced producer sends them, it can abort the
+ * transaction of its successor.
+ */
 export function initProducer(transactionalId?: string, transactionTimeoutMs = 60_000) {
   return call({
     f: "init-producer",

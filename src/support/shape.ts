@@ -1,3 +1,8 @@
+/**
+ * Answers questions about what a zod schema accepts, for error messages and help texts: which keys or values are valid
+ * at a path, what the defaults are, and how to say in words what was expected. It works on the schema's JSON Schema
+ * form, which is called its shape here.
+ */
 import * as z from "zod"
 import { joinTruncated, normaliseName } from "./nearest.ts"
 import { type DataPath, formatPath } from "./problem.ts"

@@ -1,3 +1,8 @@
+/**
+ * Validates data against a zod schema, and rewrites zod's issues as messages of the form "expected …, found …; did you
+ * mean …?". `validateData` returns the problems, `checkOptions` throws them for the options of a library function, and
+ * `checkDocument` throws them with their lines and columns in a YAML file.
+ */
 import type * as z from "zod"
 import type { ErrorCode } from "./errors.ts"
 import { findNearest, formatSuggestion } from "./nearest.ts"
@@ -53,12 +58,12 @@ interface ValidationContext {
   readonly hint: KeyHint
 }
 
-/** What is wrong in two ways, such as a number that is too large to be whole as well, may be one thing in our words. */
+/** Two issues of zod can result in the same message, as for a number that is both too large and not a safe integer. */
 const deduplicate = (all: readonly ValidationIssue[]): readonly ValidationIssue[] => [
   ...new Map(all.map((one) => [JSON.stringify([one.path, one.says]), one])).values(),
 ]
 
-/** The same for (a part of) a document, with the line and column of each error. */
+/** Validates a document, or its part at the path `at`. Throws all errors, each with its line and column. */
 export function checkDocument<T>(
   document: SpecDocument,
   schema: z.ZodType<T>,
@@ -135,11 +140,11 @@ function unknownKey(path: DataPath, valid: readonly string[], hint: KeyHint): Va
   return { path, part: "key", says: `expected a known key, found ${shortenKey(key)}${meant}` }
 }
 
-/** A definition may say the whole, from `expected` on, or only what it expects. */
+/** A schema's custom message is either complete, and then begins with `expected`, or only names what it expects. */
 const completeMessage = (message: string, value: unknown): string =>
   message.startsWith("expected ") ? message : `expected ${message}, found ${describeFound(value)}`
 
-/** A definition may phrase what it expects itself; what zod says where it does not is put into our form. */
+/** Turns a schema's own message, or zod's default one, into the form `expected …`. */
 const rephrase = (message: string): string => `expected ${message.replace(/^Invalid \w+: /, "text that ")}`
 
 const shortenKey = (key: string): string => (key.length > 60 ? `${key.slice(0, 60)}…` : key)
@@ -153,7 +158,7 @@ function wrongValueIssue(path: DataPath, value: unknown, shape: SchemaShape, dis
   return { path, part: "value", says: `expected ${expected}, found ${describeFound(value)}${meant}${typoHint}` }
 }
 
-/** What makes a text of a line that was meant to be a name and a value. */
+/** A hint for a line that was meant as `name: value`, but that YAML reads as one string because of a typo. */
 function hintAtTypo(text: string): string {
   if (/^[\w.-]+:\S/.test(text)) return "; write a space after the colon"
   return /^[\w.-]+\s*=/.test(text) ? "; write a colon and a space instead of =" : ""

@@ -1,3 +1,7 @@
+/**
+ * Reads YAML into plain data, and remembers the line and column of each key and value, so that later checks can point
+ * to them. Only a safe subset of YAML is accepted: one document, without aliases, tags or duplicate keys.
+ */
 import { join } from "node:path"
 import type { LineCounter, Node, Pair } from "yaml"
 import { cached } from "../collections.ts"
@@ -76,7 +80,9 @@ const pathsIn = (data: unknown, path: DataPath = []): readonly DataPath[] =>
 /** With a fixed schema, a line `%YAML 1.1` does not turn `on` into `true` and 0777 into 511. */
 const options = { schema: "core", prettyErrors: false, uniqueKeys: false, logLevel: "error" } as const
 
-/** The same for a text at hand. Nothing in it is ever evaluated: no tags, no aliases, one document. */
+/**
+ * Parses a text as one YAML document, and throws a `QuorateError` if it is not valid. Tags and aliases are rejected.
+ */
 export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
   const yaml = loadYaml()
   const lines = new yaml.LineCounter()

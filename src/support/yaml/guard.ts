@@ -38,13 +38,15 @@ export function guardYaml(text: string, { isForeign = false }: GuardOptions = {}
 
 interface LexerPosition {
   offset: number
-  /** Of open `[` and `{`. */
+  /** The number of open `[` and `{`. */
   depth: number
-  /** Of `-`, `?` and `:` on this line, each of which can open a level. */
+  /** The number of `-`, `?` and `:` on this line, each of which can open a level. */
   onLine: number
 }
 
-/** Byte order mark aside, what the lexer says about the text rather than of it. */
+/**
+ * Whether a token is one of the markers that the lexer inserts. They are not part of the text, and take no room in it.
+ */
 export const isControl = (word: string): boolean => word === "\x02" || word === "\x18" || word === "\x1f"
 
 function checkToken(word: string, place: LexerPosition): string | null {

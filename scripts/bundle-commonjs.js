@@ -4,6 +4,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
+import { buildIdDefinition } from "./build-id.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
 const dist = join(root, "dist")
@@ -39,7 +40,7 @@ await build({
   format: "cjs",
   target: "node20",
   supported: { "dynamic-import": false },
-  define: { "import.meta.url": "bundleUrl" },
+  define: { ...buildIdDefinition, "import.meta.url": "bundleUrl" },
   banner: { js: '"use strict"; const bundleUrl = require("node:url").pathToFileURL(__filename).href;' },
   footer: { js: `/* Includes zstddec:\n\n${licence}*/` },
   logLevel: "warning",

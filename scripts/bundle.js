@@ -4,6 +4,7 @@ import { readdirSync, rmSync } from "node:fs"
 import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
+import { buildIdDefinition } from "./build-id.js"
 import { writeOutput } from "./write-output.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
@@ -53,6 +54,7 @@ const options = {
   platform: "node",
   format: "esm",
   target: "node20",
+  define: buildIdDefinition,
   write: false,
   logLevel: "warning",
 }

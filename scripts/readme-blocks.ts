@@ -9,6 +9,7 @@ import { type Bug, readOpenBugs } from "../src/formats/spec/bugs.ts"
 import { glossary } from "../src/formats/spec/glossary.ts"
 import { vocabularies } from "../src/incidents/events/vocabularies.ts"
 import { assertModel } from "../src/index.ts"
+import { formatBuild } from "../src/support/build-id.ts"
 import { groupBy } from "../src/support/collections.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { actionTables } from "./action-tables.ts"
@@ -130,7 +131,8 @@ function failure(): string {
   try {
     assertModel(twoPhaseCommit("always"), [atomic], { seed: 1 })
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    // With the id, the page would change with each commit.
+    return (error instanceof Error ? error.message : String(error)).replace(` (${formatBuild()})`, "")
   }
   throw new Error("the planted bug was not found")
 }

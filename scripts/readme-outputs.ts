@@ -1,4 +1,5 @@
 // What the README's examples print. Each is run, and `…` stands for the lines that the README leaves out.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -6,6 +7,7 @@ import { transformSync } from "esbuild"
 import * as fc from "fast-check"
 import { raftAdapter } from "../examples/raft/adapter.ts"
 import * as quorate from "../src/index.ts"
+import { formatBuild } from "../src/support/build-id.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { fencedBlocks } from "../test/helpers/markdown.ts"
 import { printed } from "./bundled-command.ts"
@@ -40,7 +42,8 @@ async function failureOf(source: string): Promise<string> {
   try {
     await new Function("modules", `return (async () => {${code}})()`)(modules)
   } catch (error) {
-    if (error instanceof Error) return error.message
+    // With the id, the README would change with each commit.
+    if (error instanceof Error) return error.message.replaceAll(`, ${formatBuild()}`, "")
   }
   throw new Error(`the example does not fail:\n${source}`)
 }

@@ -11,7 +11,7 @@ describe("check", () => {
     expect([code, err]).toEqual([0, ""])
     expect(out.split("\n")).toEqual([
       "✓ passed: spec/scenarios/default.yaml",
-      expect.stringMatching(/^ {2}Checked 1 property in 300 random runs, 14 states; [\d.]+ s$/),
+      expect.stringMatching(/^ {2}Checked 1 property in 300 random runs, 14 states; build \w{12}; [\d.]+ s$/),
       "  Random runs are no proof.",
       "  ! 300 runs saw only 14 distinct states. Larger budgets would test more than further runs.",
       "Details: quorate check default --seed 1 --verbose",
@@ -239,5 +239,5 @@ test("list shows models, properties and scenarios", () => {
 test("help and version", () => {
   expect(run().out).toContain("quorate check [SCENARIO…]")
   expect(run("help", "check").out).toBe(run("check", "--help").out)
-  expect(run("--version").out).toBe("9.9.9")
+  expect(run("--version")).toEqual({ code: 0, out: "9.9.9", err: expect.stringMatching(/^build [0-9a-f]{12}$/) })
 })

@@ -1,3 +1,4 @@
+import { formatBuild } from "../support/build-id.ts"
 import { QuorateError } from "../support/errors.ts"
 import { formatSuggestion } from "../support/nearest.ts"
 import { packageRoot } from "../support/package-root.ts"
@@ -32,6 +33,8 @@ function dispatch(
   if (run !== undefined) return run(first === "help" ? ["--help"] : rest, context)
   if (first === "--version" || first === "-V") {
     context.io.out(version(context.root))
+    // Scripts compare the whole of stdout with a version.
+    context.io.err(formatBuild())
     return 0
   }
   const [topic] = rest

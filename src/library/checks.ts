@@ -26,6 +26,7 @@ import {
   findIdleSettings,
   findUnexercised,
 } from "../search/doubts.ts"
+import { formatBuild } from "../support/build-id.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { formatSuggestion } from "../support/nearest.ts"
@@ -108,12 +109,13 @@ export function assertModel<S extends object>(
   checkProperties(properties)
   if (properties.every(({ kind }) => kind === "sometimes")) assertTrusted("assertModel", [{ kind: "noProperty" }])
   const { watched, listDoubts } = watchProperties(properties, selectNamed(model, properties))
-  const counts = engine.assertModel(model, watched, parameters, (violation, seed) => {
+  const counts = engine.assertModel(model, watched, parameters, (violation, seed, again) => {
     checkChoicesOf(model, violation)
     return [
       `After ${formatCount(violation.steps.length, "step")}:`,
       storyText(model, violation),
       ...saveFailure(traceDir, () => createRunTrace(origin, violation, seed)),
+      `${again} (${formatBuild()})`,
     ]
   })
   // With a reporter, a run may have failed without an error.

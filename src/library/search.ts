@@ -8,6 +8,7 @@ import { describeShortfall } from "../search/changed-rules.ts"
 import { type Doubt, decideVerdict, formatShare } from "../search/doubts.ts"
 import type { SearchOptions } from "../search/plan.ts"
 import type { SearchReport } from "../search/report.ts"
+import { formatBuild } from "../support/build-id.ts"
 import { omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
@@ -122,7 +123,9 @@ export function assertScenario(given: object, options: ScenarioOptions & TraceDi
     ...(settings.length === 0 ? [] : [`With these settings: ${settings.join(" ")}`]),
     storyText(model, violation),
     ...saveFailure(options.traceDir, () => traceOf(scenario, report, violation)),
-    ...(report.engine === "random" ? [`To see it again: ${JSON.stringify({ seed: report.seed })}`] : []),
+    ...(report.engine === "random"
+      ? [`To see it again: ${JSON.stringify({ seed: report.seed })} (${formatBuild()})`]
+      : []),
   ]
   throw new Error(lines.join("\n"))
 }

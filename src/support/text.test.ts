@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { formatData, truncateAlike } from "./text.ts"
+import { formatData, truncateAlike, wrapText } from "./text.ts"
 
 test("texts that are too long are cut so that their first difference stays in sight", () => {
   const log = (last: string): string => `[${"{epoch: 0, value: 1}, ".repeat(8)}${last}]`
@@ -33,4 +33,9 @@ test.each([
   [["orders-0", "1@0", "1,2", "3.9.1", "two words"], "[orders-0, 1@0, 1,2, 3.9.1, two words]"],
 ])("a string has quotes only if it could be misread: %j", (value, text) => {
   expect(formatData(value)).toBe(text)
+})
+
+test("wrapText keeps a build id on one line with the word before it", () => {
+  expect(wrapText("the seed is 1, build 0123456789ab", 20)).toEqual(["the seed is 1,", "build 0123456789ab"])
+  expect(wrapText("the seed is 1, build the cluster", 20)).toEqual(["the seed is 1, build", "the cluster"])
 })

@@ -65,12 +65,15 @@ export const formatCount = (count: number, one: string, many = `${one}s`): strin
 export const formatList = (words: readonly string[], last = "and"): string =>
   words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`
 
+/** A build id stays on one line with the word before it, so that a search for both finds them. */
+const wordGap = /\s+(?!(?<=\bbuild )[0-9a-f]{12}\b)/
+
 /** Breaks a text at spaces so that no line is longer than `width`. The first line and the others begin as given. */
 export function wrapText(text: string, width: number, first = "", rest = first): readonly string[] {
   const lines: string[] = []
   let line = first
   let isEmpty = true
-  for (const word of text.trim().split(/\s+/)) {
+  for (const word of text.trim().split(wordGap)) {
     if (!isEmpty && line.length + 1 + word.length > Math.max(width, 20)) {
       lines.push(line)
       line = rest + word

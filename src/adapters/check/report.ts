@@ -1,3 +1,4 @@
+import { formatBuild } from "../../support/build-id.ts"
 import { alignColumns } from "../../support/columns.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { formatNodeTimeline } from "../nodes/report/timeline.ts"
@@ -112,7 +113,7 @@ function formatCoverage(report: ReportData, settings: NodeSettings | undefined):
   const skipped = without.length > 0 ? `, without ${formatList(without)}` : ""
   const hasHits = report.known?.some((one) => one.runs > 0)
   return [
-    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} node${sizes === "1" ? "" : "s"} (seed ${seed})${skipped}`,
+    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} node${sizes === "1" ? "" : "s"} (seed ${seed}, ${formatBuild()})${skipped}`,
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .flatMap(([label, items]) => wrapText(`${label}: ${items.join(", ")}`, width, "  ", "    ")),
@@ -153,7 +154,7 @@ function formatDifference(
       : formatComparison(timeline.filter((row) => "model" in row))),
     "",
     ...(detail === undefined ? [] : wrapLines(detail)),
-    `  ${formatCount(run.nodes, "node")}${topic}${start}. Found in run ${runs} (seed ${seed}): ${formatCount(run.events.length, "event")}${shrunk}.${retries}`,
+    `  ${formatCount(run.nodes, "node")}${topic}${start}. Found in run ${runs} (seed ${seed}, ${formatBuild()}): ${formatCount(run.events.length, "event")}${shrunk}.${retries}`,
     ...(file === undefined ? [] : [`  The run is in ${file}`]),
   ]
 }

@@ -1,6 +1,7 @@
 import type { FailureOf } from "../../commands/chaos/core/finished-run.ts"
 import { describeRepeats, descriptionOf } from "../../commands/chaos/report-text.ts"
 import type { RealConfirmation, RealServers, RunTimelineEntry } from "../../commands/chaos/types.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { version } from "../../support/version.ts"
@@ -49,7 +50,7 @@ function formatFailure(
     codeBlock([
       `${servers.release}, ${formatCount(servers.count, "server")} on one machine`,
       ...confirmation.clients.map((client) => `client: ${client}`),
-      `quorate ${version()} on ${process.platform}`,
+      `quorate ${version()} (${formatBuild()}) on ${process.platform}`,
     ]),
     "## Server settings",
     codeBlock(

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/finished-run.ts"
 import { serializeFailure } from "../../commands/chaos/options/saved.ts"
 import { formatChaosReport } from "../../commands/chaos/report-text.ts"
+import { buildId } from "../../support/build-id.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import type { Io } from "../io.ts"
 import { formatJunitXml, type JunitCase } from "../print/junit.ts"
@@ -95,7 +96,8 @@ function save(name: string, text: string, index: number, { values }: ChaosReques
 function formatJson(report: ReportOf, findings: readonly ReplayableFailure[]): string {
   const [failure, ...others] = findings.map((one) => ({ ...one, timeline: undefined }))
   const otherFailures = report.otherFailures && others
-  return JSON.stringify({ ...report, timeline: undefined, failure, otherFailures, saved: failure?.saved }, null, 2)
+  const json = { ...report, build: buildId(), timeline: undefined, failure, otherFailures, saved: failure?.saved }
+  return JSON.stringify(json, null, 2)
 }
 
 /** One test case per property, and one more for each further failure of the same property. */

@@ -7,6 +7,7 @@ import type { Advice } from "../../incidents/advice/advice.ts"
 import { describeEnding, describeExemption, nameLosses, nameOutage } from "../../incidents/result/ending-text.ts"
 import type { RunEvent } from "../../incidents/run/run-incident.ts"
 import type { Finding, Witness } from "../../incidents/timings/search.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { drawIncidentTrace, formatIncidentTimeline, isKafka, nameEvent } from "../print/incident-timeline.ts"
@@ -121,6 +122,7 @@ export function formatIncidentReport(
       ...[...warnOfEvents(timings), ...warnOfBounds(checked)].map((text) => `! ${text}`),
       ...(hasSettledAdvice ? [] : describeSettledAdvice(checked)),
       ...describeScope(checked),
+      `Checked with ${formatBuild()}.`,
       ...files,
     ]),
     ...(request.verbose ? formatDetails(checked, io) : []),

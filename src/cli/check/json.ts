@@ -6,12 +6,13 @@ import type { BoundHit, Violation } from "../../engine/index.ts"
 import { parentNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
+import { buildId } from "../../support/build-id.ts"
 import { describeProfile } from "../print/evidence.ts"
 import { moduleToJson } from "./module-lines.ts"
 import type { SavedTraces } from "./save-traces.ts"
 
 /**
- * What `check --json` prints of one scenario. The same seed gives the same bytes, except `seconds` and `workers`.
+ * What `check --json` prints of one scenario. The same build and seed give the same bytes, except `seconds` and `workers`.
  * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
  */
 export function checkToJson(
@@ -44,6 +45,7 @@ export function checkToJson(
     steps: isRandom ? report.steps : 0,
     seconds: Math.round(seconds * 1000) / 1000,
     seed: isRandom ? report.seed : null,
+    build: buildId(),
     strategy: isRandom ? (settings.strategy ?? "swarm") : null,
     workers,
     bytesPerState: isRandom ? null : report.bytesPerState,

@@ -2,6 +2,7 @@ import { dirname } from "node:path"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { goalsOf, isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import { isNotice, type PropertyReport } from "../../engine/index.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
@@ -119,7 +120,7 @@ function describeSearched(checked: CheckResult): string {
   const search = report.engine === "random" ? formatCount(report.runs, "random run") : "an exhaustive search"
   const { replayed = 0 } = checked.searched?.report.storedTraces ?? {}
   const traces = replayed === 0 ? "" : `, ${formatCount(replayed, "trace")}`
-  return `Checked ${formatCount(held, "property", "properties")} in ${search}${traces}, ${formatCount(report.states.distinct, "state")}; ${seconds.toFixed(1)} s`
+  return `Checked ${formatCount(held, "property", "properties")} in ${search}${traces}, ${formatCount(report.states.distinct, "state")}; ${formatBuild()}; ${seconds.toFixed(1)} s`
 }
 
 type WarningList = readonly [title: string, names: readonly string[]]

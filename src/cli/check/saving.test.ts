@@ -1,10 +1,13 @@
 import { execFileSync } from "node:child_process"
-import { mkdirSync, readdirSync } from "node:fs"
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { isWindows } from "../../../test/helpers/posix.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { jugs } from "../../../test/helpers/toys/toy-systems.ts"
 import type { Checkpoint } from "../../engine/index.ts"
+import type { System } from "../../formats/spec/system.ts"
+import { buildId } from "../../support/build-id.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
 import { openCheckpointFile } from "../process/checkpoint-file.ts"
@@ -107,4 +110,51 @@ test("a saved search is for one scenario, and names its file where it cannot con
   quorate(root, exhaustive("--checkpoint", file), onDisk)
   const { code, err } = quorate(root, exhaustive("--set", "target=7", "--checkpoint", file), onDisk)
   expect([code, err]).toEqual([65, expect.stringContaining(`${file}: the saved search cannot be resumed: it belongs`)])
+})
+
+describe("a saved search of another build", () => {
+  const file = join(root, "build.search")
+  const check = (systems: readonly System[] | undefined, ...more: readonly string[]) =>
+    quorate(root, exhaustive("--checkpoint", file, "--json", ...more), onDisk, undefined, systems)
+
+  /** The same model, except that its actions lead nowhere. */
+  const changedJugs: System = {
+    ...jugs,
+    model(...given) {
+      const model = jugs.model(...given)
+      return { ...model, actions: model.actions.map((action) => ({ ...action, effect: () => undefined })) }
+    },
+  }
+
+  function saveAs(build: string): void {
+    rmSync(file, { force: true })
+    check(undefined, "--depth", "2")
+    writeFileSync(file, readFileSync(file, "latin1").replace(buildId(), build), "latin1")
+  }
+
+  test("continues if it fits the model, and says which build began it", () => {
+    saveAs("0123456789ab")
+    const { out, err } = check(undefined)
+    expect(JSON.parse(out)).toMatchObject({ verdict: "holds", build: buildId(), states: { distinct: 16 } })
+    expect(err).toContain(`build 0123456789ab began this search, and this is build ${buildId()}.`)
+    expect(err).not.toContain("it begins again")
+  })
+
+  test("begins again if it does not fit, and says so", () => {
+    saveAs("0123456789ab")
+    const { out, err } = check([changedJugs])
+    expect(JSON.parse(out).states.distinct).toBe(1)
+    expect(err).toContain("it begins again")
+    expect(check([changedJugs]).err).not.toContain("note:")
+  })
+
+  test("is not replaced by a different search", () => {
+    saveAs("0123456789ab")
+    expect(check(undefined, "--all")).toMatchObject({ code: 65, err: expect.stringContaining("another search") })
+  })
+
+  test("differs from one of this build, which is an error if it does not fit", () => {
+    saveAs(buildId())
+    expect(check([changedJugs])).toMatchObject({ code: 65, err: expect.stringContaining("the model has changed") })
+  })
 })

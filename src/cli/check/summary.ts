@@ -2,6 +2,7 @@ import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import type { CheckpointStatus } from "../../commands/check/saved-search.ts"
 import type { BoundHit } from "../../engine/index.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { describeProfile } from "../print/evidence.ts"
@@ -72,13 +73,13 @@ export function formatOtherProperties(checked: CheckResult): readonly string[] {
 
 function describeSize({ report, seconds, searched }: CheckResult): string {
   const { distinct, generated } = report.states
-  const time = `${seconds.toFixed(1)} s`
+  const ending = `${formatBuild()}; ${seconds.toFixed(1)} s`
   if (report.engine === "exhaustive")
-    return `Exhaustive search: ${formatCount(distinct, "distinct state")} of ${formatNumber(generated)} generated, depth ${report.depth}; ${time}`
+    return `Exhaustive search: ${formatCount(distinct, "distinct state")} of ${formatNumber(generated)} generated, depth ${report.depth}; ${ending}`
   const { clusters = 1 } = searched?.report ?? {}
   const spread = clusters > 1 ? ` in ${formatNumber(clusters)} clusters` : ""
   const runs = `${formatCount(report.runs, "run")}${spread} with ${formatCount(report.steps, "step")}`
-  return `Random runs: ${runs}, ${formatCount(distinct, "distinct state")}, the longest run ${report.depth} states; seed ${report.seed}; ${time}`
+  return `Random runs: ${runs}, ${formatCount(distinct, "distinct state")}, the longest run ${report.depth} states; seed ${report.seed}; ${ending}`
 }
 
 /** What share of the states of a saved search the runs came across. */

@@ -1,6 +1,7 @@
 import type { CheckResult, TimingsReport } from "../../commands/check/outcome.ts"
 import { isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { formatDetails } from "./details.ts"
@@ -32,7 +33,7 @@ export function formatTimingsReport(
     ? "Looked for the goal"
     : `Checked ${formatCount(held.length, "property", "properties")}`
   const sentences = [
-    `${what} in ${formatCount(timings.tried, "timing")} of ${formatCount(timings.events.length, "event")}; ${checked.seconds.toFixed(1)} s`,
+    `${what} in ${formatCount(timings.tried, "timing")} of ${formatCount(timings.events.length, "event")}; ${formatBuild()}; ${checked.seconds.toFixed(1)} s`,
     describeComplete(timings),
     explainResult(checked),
   ]

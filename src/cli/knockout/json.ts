@@ -2,6 +2,7 @@ import { findGaps } from "../../commands/knockout/gaps.ts"
 import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
 import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import { buildId } from "../../support/build-id.ts"
 
 /** What `knockout --json` prints. */
 export function knockoutToJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult) {
@@ -10,6 +11,7 @@ export function knockoutToJson(scenario: Scenario, settings: RunSettings, found:
     scenario: scenario.file,
     model: scenario.system.name,
     engine: settings.engine ?? "random",
+    build: buildId(),
     standing: found.unchanged,
     promises: found.properties.map(({ name }) => name),
     losses: found.rows.map(({ change, here, isPossible, broken, small, together, why }) => ({

@@ -3,6 +3,7 @@ import { expect, test } from "vitest"
 import { type CommandResult, fileIn, narrowTerminal, quorate, rowsOf, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { jugs } from "../../../test/helpers/toys/toy-systems.ts"
 import { hashData } from "../../commands/check/shard-json.ts"
+import { buildId } from "../../support/build-id.ts"
 import type { Io } from "../io.ts"
 
 const root = toyRoot()
@@ -71,7 +72,27 @@ function ofOtherBuild(): string {
   return JSON.stringify({ shard: { ...content, checksum: hashData(content) } })
 }
 
+/** A shard as a build with another id, or with none, would write it. */
+function withBuild(report: string, build: string | undefined): string {
+  const { checksum: _, build: _own, ...rest } = JSON.parse(report).shard
+  const content = { ...rest, ...(build && { build }) }
+  return JSON.stringify({ shard: { ...content, checksum: hashData(content) } })
+}
+
+test("shards from before build ids are merged with a note", () => {
+  const merged = merge([withBuild(first, undefined), withBuild(second, undefined)])
+  expect(merged).toMatchObject({ code: 0, err: expect.stringContaining("these shards have no build id") })
+  expect(merge([first, second]).err).toBe("")
+})
+
+test("merge rejects shards that agree with each other, but are not of its own build", () => {
+  const merged = merge([first, second].map((report) => withBuild(report, "0123456789ab")))
+  expect(merged).toMatchObject({ code: 65, err: expect.stringContaining("1.json: build 0123456789ab wrote it") })
+})
+
 test.each([
+  [`2.json: build 0123456789ab wrote it, and this is build ${buildId()}.`, [withBuild(second, "0123456789ab")]],
+  [`2.json: a build without an id wrote it, but build ${buildId()} wrote`, [withBuild(second, undefined)]],
   ["expected 2 shards, found 1. Missing: 2/2.", [first]],
   ["2.json is shard 2/2 too, and has different results", [second, ofOtherBuild()]],
   ["2.json: its JSON is truncated", [second.slice(0, -40)]],

@@ -36,6 +36,8 @@ function mergeShards(
   const shards = readAllShards(files, version(root))
   const [first] = shards
   if (first === undefined) throw new QuorateError("USAGE", "merge: expected the reports of all shards, found none")
+  if (first.build === undefined)
+    io.err("note: these shards have no build id, so merge cannot tell whether the same code ran all of them")
   const { source } = first
   const { model, module, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
   if (module !== extension.source?.digest) {

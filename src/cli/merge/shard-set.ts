@@ -1,4 +1,5 @@
 import { hashData, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
+import { buildId, formatBuild } from "../../support/build-id.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { formatCount } from "../../support/text.ts"
@@ -14,6 +15,11 @@ export interface ShardFile extends Omit<ShardJson, "tally"> {
 
 /** Missing shards that a message names. */
 const namedMax = 20
+
+const useOneBuild = "Builds can make different runs from the same seed, so run all shards and merge with one build"
+
+const describeBuild = ({ build }: Pick<ShardJson, "build">): string =>
+  build === undefined ? "a build without an id" : `build ${build}`
 
 /** One file for each shard of a check, in their order. Fails unless the files are all shards of one check. */
 export function readAllShards(files: readonly string[], version: string): readonly ShardFile[] {
@@ -35,6 +41,11 @@ export function readAllShards(files: readonly string[], version: string): readon
 }
 
 function refuseForeign(shard: ShardFile, first: ShardFile): void {
+  if (shard.build !== first.build)
+    throw new QuorateError(
+      "FILE",
+      `${shard.file}: ${describeBuild(shard)} wrote it, but ${describeBuild(first)} wrote ${first.file}. ${useOneBuild}`,
+    )
   const found = listCheckOptions(shard)
   const expected = listCheckOptions(first)
   const name = [...found.keys(), ...expected.keys()].find((key) => found.get(key) !== expected.get(key))
@@ -92,7 +103,7 @@ const bytesMax = 64 * 1024 ** 2
 
 const again = "Run this shard again"
 
-/** Reads the report of a shard that this version of Quorate wrote, or says why the file is none. */
+/** Reads the report of a shard that this build of Quorate wrote, or says why the file is none. Where it has no id, only its version is compared. */
 export function readShard(file: string, version: string): ShardJson {
   const refusal = (message: string): QuorateError => new QuorateError("FILE", `${file}: ${message}`)
   const text = readText(file, bytesMax).trim()
@@ -110,6 +121,8 @@ export function readShard(file: string, version: string): ShardJson {
     throw refusal(`Quorate ${JSON.stringify(written)} wrote it, and this is "${version}". Use one version everywhere`)
   const { data } = shardSchema.safeParse(partAt(report, ["shard"]))
   if (data === undefined || !isIntact(data)) throw refusal(`its field shard was changed after it was written. ${again}`)
+  if (data.build !== undefined && data.build !== buildId())
+    throw refusal(`${describeBuild(data)} wrote it, and this is ${formatBuild()}. ${useOneBuild}`)
   return data
 }
 

@@ -2,6 +2,7 @@ import { testAdapterProgram } from "../../adapters/check/test-program.ts"
 import { adapterDepthMax } from "../../adapters/protocol/options.ts"
 import type { ImplementationOptions } from "../../adapters/protocol/types.ts"
 import type { AdapterReport } from "../../adapters/result/finished-run.ts"
+import { buildId } from "../../support/build-id.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
@@ -65,7 +66,9 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
   try {
     const tested = await testAdapterProgram(command, options, { workers, onLog, onSubject }).finally(progress.end)
     const report = addNotes(tested, listLateFlags(command))
-    const text = values.json ? JSON.stringify(report, null, 2) : report.text + formatReplay(report, command, values, io)
+    const text = values.json
+      ? JSON.stringify({ ...report, build: buildId() }, null, 2)
+      : report.text + formatReplay(report, command, values, io)
     io[form ? "err" : "out"](text.split("\n").map(escapeControlCharacters).join("\n"))
     if (form || values.html) drawCounterexample(report, form, values.html, io)
     if (io.isInterrupted()) return exitInterrupted

@@ -3,6 +3,7 @@ import { formatReport } from "../../commands/test/messages/report-lines.ts"
 import type { TestReportView } from "../../commands/test/messages/sentences.ts"
 import type { TestProgress } from "../../commands/test/options.ts"
 import { testServer } from "../../commands/test/test-server.ts"
+import { buildId } from "../../support/build-id.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
@@ -36,7 +37,9 @@ export function writeReport(tested: TestReportView, values: TestArguments, io: I
   const style = { width: io.width, isVerbose: values.verbose === true, paint: createStyles(io) }
   const lines =
     values.json === true
-      ? JSON.stringify(report, null, 2).split("\n").map(escapeControlCharacters)
+      ? JSON.stringify({ ...report, build: buildId() }, null, 2)
+          .split("\n")
+          .map(escapeControlCharacters)
       : [...formatReport(tested, style), ...formatNextSteps(report, values, isSaved ? save : undefined, io)]
   io.out(lines.join("\n"))
   if (html !== undefined) writePages(html, [createTestPage(tested)], io)

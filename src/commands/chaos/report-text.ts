@@ -1,3 +1,4 @@
+import { formatBuild } from "../../support/build-id.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
@@ -77,7 +78,7 @@ function describeFailure(failure: FailureOf, effort = ""): ChaosReportText {
 }
 
 export const describeEffort = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
-  `${formatCount(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
+  `${formatCount(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${formatBuild()}, ${Math.round(seconds)} s`
 
 /** What the verdict assumes, and what it leaves out. */
 export function describeScope({

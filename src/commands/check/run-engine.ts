@@ -14,12 +14,14 @@ import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { listConditional } from "../../formats/spec/property-names.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { selectDemanded, withDemandedSituations } from "../../search/doubts.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { listNamedProperties, selectProperties, withNoticeTracking } from "./chosen-properties.ts"
 import { negateGoal, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import {
+  findOtherBuild,
   isFormerSearch,
   loadKnownStates,
   newCheckpointWriter,
@@ -126,14 +128,23 @@ function searchAll(
       const of = resolveSearchIdentity(scenario, saved)
       return exhaustive(model, properties, { ...options, ...(place && { checkpoint: place }), of })
     })
+  if (file === undefined || checkpoint?.load === undefined) return searchFrom(checkpoint)
+
+  const asked = { properties: properties.map(({ name }) => name), all: all === true, symmetry }
+  const otherBuild = withFileName(file, () => findOtherBuild(openSavedSearch(host, file), scenario, asked))
+  if (otherBuild !== undefined)
+    host.err(
+      `note: ${file}: ${otherBuild} began this search, and this is ${formatBuild()}. It continues if a sample of its states fits the model. To check all states with this build, delete the file`,
+    )
   try {
     return searchFrom(checkpoint)
   } catch (error) {
     const isUnusable = error instanceof QuorateError && error.code === "FILE"
-    if (!isUnusable || file === undefined || !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
+    if (!isUnusable) throw error
+    if (otherBuild === undefined && !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
     host.err(
-      `note: ${file}: an earlier version of Quorate saved this search, and the model has changed: it begins again`,
+      `note: ${file}: another build of Quorate saved this search, and this one cannot continue it: it begins again`,
     )
-    return searchFrom(omitUndefined<Checkpoint>({ ...(checkpoint as Checkpoint), load: undefined }))
+    return searchFrom(omitUndefined<Checkpoint>({ ...checkpoint, load: undefined }))
   }
 }

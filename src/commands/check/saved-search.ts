@@ -4,6 +4,7 @@ import { dropIneffectiveChoices } from "../../formats/spec/configuration.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { listLaterChoices, upgradeConfiguration } from "../../formats/trace/later-choices.ts"
+import { buildId } from "../../support/build-id.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { version } from "../../support/version.ts"
@@ -14,9 +15,12 @@ type SearchTarget = Pick<Scenario, "config" | "system" | "model">
 
 const revisionOf = ({ system, config }: SearchTarget): number => system.revision?.(config) ?? 0
 
-/** Identifies a search, besides its model and properties: the version that started it, the model's revision, and the configuration. */
+/**
+ * Identifies a search, besides its model and properties, as `VERSION@BUILD+REVISION CONFIG`. The version and the build are those that
+ * began the search. A revision of 0 is left out, and files from before build ids have no `@BUILD`.
+ */
 const formatIdentity = (scenario: SearchTarget): string =>
-  `${version()}${revisionOf(scenario) === 0 ? "" : `+${revisionOf(scenario)}`} ${JSON.stringify(scenario.config)}`
+  `${version()}@${buildId()}${revisionOf(scenario) === 0 ? "" : `+${revisionOf(scenario)}`} ${JSON.stringify(scenario.config)}`
 
 const parseRevision = (of: string): number => Number(/^\S+\+(\d+) /.exec(of)?.[1] ?? 0)
 
@@ -27,6 +31,24 @@ const parseRevision = (of: string): number => Number(/^\S+\+(\d+) /.exec(of)?.[1
 export function resolveSearchIdentity(scenario: SearchTarget, load: Checkpoint["load"]): string {
   const known = load === undefined ? undefined : readKnownStates(load)
   return known !== undefined && matchesScenario(known, scenario) ? known.of : formatIdentity(scenario)
+}
+
+/**
+ * Names the build that began a saved search, if it is another one and the search is the one that is asked for now. A file of a
+ * different search is never replaced, because the user may have named it by mistake.
+ */
+export function findOtherBuild(
+  load: Checkpoint["load"],
+  scenario: SearchTarget,
+  asked: Pick<KnownStates, "properties" | "all" | "symmetry">,
+): string | undefined {
+  if (load === undefined) return undefined
+  const known = readKnownStates(load)
+  const { properties, all, symmetry } = known
+  if (!matchesScenario(known, scenario) || !sameData({ properties, all, symmetry }, asked)) return undefined
+  const [, savedVersion, build] = /^([^\s@+]*)(?:@(\w+))?/.exec(known.of) ?? []
+  if (build === buildId()) return undefined
+  return build === undefined ? `Quorate ${savedVersion}` : `build ${build}`
 }
 
 /** Whether a saved search is of the model and the configuration of a scenario. */

@@ -10,6 +10,7 @@ import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
 import type { JobResult } from "../../search/job.ts"
 import type { SearchResult } from "../../search/report.ts"
 import type { SearchTally } from "../../search/tally.ts"
+import { buildId } from "../../support/build-id.ts"
 import { invariant } from "../../support/errors.ts"
 import type { CheckOptions } from "./options.ts"
 import type { CheckResult } from "./outcome.ts"
@@ -49,6 +50,8 @@ export const shardSchema = z.object({
   index: z.int().min(1),
   count: z.int().min(1),
   version: z.string(),
+  /** Shards from before build ids have none. */
+  build: z.string().optional(),
   /** The check as it was written, so that `merge` needs no other file. */
   source: z.object({ file: z.string(), text: z.string(), set: names, run: settings, module: z.string().optional() }),
   /** The resolved settings, which are the same in all shards. */
@@ -112,6 +115,7 @@ export function encodeShard(
   const content = {
     ...shard,
     version,
+    build: buildId(),
     source: {
       file: scenario.file,
       text,

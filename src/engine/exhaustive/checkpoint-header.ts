@@ -128,7 +128,7 @@ export const otherSearchError = (): QuorateError =>
   )
 
 /** What a saved search says about the states of a model. */
-export interface KnownStates {
+export interface KnownStates extends Pick<SearchIdentity, "properties" | "all"> {
   readonly model: string
   /** The `of` that the caller gave to the search. */
   readonly of: string
@@ -143,8 +143,9 @@ export interface KnownStates {
 export function readKnownStates(load: CheckpointReader): KnownStates {
   const header = readHeader(load)
   const { position } = header
-  const { model, of, symmetry } = parseSavedIdentity(header)
-  return { model, of, distinct: position.distinct, isComplete: position.expanded === position.distinct, symmetry }
+  const { model, of, properties, all, symmetry } = parseSavedIdentity(header)
+  const isComplete = position.expanded === position.distinct
+  return { model, of, properties, all, distinct: position.distinct, isComplete, symmetry }
 }
 
 /** What was searched. For a search to be resumed, only actions that it has never taken may differ. */

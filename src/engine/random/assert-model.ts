@@ -37,8 +37,8 @@ function refuseLeadsTo<S>(caller: string, properties: readonly Property<S>[]): v
     )
 }
 
-/** Returns the lines that show a counterexample. */
-type Describe = (violation: Violation, seed: number) => readonly string[]
+/** Returns the lines that show a counterexample. The last one, `again`, has the parameters that reproduce it. */
+type Describe = (violation: Violation, seed: number, again: string) => readonly string[]
 
 const newRunArbitrary = <S extends object>(setup: RunSetup<S>, format?: (run: Run) => string): RunArbitrary<S> =>
   new RunArbitrary({ ...setup, format, shrinkTo: "thorough", shouldStop: () => false }, noObserver as RunObserver<S>)
@@ -53,7 +53,7 @@ export function assertModel<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
   parameters: fc.Parameters<[Run]> & RunOptions = {},
-  describe: Describe = formatSteps,
+  describe: Describe = (violation, _seed, again) => [...formatSteps(violation), again],
 ): { readonly steps: number; readonly depth: number } {
   const { depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax, ...others } = parameters
   const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties, describe) } = others
@@ -99,7 +99,7 @@ function report<S>(details: fc.RunDetails<[Run]>, properties: readonly Property<
   const replay = JSON.stringify({ seed: details.seed, path: details.counterexamplePath, endOnFailure: true })
   const verbose = details.verbose === fc.VerbosityLevel.None ? [] : [fc.defaultReportMessage(details)]
   const headline = `Property ${violation.property} is violated: ${description}`
-  throw new Error([headline, ...describe(violation, details.seed), `To see it again: ${replay}`, ...verbose].join("\n"))
+  throw new Error([headline, ...describe(violation, details.seed, `To see it again: ${replay}`), ...verbose].join("\n"))
 }
 
 function formatSteps({ where, steps, healing, unsettledAfter }: Violation): readonly string[] {

@@ -5,6 +5,7 @@ import { mixHash } from "../../engine/index.ts"
 import { type AnyArbitrary, isArbitrary } from "../../engine/random/portable-arbitrary.ts"
 import { countEvidenceNeeded, describeShortfall } from "../../search/changed-rules.ts"
 import type { Doubt } from "../../search/doubts.ts"
+import { formatBuild } from "../../support/build-id.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { invariant, QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
@@ -174,8 +175,8 @@ function runBatch({ judge, evidence, traceDir }: Suite, runs: AnyArbitrary<Simul
     ...(failure ? [] : [`Your check fails: ${cause instanceof Error ? cause.message : String(cause)}`]),
     ...describeFailure(link, failure, traceDir),
     suiteSeed === undefined
-      ? `Found after ${formatCount(details.numRuns, "run")}. To see it again: ${JSON.stringify({ seed, path })}`
-      : `Found in the runs that were added for a changed rule. To see it again: ${JSON.stringify({ seed: suiteSeed })}`,
+      ? `Found after ${formatCount(details.numRuns, "run")}. To see it again: ${JSON.stringify({ seed, path })} (${formatBuild()})`
+      : `Found in the runs that were added for a changed rule. To see it again: ${JSON.stringify({ seed: suiteSeed })} (${formatBuild()})`,
   ]
   throw new Error(lines.join("\n"), failure ? {} : { cause })
 }

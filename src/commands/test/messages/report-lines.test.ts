@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from "node:util"
 import { expect, test } from "vitest"
 import { brokenGuarantee, difference, nastyReport, someReport } from "../../../../test/helpers/test-reports.ts"
 import { colours } from "../../../../test/helpers/toy-io.ts"
+import { formatBuild } from "../../../support/build-id.ts"
 import type { TestReport } from "../report.ts"
 import { formatReport } from "./report-lines.ts"
 import type { TestReportView } from "./sentences.ts"
@@ -15,7 +16,8 @@ const printed = (
 
 test("a report has the verdict, the features, what was not checked, and broken guarantees before conventions", () => {
   expect(printed({}, { width: 80 })).toBe(`✗ violated: kafka://localhost:9092 violates 1 guarantee and 1 convention
-  Checked 3 of 5 rules on 1 broker: seed 1, 400 runs, 12,345 requests, 21 s
+  Checked 3 of 5 rules on 1 broker: seed 1, ${formatBuild()}, 400 runs, 12,345
+  requests, 21 s
 
   Feature       Result          Rules  Checks
   fetch         ✓ passed       1 of 1   2,000

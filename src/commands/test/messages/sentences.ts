@@ -1,4 +1,5 @@
 import type { StrictRule } from "../../../oracle/strict/core/rule.ts"
+import { formatBuild } from "../../../support/build-id.ts"
 import { formatCount, formatList, formatNumber } from "../../../support/text.ts"
 import type { TestOptions } from "../options.ts"
 import type { Divergence, FeatureResult, TestReport, VersionUse } from "../report.ts"
@@ -61,7 +62,10 @@ export const sum = (counts: readonly number[]): number => counts.reduce((all, on
 export function describeCoverage({ report, replay }: TestReportView): string {
   const { server, seed, runs, requests, seconds, features } = report
   const all = sum(features.map(({ rules }) => rules.length))
-  const work = replay === undefined ? `seed ${seed}, ${formatCount(runs, "run")}` : formatCount(runs, "saved case")
+  const work =
+    replay === undefined
+      ? `seed ${seed}, ${formatBuild()}, ${formatCount(runs, "run")}`
+      : formatCount(runs, "saved case")
   const time = seconds < 10 ? seconds.toFixed(1) : Math.round(seconds)
   const checked = sum(features.map(countCheckedRules))
   return `Checked ${checked} of ${all} rules on ${server}: ${work}, ${formatCount(requests, "request")}, ${time} s`

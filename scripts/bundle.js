@@ -1,10 +1,12 @@
 // Builds the command and the library: `node scripts/bundle.js [FOLDER [MORE ENTRIES…]]`, to `dist` by default. Node would need
 // longer to load each of our modules by itself than most commands need for their work, and would do it again in each thread.
+// The command is split into chunks, of which it loads only those that it needs. The library is one script (`bundle-library.js`).
 import { readdirSync, rmSync } from "node:fs"
 import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { buildIdDefinition } from "./build-id.js"
+import { buildLibraryScript, createEntryModules, libraryEntryPoints } from "./bundle-library.js"
 import { writeOutput } from "./write-output.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
@@ -12,7 +14,7 @@ const [folder = "dist", ...more] = process.argv.slice(2)
 const outdir = resolve(root, folder)
 
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
-const entries = ["src/index.ts", "src/serve/index.ts", "src/cli/worker.ts"]
+const entries = [...libraryEntryPoints, "src/cli/worker.ts"]
 
 /** More would make the lines of a stack trace too long. */
 const foldersInName = 3
@@ -60,7 +62,7 @@ const options = {
 }
 
 try {
-  const [shared, bin] = await Promise.all([
+  const [shared, bin, library] = await Promise.all([
     build({
       ...options,
       entryPoints: [...entries, ...more],
@@ -70,8 +72,11 @@ try {
     }),
     // The main thread reads the table of commands, but loads none of them.
     build({ ...options, entryPoints: ["src/cli/bin.ts"], external: ["*/command.ts", "./reference/*"] }),
+    buildLibraryScript(options),
   ])
-  const outputFiles = [...renameChunks(shared), ...bin.outputFiles]
+  const entryModules = createEntryModules(outdir, shared.metafile)
+  const chunks = renameChunks(shared).filter(({ path }) => !entryModules.some((entry) => entry.path === path))
+  const outputFiles = [...chunks, ...bin.outputFiles, library, ...entryModules]
   outputFiles.forEach(writeOutput)
   removeOldCode(outputFiles)
 } catch (error) {

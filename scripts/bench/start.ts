@@ -6,6 +6,12 @@ import { median } from "./table.ts"
 
 const commands = ["help", "check published/kip-320 --depth 5", "replay KIP-101", "bugs --kafka 3.9.1"]
 
+/** Each row's title, with the arguments for Node. */
+const listPrograms = (dist: string): readonly (readonly [title: string, args: readonly string[]])[] => [
+  ['import "quorate"', [join(dist, "src/index.js")]],
+  ...commands.map((command) => [command, [join(dist, "src/cli/bin.js"), ...command.split(" ")]] as const),
+]
+
 function secondsOf(args: readonly string[], hasCache = true): number {
   const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: hasCache ? undefined : "1" }
   const start = performance.now()
@@ -15,10 +21,9 @@ function secondsOf(args: readonly string[], hasCache = true): number {
   return (performance.now() - start) / 1_000
 }
 
-/** The time of short commands as a multiple of `node -e 0`, which runs right before each of them. */
+/** The time of the import and of short commands as a multiple of `node -e 0`, which runs right before each of them. */
 export function startTable(dist: string, rounds: number): readonly string[] {
-  const rows = commands.map((command) => {
-    const args = [join(dist, "src/cli/bin.js"), ...command.split(" ")]
+  const rows = listPrograms(dist).map(([title, args]) => {
     // The first run fills the cache.
     secondsOf(args)
     const runs = Array.from({ length: rounds }, () => ({
@@ -27,7 +32,7 @@ export function startTable(dist: string, rounds: number): readonly string[] {
       cold: secondsOf(args, false),
     }))
     const ratio = (kind: "warm" | "cold"): string => median(runs.map((run) => run[kind] / run.node)).toFixed(1)
-    return `| \`${command}\` | ${median(runs.map(({ warm }) => warm)).toFixed(2)} | ${ratio("warm")} | ${ratio("cold")} |`
+    return `| \`${title}\` | ${median(runs.map(({ warm }) => warm)).toFixed(2)} | ${ratio("warm")} | ${ratio("cold")} |`
   })
   return [
     "| Command | Seconds | Multiple of `node -e 0` | The same without the cache |",

@@ -142,19 +142,19 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
-    "cli",
-    "adapters commands deployment driver/instance engine formats incidents model oracle page properties search serve real-servers support wire node yaml jiti",
-    "Parses, prints and exits",
-  ],
-  [
     "library",
-    "commands/check deployment engine formats incidents model properties search support node zod fast-check",
+    "commands/check deployment engine formats incidents model properties search support node zod fast-check immer",
     "Typed scenarios, simulations, arbitraries, assertions, and checks of their arguments",
   ],
   [
     "index",
     "adapters commands engine formats incidents library model oracle properties search serve support",
     "The library",
+  ],
+  [
+    "cli",
+    "adapters commands deployment driver/instance engine formats incidents index library/load-bundle model oracle page properties search serve real-servers support wire node yaml jiti",
+    "Parses, prints and exits",
   ],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
   ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, expect, test } from "vitest"
+import { buildId } from "../../src/support/build-id.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-bundle-"))
@@ -37,6 +38,11 @@ test("a build that fails says why, so that old code does not run", async () => {
   })
 })
 
+test("the command and the library have the build id of the sources", () => {
+  expect(readFileSync(join(folder, "library.cjs"), "utf8")).toContain(buildId())
+  expect(readFileSync(join(folder, chunkOf("src/support/build-id.ts")), "utf8")).toContain(buildId())
+})
+
 /** Our modules in the files that Node loads for an entry, by the comments of esbuild. */
 function modulesOf(entry: string, imports: RegExp): readonly string[] {
   const loaded = new Set([join(folder, entry)])
@@ -56,7 +62,8 @@ const talksToServers = (module: string): boolean =>
     module,
   )
 
-test.each(["src/index.js", "src/cli/worker.js"])("%s loads the wire layer only when it talks to a server", (entry) => {
+test("the command loads the wire layer only when it talks to a server", () => {
+  const entry = "src/cli/worker.js"
   expect(modulesOf(entry, atOnce)).toContain("src/support/errors.ts")
   expect(modulesOf(entry, atOnce).filter(talksToServers)).toEqual([])
   expect(modulesOf(entry, everNeeded)).toContain("src/wire/message-socket.ts")

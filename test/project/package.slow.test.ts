@@ -19,7 +19,9 @@ import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
+import { buildId } from "../../src/support/build-id.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { version } from "../../src/support/version.ts"
 import { startFakeZooKeeper } from "../helpers/fake-zookeeper/index.ts"
 import { installNode } from "../helpers/install-node.ts"
 import { deadLinks, examplesOf, fencedBlocks } from "../helpers/markdown.ts"
@@ -137,6 +139,15 @@ describe("installed from npm pack, where there is nothing else", () => {
     expect(fingerprints(join(gitApp, "node_modules/quorate"))).toEqual(fingerprints(installed))
   })
 
+  test("a packed file and a Git URL have the build id of the sources", () => {
+    for (const project of [app, gitApp]) {
+      const { stdout, stderr } = spawnSync(join(project, "node_modules/.bin/quorate"), ["--version"], {
+        encoding: "utf8",
+      })
+      expect([stdout, stderr]).toEqual([`${version()}\n`, `build ${buildId()}\n`])
+    }
+  })
+
   test.each([
     ["a packed file", "writable", app],
     ["a packed file", "read-only", app],
@@ -173,18 +184,35 @@ describe("installed from npm pack, where there is nothing else", () => {
   )
 
   test.each([
-    ["import", "--input-type=module", 'await import("quorate")', "dist/chunks/"],
+    ["import", "--input-type=module", 'await import("quorate")'],
     // Like Jest, Node takes the CommonJS build with this flag.
-    ["require", "--no-experimental-require-module", 'require("quorate")', "dist/cjs/library.js"],
-  ])("with %s, a stack trace has real names, files and lines", (_, flag, load, location) => {
+    ["require", "--no-experimental-require-module", 'require("quorate")'],
+  ])("with %s, a stack trace has real names, files and lines", (_, flag, load) => {
     const code = `try { (${load}).findScenario("missing") } catch (error) { console.log(error.stack) }`
     const stack = run(app, process.execPath, flag, "-e", code)
     const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
-    expect(file, stack).toContain(location)
+    expect(file, stack).toContain("dist/library.cjs")
     const lines = readFileSync(file.startsWith("file:") ? fileURLToPath(file) : file, "utf8").split("\n")
     expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
     const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))
     expect(source).toBe("// src/formats/spec/find-scenario.ts")
+  })
+
+  test("with an empty, a filled, an unwritable or no cache, the library shares its objects and the user's packages", () => {
+    const project = projectWith({ "shared.mjs": readFileSync(join(packageRoot, "test/consumer/shared.mjs"), "utf8") })
+    const cache = join(project, "cache")
+    const runWith = (env: NodeJS.ProcessEnv): string =>
+      execFileSync(process.execPath, ["shared.mjs"], {
+        cwd: project,
+        env: { ...process.env, ...env },
+        encoding: "utf8",
+      })
+    const withoutCache = runWith({ QUORATE_CACHE: cache, NODE_DISABLE_COMPILE_CACHE: "1" })
+    expect(withoutCache).toMatch(new RegExp(`To see it again: {"seed":7,.*} \\(build ${buildId()}\\)`))
+    expect(existsSync(cache)).toBe(false)
+    for (const QUORATE_CACHE of [cache, cache, join(project, "shared.mjs")])
+      expect(runWith({ QUORATE_CACHE })).toBe(withoutCache)
+    expect(readdirSync(join(cache, "compiled"))).toEqual([expect.stringMatching(/^index-/)])
   })
 
   test("it has what it needs, and nothing else", () => {
@@ -201,7 +229,12 @@ describe("installed from npm pack, where there is nothing else", () => {
     expect(built.filter((path) => !/\.(c?js|d\.ts|json)$/.test(path))).toEqual([])
     const scripts = built.filter((path) => /\.c?js$/.test(path) && path !== "dist/page/browser.js")
     const evaluatesText = /\b(new Function|new Script|eval|runIn(This)?Context)\(/
-    expect(scripts.filter((path) => evaluatesText.test(readFileSync(join(installed, path), "utf8")))).toEqual([])
+    // Only the loader of the library runs text. The library's copy of zod compiles its parsers through an alias of Function.
+    const modules = scripts.flatMap((path) =>
+      readFileSync(join(installed, path), "utf8").split(/^(?=\/\/ \S+\.[jt]s$)/m),
+    )
+    const evaluating = modules.filter((text) => evaluatesText.test(text)).map((text) => text.split("\n", 1)[0])
+    expect(evaluating).toEqual(["// src/support/cached-script.ts", "// src/library/load-bundle.ts"])
   })
 
   test("the links of its pages lead somewhere", () => {

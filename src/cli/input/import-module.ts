@@ -15,6 +15,7 @@ type Exports = Readonly<Record<string, unknown>>
 export async function importExports(file: string): Promise<Exports> {
   if (readFileSync(file).includes(0))
     throw new QuorateError("FILE", "Node runs only code in UTF-8. Save it in that encoding")
+  await import("./share-library.ts")
   return mergeDefaultExport(await hostModule(file, () => importFile(resolve(file))))
 }
 

@@ -1,4 +1,6 @@
 import * as z from "zod"
+// Through `z.core`, a bundle would include all of zod, with its messages in every language.
+import { $constructor } from "zod/v4/core"
 import { isRecord } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
@@ -25,7 +27,7 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
   const system = systems.find(({ config }) => config === schema)
   if (system === undefined) return schema
   const base: z.core.$constructor<z.ZodType> = schema._zod.constr as z.core.$constructor<z.ZodType>
-  const Profiled = z.core.$constructor<z.ZodType>("ProfiledConfig", (instance, definition) => {
+  const Profiled = $constructor<z.ZodType>("ProfiledConfig", (instance, definition) => {
     base.init(instance, definition)
     const { parse } = instance._zod
     instance._zod.parse = (payload, context) => {

@@ -1,0 +1,66 @@
+// Builds the library as one script, `library.cjs`. `src/library/load-bundle.ts` runs it for ES modules, and `write-commonjs.js` writes
+// the entries for CommonJS. The script exports a function, so that each of them can pass its own `require`.
+import { readFileSync } from "node:fs"
+import { dirname, join, relative } from "node:path"
+import { build } from "esbuild"
+
+/** The entries of the package by name. Each is built to the path of its source. */
+const entries = { index: "src/index", serve: "src/serve/index" }
+
+/** The script includes these, because Node is slow to load their many files, and zstddec has no CommonJS build. */
+const includedPackages = ["pako", "yaml", "zod", "zstddec"]
+
+export const libraryEntryPoints = [...Object.values(entries).map((path) => `${path}.ts`), "src/library/load-bundle.ts"]
+
+/** This module loads `yaml` in a way that esbuild cannot follow, so the library would load a second copy of it. */
+const includeYaml = {
+  name: "include-yaml",
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /support.yaml.library\.ts$/ }, () => ({
+      contents: 'export const loadYaml = () => require("yaml")',
+    })),
+}
+
+/**
+ * One character beyond ASCII makes V8 decode the whole script to two bytes a character. esbuild escapes those in strings. The others
+ * are in comments and in regular expressions, where an escape means the same.
+ */
+const escapeToAscii = (text) =>
+  text.replaceAll(/[\u0080-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`)
+
+/** Builds the script with the `options` of the other bundles, and returns its path and its text. */
+export async function buildLibraryScript({ outdir, packages: _, ...options }) {
+  const read = (path) => readFileSync(join(options.absWorkingDir, path), "utf8")
+  const { dependencies } = JSON.parse(read("package.json"))
+  const licences = includedPackages.map((name) => `/* Includes ${name}:\n\n${read(`node_modules/${name}/LICENSE`)}*/`)
+  const loaders = Object.entries(entries).map(([name, path]) => `exports.${name} = () => require("./${path}.ts")`)
+  const { outputFiles } = await build({
+    ...options,
+    stdin: { contents: loaders.join("\n"), resolveDir: options.absWorkingDir },
+    outfile: join(outdir, "library.cjs"),
+    // Paths in the output are then the same, even if node_modules is a link.
+    preserveSymlinks: true,
+    external: Object.keys(dependencies).filter((name) => !includedPackages.includes(name)),
+    plugins: [includeYaml],
+    format: "cjs",
+    supported: { "dynamic-import": false },
+    define: { ...options.define, "import.meta.url": "bundleUrl" },
+    banner: { js: 'module.exports = function (require, bundleUrl) { "use strict"; const exports = {};' },
+    footer: { js: ["return exports }", ...licences].join("\n") },
+  })
+  const [{ path, text }] = outputFiles
+  return { path, text: escapeToAscii(text) }
+}
+
+/** The ES modules that export the script's entries. They replace those that esbuild has built, and take their names from `metafile`. */
+export function createEntryModules(outdir, metafile) {
+  return Object.entries(entries).map(([name, path]) => {
+    const { exports } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === `${path}.ts`)
+    const root = relative(dirname(path), ".").replaceAll("\\", "/")
+    const text = [
+      `import { loadEntry } from "${root}/src/library/load-bundle.js"`,
+      `export const {\n  ${exports.join(",\n  ")},\n} = loadEntry("${name}", new URL("${root}/library.cjs", import.meta.url))\n`,
+    ].join("\n")
+    return { path: join(outdir, `${path}.js`), text }
+  })
+}

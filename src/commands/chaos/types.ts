@@ -1,5 +1,10 @@
 import type { applicationProperties } from "./catalogue.ts"
 
+/*
+ * The public types of plans and reports. Their field names are released, so some keep older words: `promise` is a
+ * property, `story` a timeline, `cure` a fix, and `says` a message.
+ */
+
 /** A fault type, as results and saved files name it. `quorate help chaos` describes each. */
 export type FaultKind =
   | "kill"
@@ -40,7 +45,10 @@ export type ApplicationPromise = ApplicationProperty
 /** A fault, and when to inject it. */
 export interface PlannedFault<Name extends FaultName = FaultKind> {
   readonly kind: Name
-  /** The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request through a proxy. */
+  /**
+   * The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request
+   * through a proxy.
+   */
   readonly at: string
   /** Which occurrence of `at` triggers the fault, counted from the previous fault. 1 is the next one. */
   readonly count: number
@@ -55,7 +63,9 @@ export interface PlannedFault<Name extends FaultName = FaultKind> {
 /** The faults of one run, in order. */
 export type FaultPlan<Name extends FaultName = FaultKind> = readonly PlannedFault<Name>[]
 
-/** The argument of the function that starts an application instance. The id of a record is its key, unless keys repeat. */
+/**
+ * The argument of the function that starts an application instance. The id of a record is its key, unless keys repeat.
+ */
 export interface ApplicationContext {
   readonly brokers: string[]
   readonly bootstrapServers: string
@@ -111,7 +121,7 @@ export interface RunTimeline {
   readonly log: readonly (RunLogLine & { readonly isRelevant: boolean })[]
 }
 
-/** What shows the cause of a verdict other than `passed`. */
+/** The log and the timeline that explain a verdict other than `passed`. */
 export interface RunEvidence {
   /** The file with the full log of the run. Its folder has the logs of the other runs that did not pass. */
   readonly logs?: string | undefined
@@ -193,6 +203,34 @@ export interface ProfileEntry {
   readonly flag?: string
 }
 
+/** What the runs that passed have shown about a property that was not enabled. It never changes the verdict. */
+export interface OptionalPropertyFinding<
+  Property extends string = ApplicationProperty,
+  Kind extends string = FaultKind,
+> {
+  readonly property: Property
+  /**
+   * - `violated`: these runs would have violated the property.
+   * - `expected`: they would have too, but in a way that the fault asks for, such as an exit after `fail`.
+   * - `suspected`: they point to a violation, but did not wait long enough to tell.
+   * - `unjudged`: they could not show whether it holds.
+   */
+  readonly outcome: "violated" | "expected" | "suspected" | "unjudged"
+  /** How many of the `passedRuns` had this outcome. */
+  readonly runs: number
+  readonly passedRuns: number
+  /** What one of these runs has shown, or why it could not judge. */
+  readonly says: string
+  /** The faults of that run. For a crash, only the last fault before it. */
+  readonly after: readonly Kind[]
+  /** The other faults after which, on their own or as the last one before a crash, a run had this outcome. */
+  readonly alsoAfter: readonly Kind[]
+  /** For a crash: the last error in the log of the instance, or else its last line. */
+  readonly line?: string | undefined
+  /** The option that checks the property, such as `--property never-crashes`. */
+  readonly option: string
+}
+
 /** The result of `testApplication`. */
 export interface ChaosReport extends FaultReport<ApplicationProperty, PlannedFault> {}
 
@@ -205,6 +243,10 @@ export interface FaultReport<Property extends string, Fault extends { readonly k
   readonly failure?: ShrunkFailure<Property, Fault>
   /** Further distinct failures. `failure` does the worst harm. */
   readonly otherFailures?: readonly ShrunkFailure<Property, Fault>[]
+  /** What the runs have shown about the properties that were not enabled. Missing if there is a `failure`. */
+  readonly optionalProperties?: readonly OptionalPropertyFinding<Property, Fault["kind"]>[]
+  /** Set if the check was stopped before its end. All counts then cover only the runs that had finished. */
+  readonly isInterrupted?: boolean
   /** What the verdict does not cover, and what Quorate has adapted to. */
   readonly notes?: readonly string[]
   /** The number of records in each output, over all runs. */
@@ -223,7 +265,7 @@ export interface FaultReport<Property extends string, Fault extends { readonly k
   readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */
   readonly fired: Readonly<Partial<Record<Fault["kind"], number>>>
-  /** Not counting those that shrink and confirm a failure. */
+  /** The number of finished runs, without those that only shrink or confirm a failure. */
   readonly runs: number
   /** How many of the `runs` had no fault. */
   readonly runsWithoutFaults?: number

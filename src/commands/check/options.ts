@@ -1,3 +1,5 @@
+// The options of a check, and how they combine with the scenario's own settings for its runs.
+
 import type { Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
@@ -52,7 +54,10 @@ interface SearchRequest {
   readonly verify?: boolean | undefined
 }
 
-/** The settings of a run: those of the command line, then those of the scenario. Options of the other engine are rejected. */
+/**
+ * The settings of a run: those of the command line, then those of the scenario. Options of the other engine are
+ * rejected.
+ */
 export function resolveRunSettings(scenario: Scenario, request: CheckOptions): RunSettings {
   const { run, known, shard, checkpoint } = request
   const { symmetry, all, verify } = request.search

@@ -1,3 +1,7 @@
+// Suggests the smallest configuration change that lets a cluster survive more, and says what it gains and costs. A
+// change is judged by computing the failure table again for the changed cluster. If a requirement has failed,
+// `repair.ts` finds the change, and this file only describes its effect.
+
 import type { ClusterLayout, ClusterTopic } from "../../deployment/layout.ts"
 import { brokersOf, canExist } from "../../deployment/layout.ts"
 import { classifyTopics, namesOf, type TopicClass } from "../../deployment/topic-classes.ts"
@@ -40,8 +44,8 @@ export interface SurvivalAdvice {
 const kindOf = ({ topics }: ClusterLayout): TopicClass => classifyTopics(topics)[0] as TopicClass
 
 /**
- * The smallest change that repairs the first weakness of one kind of topic: a loss of records, or the first failure of the table
- * after which something stops. Each change is tried in the model, from the smallest on. Null if none helps.
+ * The smallest change that repairs the first weakness of one kind of topic: a loss of records, or the first failure of
+ * the table after which something stops. Each change is tried in the model, from the smallest on. Null if none helps.
  */
 export function findAdvice(whole: ClusterLayout, kind: TopicClass, events: number): SurvivalAdvice | null {
   const layout = { ...whole, topics: kind.topics }

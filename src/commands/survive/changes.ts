@@ -1,3 +1,6 @@
+// The configuration changes that advice can suggest. Each returns a changed copy of the cluster's layout, for the
+// caller to try in the model.
+
 import { modelSizeMax, type ReplicationSettings } from "../../deployment/cluster.ts"
 import {
   brokersOf,
@@ -18,8 +21,8 @@ export interface LayoutChange {
 }
 
 /**
- * The changes of a cluster whose topics all have the same settings. Settings come first, then more replicas, then more processes. A
- * single replica is never enough, so `min.insync.replicas` stays above 1.
+ * The changes of a cluster whose topics all have the same settings. Settings come first, then more replicas, then more
+ * processes. A single replica is never enough, so `min.insync.replicas` stays above 1.
  */
 export function proposeChanges(layout: ClusterLayout, settings: ReplicationSettings): readonly LayoutChange[] {
   const { uncleanElection, minInsyncReplicas, replicationFactor } = settings
@@ -118,7 +121,10 @@ function proposeInternalChanges(layout: ClusterLayout): readonly LayoutChange[] 
   })
 }
 
-/** New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has fewest of them. */
+/**
+ * New servers get the next ids, and the storage of the first server of their kind. Each goes to the rack that has
+ * fewest of them.
+ */
 function createServers(layout: ClusterLayout, kind: LayoutServer["kind"], count: number): readonly LayoutServer[] {
   const last = layout.servers.reduce((most, { id }) => Math.max(most, id), 0)
   const all = layout.servers.filter((one) => one.kind === kind)
@@ -135,7 +141,7 @@ export const withBrokers = (layout: ClusterLayout, count: number): ClusterLayout
   servers: [...layout.servers, ...createServers(layout, "broker", count - brokersOf(layout).length)],
 })
 
-/** The next odd number of voters: an even one survives no more than one less. */
+/** Proposes the next odd number of voters, because an even number tolerates no more failures than the odd one below. */
 export function proposeQuorumChanges(
   layout: ClusterLayout,
   { replicationFactor }: ReplicationSettings,

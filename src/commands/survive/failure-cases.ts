@@ -1,8 +1,11 @@
+// Runs a failure on one partition. A failure such as "1 broker" has several cases, one for each broker that can make a
+// difference.
+
 import type { ClusterLayout } from "../../deployment/layout.ts"
 import type { ClusterFailure } from "./failures.ts"
 import type { PartitionPlacement } from "./placements.ts"
 import { byHarm, type PartitionOutcome, probeRun } from "./runs/outcome.ts"
-import { applyServerEvent, type PartitionRun, startCurrentRun } from "./runs/run.ts"
+import { applyOutageEvent, type PartitionRun, startCurrentRun } from "./runs/run.ts"
 
 /** One way in which a failure happens to a partition, and what it leads to. */
 export interface FailureCase {
@@ -17,14 +20,16 @@ export function runFailureCases(
   { cases }: ClusterFailure,
 ): readonly FailureCase[] {
   const start = startCurrentRun(layout, placement)
-  return cases(start).map((serverEvents) => {
-    const needsEnsemble = serverEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
+  return cases(start).map((outageEvents) => {
+    const needsEnsemble = outageEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
     const first = needsEnsemble ? startCurrentRun(layout, placement, true) : start
-    const run = serverEvents.reduce((now, serverEvent) => applyServerEvent(now, serverEvent) ?? now, first)
+    const run = outageEvents.reduce((now, outageEvent) => applyOutageEvent(now, outageEvent) ?? now, first)
     return { run, outcome: probeRun(run) }
   })
 }
 
-/** The way that does most harm. Of equal ways, the longest shows the most: a rolling restart up to its last broker. */
+/**
+ * The case that does most harm. Of equal cases it takes the longest, such as a rolling restart up to its last broker.
+ */
 export const findWorstCase = (cases: readonly FailureCase[]): FailureCase | undefined =>
   cases.toSorted((a, b) => byHarm(a.outcome, b.outcome) || b.run.story.length - a.run.story.length)[0]

@@ -1,9 +1,12 @@
+// Finds out in which ways each topic can lose an acknowledged record. For each cause it picks the start states, runs a
+// search or a fixed sequence of events from each, and reports the shortest timeline.
+
 import { modelSizeMax } from "../../deployment/cluster.ts"
 import { type ClusterLayout, canExist } from "../../deployment/layout.ts"
 import { labelsOf, type TopicClass } from "../../deployment/topic-classes.ts"
 import { failureOf, returnOf, returnWithoutDisk } from "./failures.ts"
 import { groupPartitions, type PartitionPlacement } from "./placements.ts"
-import { applyServerEvent, type PartitionRun, type ServerEvent, startCurrentRun, startEmptyRun } from "./runs/run.ts"
+import { applyOutageEvent, type OutageEvent, type PartitionRun, startCurrentRun, startEmptyRun } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 import { findShortestLosses, hasLost } from "./shortest-losses.ts"
 
@@ -43,7 +46,7 @@ export function searchLosses(
   const topicsOf = ({ topics }: Start, kind: LossKind): TopicClass["topics"] =>
     topics.filter((topic) => kind !== "acks1" || own.has(topic))
   const searched: (Start & Found)[] = []
-  // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter timeline.
+  // There are many start states. Each is searched only as deep as it can still add a topic, or a shorter timeline.
   const limitFor = (start: Start, kind: LossKind): number => {
     const losing = searched.filter((one) => one[kind] !== undefined)
     const known = new Set(losing.flatMap(({ topics }) => topics))
@@ -82,8 +85,9 @@ interface Start {
 }
 
 /**
- * Where the search begins: at the partitions as they are now, so that a timeline has their brokers. Leaders move and replicas catch up,
- * so it also begins at every placement that the topics may get. No timeline has a rack, so racks make no difference.
+ * The start states of the search. It starts from the partitions as they are now, so that a timeline names their real
+ * brokers. It also starts from every placement that the topics may get, because leaders move and replicas catch up.
+ * Racks are removed, since no timeline has a rack failure.
  */
 function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   const now = { ...given, servers: given.servers.map(({ rack: _, ...server }) => server) }
@@ -108,26 +112,26 @@ function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   ]
 }
 
-const write: ServerEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
+const write: OutageEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
 
 /** All that can happen in a timeline. */
-export const listServerEvents = ({ replicas }: PartitionRun): readonly ServerEvent[] => [
+export const listOutageEvents = ({ replicas }: PartitionRun): readonly OutageEvent[] => [
   write,
-  ...[failureOf, returnOf, returnWithoutDisk].flatMap((serverEvent) => replicas.map(serverEvent)),
+  ...[failureOf, returnOf, returnWithoutDisk].flatMap((outageEvent) => replicas.map(outageEvent)),
 ]
 
 /** `longest` says how many events a timeline of each kind may have. With 0 it is not wanted. */
 function search(start: PartitionRun, longest: (kind: LossKind) => number): Found {
   const { replicas } = start
-  const { withDisks, withoutDisk } = findShortestLosses(start, listServerEvents(start), {
+  const { withDisks, withoutDisk } = findShortestLosses(start, listOutageEvents(start), {
     withDisks: longest("failures"),
     withoutDisk: longest("lostDisk"),
   })
-  const lossBy = (kind: LossKind, ...some: readonly ServerEvent[]): readonly SurvivalEvent[] | undefined => {
+  const lossBy = (kind: LossKind, ...some: readonly OutageEvent[]): readonly SurvivalEvent[] | undefined => {
     if (longest(kind) === 0) return undefined
     let run: PartitionRun | undefined = start
-    for (const serverEvent of some) {
-      run = run && applyServerEvent(run, serverEvent)
+    for (const outageEvent of some) {
+      run = run && applyOutageEvent(run, outageEvent)
       if (run !== undefined && hasLost(run)) return run.story
     }
     return undefined

@@ -1,12 +1,17 @@
+// A breadth-first search for the shortest sequence of failures and restarts that loses an acknowledged record. The
+// cluster settles after each event, so the search finds no loss that needs a race.
+
 import { replicaName } from "../../model/broker/index.ts"
 import { isUp } from "../../model/broker/liveness.ts"
 import { traitsOf } from "./placements.ts"
 import { partition } from "./runs/one-partition.ts"
 import { acknowledgedRecords, findLostRecord, storedPartition } from "./runs/records.ts"
-import { applyServerEvent, locateQuorum, modelIds, type PartitionRun, type ServerEvent } from "./runs/run.ts"
+import { applyOutageEvent, locateQuorum, modelIds, type OutageEvent, type PartitionRun } from "./runs/run.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
-/** The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does. */
+/**
+ * The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does.
+ */
 export interface LossTimelines {
   readonly withDisks?: readonly SurvivalEvent[]
   readonly withoutDisk?: readonly SurvivalEvent[]
@@ -23,13 +28,13 @@ export const hasLost = ({ driver, driverState, hasLostMetadata }: PartitionRun):
   findLostRecord(driver, driverState) !== undefined || (hasLostMetadata && acknowledgedRecords(driverState).length > 0)
 
 /**
- * Tries every order of one event, then every order of two, and so on, with at most one write and one failed disk. So no shorter
- * order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted. A test compares the
- * results with those that it gets without `takesShortcuts`.
+ * Tries every order of one event, then every order of two, and so on, with at most one write and one failed disk. So no
+ * shorter order loses a record than the one that is found. `most` has the longest timeline of each kind that is wanted.
+ * A test compares the results with those that it gets without `takesShortcuts`.
  */
 export function findShortestLosses(
   start: PartitionRun,
-  serverEvents: readonly ServerEvent[],
+  outageEvents: readonly OutageEvent[],
   most: Readonly<Record<keyof LossTimelines, number>>,
   takesShortcuts = true,
 ): LossTimelines {
@@ -46,19 +51,19 @@ export function findShortestLosses(
   let nodes: readonly Node[] = [{ run: start, hasWritten: false, hasLostDisk: false }]
   for (let length = 1; nodes.length > 0; length += 1)
     nodes = nodes.flatMap((node) =>
-      (isSymmetric ? dropSymmetric(node.run, serverEvents) : serverEvents).flatMap((serverEvent) => {
-        const kind = node.hasLostDisk || serverEvent.losesDisk ? "withoutDisk" : "withDisks"
+      (isSymmetric ? dropSymmetric(node.run, outageEvents) : outageEvents).flatMap((outageEvent) => {
+        const kind = node.hasLostDisk || outageEvent.losesDisk ? "withoutDisk" : "withDisks"
         const left = Math.max(limits[kind], limits.withoutDisk) - length
         if (
-          left < (isOrderly ? countServerEventsNeeded(node.run, serverEvent) : 0) ||
-          !canLose(node, serverEvent, left)
+          left < (isOrderly ? countOutageEventsNeeded(node.run, outageEvent) : 0) ||
+          !canLose(node, outageEvent, left)
         )
           return []
-        const run = applyServerEvent(node.run, serverEvent)
+        const run = applyOutageEvent(node.run, outageEvent)
         if (run === undefined) return []
         const reached = {
           run,
-          hasWritten: node.hasWritten || serverEvent.does === "write",
+          hasWritten: node.hasWritten || outageEvent.does === "write",
           hasLostDisk: kind === "withoutDisk",
         }
         if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
@@ -71,10 +76,10 @@ export function findShortestLosses(
 }
 
 /**
- * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every record.
- * So each of them must fail, and without unclean elections a broker must then come back.
+ * How many more events a loss needs at least. In a cluster at rest, a running member of the ISR leads, and has every
+ * record. So each of them must fail, and without unclean elections a broker must then come back.
  */
-function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEvent): number {
+function countOutageEventsNeeded(run: PartitionRun, { does, servers }: OutageEvent): number {
   const { driver, driverState, placement } = run
   const failing = does === "fail" ? modelIds(run, servers) : []
   const inSync =
@@ -91,16 +96,19 @@ function countServerEventsNeeded(run: PartitionRun, { does, servers }: ServerEve
 }
 
 /** Of the events that do the same to replicas in the same state, the first. */
-function dropSymmetric(run: PartitionRun, serverEvents: readonly ServerEvent[]): readonly ServerEvent[] {
+function dropSymmetric(run: PartitionRun, outageEvents: readonly OutageEvent[]): readonly OutageEvent[] {
   const replicaKeys = computeReplicaKeys(run)
   const known = new Set<string>()
-  return serverEvents.filter(({ does, losesDisk, servers }) =>
+  return outageEvents.filter(({ does, losesDisk, servers }) =>
     isNew(known, `${does} ${losesDisk} ${modelIds(run, servers).map((id) => replicaKeys[id - 1])}`),
   )
 }
 
-/** Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not followed. */
-function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: ServerEvent, left: number): boolean {
+/**
+ * Only an acknowledged record can be lost, by an event after it. So a timeline that has too few events left is not
+ * followed.
+ */
+function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: OutageEvent, left: number): boolean {
   if (does === "write") return !hasWritten && left > 0
   if (acknowledgedRecords(run.driverState).length > 0) return !(losesDisk && hasLostDisk)
   return !losesDisk && left > 1
@@ -119,7 +127,10 @@ function computeStateKey({ run, hasWritten, hasLostDisk }: Node, isSymmetric: bo
   return `${hasWritten} ${hasLostDisk} ${driverState.hasQuorum} ${acknowledgedRecords(driverState)} ${replicaKeys}`
 }
 
-/** The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by their rank. */
+/**
+ * The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by
+ * their rank.
+ */
 function computeReplicaKeys({
   driver,
   driverState: { state, lagging },

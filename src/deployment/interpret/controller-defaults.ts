@@ -1,3 +1,6 @@
+// With KRaft, some topic defaults come from the controller and not from the brokers. This file handles clusters whose
+// separate controllers have other values than their brokers.
+
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { type BrokerDefault, defaultMinIsr, defaultReplication } from "./defaults.ts"
 import type { Interpretation } from "./interpretation.ts"
@@ -19,8 +22,8 @@ function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDef
 }
 
 /**
- * The controller fills in the replicas of a topic that an admin client creates (`ReplicationControlManager.createTopic`).
- * So a ✓ must also hold for its value, which this returns in the worst case.
+ * The controller fills in the replicas of a topic that an admin client creates
+ * (`ReplicationControlManager.createTopic`). So a ✓ must also hold for its value, which this returns in the worst case.
  */
 export function pickControllerReplication(
   nodes: readonly KafkaNode[],
@@ -33,7 +36,10 @@ export function pickControllerReplication(
   return interpretation.pickExtreme(["topic creation"], { worst: found.value })
 }
 
-/** From this release on, a broker without its own value leaves automatically created topics to the controller's (KAFKA-19655). */
+/**
+ * From this release on, a broker without its own value leaves automatically created topics to the controller's
+ * (KAFKA-19655).
+ */
 const controllerDefaultSince = "4.3"
 
 /** Names a replication factor that only the controllers have, because the table is for the brokers' default. */
@@ -60,9 +66,9 @@ export function noteUnusedReplication(
 }
 
 /**
- * The processes whose `min.insync.replicas` counts. In a cluster that is formatted with eligible leader replicas, as from Kafka 4.1
- * on, the first controller stores its own value as the dynamic default of all brokers. That wins over their files, as
- * `kafka-configs --describe --all` shows on Kafka 4.4.0.
+ * The processes whose `min.insync.replicas` counts. In a cluster that is formatted with eligible leader replicas, as
+ * from Kafka 4.1 on, the first controller stores its own value as the dynamic default of all brokers. That wins over
+ * their files, as `kafka-configs --describe --all` shows on Kafka 4.4.0.
  */
 export function findMinIsrSources(
   nodes: readonly KafkaNode[],

@@ -1,3 +1,6 @@
+// Finds the ZooKeeper servers that a broker's `zookeeper.connect` omits. The broker cannot use them when the others
+// fail.
+
 import { joinTruncated } from "../../support/nearest.ts"
 import type { ConfiguredProcess } from "../files/setting.ts"
 import { createResolver, type PeerAddress, parseAddress, serverLines, zooKeeperOf } from "./addresses.ts"
@@ -24,7 +27,10 @@ function serverAt(address: PeerAddress, own: readonly ConfiguredProcess[]): numb
     .find((id) => id !== undefined)
 }
 
-/** The seats that `zookeeper.connect` leaves out. A client goes round the given addresses only (ZooKeeper's `StaticHostProvider`). */
+/**
+ * The seats that `zookeeper.connect` leaves out. A client goes round the given addresses only (ZooKeeper's
+ * `StaticHostProvider`).
+ */
 export function findUnlistedVoters(
   broker: HasSettings,
   own: readonly ConfiguredProcess[],

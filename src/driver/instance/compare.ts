@@ -1,3 +1,5 @@
+// Compares a recording of real Kafka with the model, and lists the rounds after which they differ.
+
 import { type ComparisonCounts, countResults } from "./counts.ts"
 import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import type { RuleSelection } from "./instance.ts"
@@ -20,7 +22,10 @@ export const listTopics = (recording: KafkaRecording): readonly string[] => [
   ...new Set(recording.rounds.flatMap(({ requests = {} }) => Object.keys(requests))),
 ]
 
-/** Runs the model along a recording, and compares after each round. Each topic has its own model, until its state first differs. */
+/**
+ * Runs the model along a recording, and compares after each round. Each topic has its own model, until its state first
+ * differs.
+ */
 export function compareRecording(
   recording: KafkaRecording,
   { topics: isWanted = () => true, ...rules }: CompareOptions = {},
@@ -54,7 +59,7 @@ function findDifference(
   ]
 }
 
-/** The model of some topic must lock out each broker that Kafka locks out. */
+/** Reports each round in which a real broker could not register, unless the model of some topic predicts that. */
 const findUnexplainedLockOuts = (
   { rounds }: KafkaRecording,
   results: readonly TopicRoundResult[],

@@ -1,6 +1,8 @@
-// Builds the model in which the events of an incident run. The file's settings outrank what the events need, and `--set` outranks both.
+// Builds the model in which the events of an incident run. The file's settings outrank what the events need, and
+// `--set` outranks both.
 //
-// The events need no budgets: the model gets more of each than they can spend. A trace of the run then gets those that it has spent.
+// The events need no budgets: the model gets more of each than they can spend. A trace of the run then gets those that
+// it has spent.
 
 import { type Action, budgetLeft, type Model } from "../../engine/index.ts"
 import { collectFacts, type GivenSettings } from "../../formats/spec/given-settings.ts"
@@ -31,6 +33,10 @@ export interface PlanOptions {
   readonly needs?: Settings | undefined
 }
 
+/**
+ * An incident that is ready to run: its events, and a settled model in which they can happen. A plan never changes, so
+ * each timing and each replay of it starts from the same state.
+ */
 export interface IncidentPlan {
   readonly file: IncidentFile
   readonly options: PlanOptions
@@ -184,7 +190,7 @@ function listBudgets(
   )
 }
 
-/** A profile takes back the budgets of what its release cannot do. */
+/** The budgets that the release's profile has set to 0, each with the reason: that release lacks the feature. */
 function listUnsupported({ system, model, overrides }: Trace): Readonly<Record<string, string>> {
   const isSet = (name: unknown): boolean => overrides.some(({ path }) => path[0] === "budgets" && path[1] === name)
   const lacking = (system.newerFeatures ?? []).filter(
@@ -211,7 +217,9 @@ function selectEvents({ document, events }: IncidentFile, model: Model<object>):
   return selected
 }
 
-/** Tries each event at the start, so that a wrong argument is refused at once, also after an event that is impossible. */
+/**
+ * Tries each event at the start, so that a wrong argument is refused at once, also after an event that is impossible.
+ */
 function checkArguments({ document }: IncidentFile, events: readonly WrittenEvent[], { after }: AppliedEvent): void {
   const distinct = new Map(events.toReversed().map((event) => [event.text, event]))
   const atOnce = { seed: 0, within: 0 }

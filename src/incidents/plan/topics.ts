@@ -1,4 +1,5 @@
-// The topics of an incident. A file without `kafka.topics` has those that it names, and as many partitions as its events need.
+// The topics of an incident. A file without `kafka.topics` has those that it names, and as many partitions as its
+// events need.
 
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import { indexOf, topicOf } from "../../model/broker/index.ts"
@@ -19,7 +20,10 @@ interface Mention {
 
 const defaultTopic = "orders"
 
-/** The second topic of a scenario without `kafka.topics`. Incidents of 0.5.0 had it too, so it keeps its shape and its place. */
+/**
+ * The name `payments` is special: it is the second default topic of a scenario. Released incident files rely on its
+ * settings and its placement, so it keeps them unless a third topic is named.
+ */
 const builtIn = {
   topic: "payments",
   shape: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 },
@@ -51,7 +55,10 @@ function listMentions(events: readonly WrittenEvent[], declared: readonly string
   })
 }
 
-/** The names that can only be topics. They decide how the others are read: after `create-topic logs-2`, `logs-2` is no partition. */
+/**
+ * The names that can only be topics. They decide how the others are read: after `create-topic logs-2`, `logs-2` is no
+ * partition.
+ */
 const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => [
   ...events.flatMap((event) =>
     event.step === undefined && event.word.usage.split(" ")[1] === "TOPIC" ? (event.args[0] ?? []) : [],

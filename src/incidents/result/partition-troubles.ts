@@ -1,4 +1,5 @@
-// What does not work in the partitions and topics of a settled cluster. `laws.slow.test.ts` compares it with a further write.
+// What does not work in the partitions and topics of a settled cluster. `laws.slow.test.ts` compares it with a further
+// write.
 
 import {
   isKraft,
@@ -58,7 +59,10 @@ function explainOffline(state: KafkaClusterState, stored: CommittedPartition): s
   return isCutOff ? `no client reaches its leader, broker ${leader}` : undefined
 }
 
-/** A follower that cannot fetch leaves the ISR only after the next write, and only if the leader can get that change stored. */
+/**
+ * A follower that cannot fetch leaves the ISR only after the next write, and only if the leader can get that change
+ * stored.
+ */
 function judgeIsr(
   { state, holds, setup }: Simulation<KafkaClusterState>,
   stored: CommittedPartition,
@@ -77,7 +81,10 @@ function judgeIsr(
   const because = `${formatBrokers(silent, "and")} cannot replicate it`
   const refuses = "so it takes no write with acks=all"
   if (isr.length < least)
-    return { kind: "below-min-isr", says: `is below min.insync.replicas ${least} with the ISR ${isr}, ${refuses}` }
+    return {
+      kind: "below-min-isr",
+      says: `has the ISR [${isr}], which is below min.insync.replicas=${least}, ${refuses}`,
+    }
   if (isr.length - silent.length < least)
     return {
       kind: "below-min-isr",
@@ -113,12 +120,14 @@ export const listStaleLeaders = (state: KafkaClusterState): readonly Trouble[] =
         (broker): Trouble => ({
           kind: "degraded",
           subject: stored.partition,
-          says: `has a former leader, broker ${broker}, that still takes writes from the clients that know no better`,
+          says: `has a former leader, broker ${broker}, that still takes writes from clients with stale metadata`,
         }),
       ),
   )
 
-/** After a loss, an older release can keep different records at one offset. The next election then loses one of them. */
+/**
+ * After a loss, an older release can keep different records at one offset. The next election then loses one of them.
+ */
 export const listDivergences = (state: KafkaClusterState): readonly Trouble[] =>
   storedPartitions(state).flatMap((stored) => {
     const logOf = (broker: number | null) => (broker === null ? [] : (replicaOf(state, stored, broker)?.log ?? []))

@@ -1,5 +1,7 @@
 import type { MatchedOutput } from "./events.ts"
 
+/* What calibration learns about an application, and later runs are judged by. */
+
 /** What the runs without faults agree on, for one sink. */
 export interface SinkBaseline {
   readonly sink: string
@@ -17,7 +19,10 @@ export interface SinkBaseline {
   /** Fields that depend on the order of processing, but reach the same maximum, as a running total does. */
   readonly totals: readonly string[]
   readonly leftOut: readonly string[]
-  /** Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody resets. */
+  /**
+   * Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody
+   * resets.
+   */
   readonly isDrifting: boolean
 }
 
@@ -36,6 +41,8 @@ export interface ApplicationProfile {
   readonly failureCount: number
   /** The longest wait for an output, in seconds. */
   readonly longestGap: number
+  /** The longest time between two commits of a partition, in seconds. Undefined if the run was too short to show it. */
+  readonly longestCommitGap?: number | undefined
   /** Whether it fetches only when the end offsets have moved, as a micro-batch reader does. */
   readonly pollsOffsets: boolean
   /** Whether an instance exits if another one is running, as it does with a fixed port. */

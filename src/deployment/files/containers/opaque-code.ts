@@ -1,3 +1,6 @@
+// Finds shell code that may change a server's settings in a way that is not followed. The settings that were read may
+// then be wrong.
+
 import { posix } from "node:path"
 import { truncateLine } from "../../../support/text.ts"
 import type { ContainerReader } from "./container-reader.ts"
@@ -21,7 +24,10 @@ export function mayNameFile(reader: ContainerReader, word: string, path: string)
   return posix.basename(value) === posix.basename(path) || value.replace(/\/$/, "") === posix.dirname(path)
 }
 
-/** Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the server's file. */
+/**
+ * Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the
+ * server's file.
+ */
 export function findOpaqueCode(
   reader: ContainerReader,
   before: readonly ShellCommand[],

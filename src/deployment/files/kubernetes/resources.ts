@@ -1,3 +1,6 @@
+// The entry of the Kubernetes reader. It collects the resources that can matter, and passes them to the readers of
+// operators and of plain workloads.
+
 import { newInputError } from "../input-error.ts"
 import { type ClusterInput, type InputNote, locationOf, type UnusedInput } from "../setting.ts"
 import { YamlPart } from "../yaml-part.ts"
@@ -25,8 +28,8 @@ const ofOperators =
   /^(Kafka|KafkaNodePool)\.kafka\.strimzi\.io$|^(Kafka|KRaftController|Zookeeper)\.platform\.confluent\.io$|^KafkaCluster\.kafka\.banzaicloud\.io$|^ZookeeperCluster\.zookeeper\.pravega\.io$/
 
 /**
- * Reads the resources of all files together, since they refer to each other. Each document is looked at once, and only kept if it
- * can matter. `used` has the files from which something was taken.
+ * Reads the resources of all files together, since they refer to each other. Each document is looked at once, and only
+ * kept if it can matter. `used` has the files from which something was taken.
  */
 export function readKubernetesResources(
   documents: Iterable<{ readonly root: YamlPart; readonly file: string }>,

@@ -1,3 +1,6 @@
+// The entry of the readers for saved tool output. It offers each line to the reader of each tool, so one file may mix
+// the output of several commands with prompts and remarks.
+
 import { type ClusterInput, isRelevant } from "../setting.ts"
 import { readBrokerList } from "./broker-list.ts"
 import { ClusterCollector, partialListingNote } from "./cluster-collector.ts"
@@ -96,7 +99,10 @@ function noteSelection({ current, place }: TerminalTranscript, collector: Cluste
     collector.note(place, "a tool reported an error, so its output may be incomplete. Run it again")
 }
 
-/** Prompts and remarks are skipped, but no line that may hold a fact. */
+/**
+ * Checks a line that no reader has taken. Prompts and remarks are ignored. A line that may hold a fact is an error, or
+ * gets a note.
+ */
 function checkOther(lines: TerminalTranscript, collector: ClusterCollector): void {
   const { current, place } = lines
   if (strayData.test(current) || /partition \d+, leader|"originating_broker"/.test(current))

@@ -1,3 +1,5 @@
+// Finds the configuration errors with which a ZooKeeper server does not start, or serves no clients.
+
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import { truncateLine } from "../../../support/text.ts"
@@ -45,7 +47,10 @@ export function checkZooKeeperMembers(processes: readonly ConfiguredProcess[]): 
   })
 }
 
-/** A `myid` file in a volume wins over an image's default id. So that default counts only if it fits the server's address. */
+/**
+ * A `myid` file in a volume wins over an image's default id. So that default counts only if it fits the server's
+ * address.
+ */
 function idsOf(process: ConfiguredProcess): readonly (number | undefined)[] {
   const myid = settingOf(process, "myid")
   if (myid?.suppliedBy === undefined) return serverIds(process)

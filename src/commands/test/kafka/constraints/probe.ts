@@ -1,5 +1,8 @@
+// Finds the constraints of a cluster before the first run: the settings, quotas and ACLs that limit the test.
+
 import { DecodeError } from "../../../../wire/decode-error.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../../wire/kafka/messages.ts"
+import { resourceTypes } from "../../../../wire/kafka/settings/resource-types.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../../server.ts"
 import type { TestedBrokers } from "../brokers.ts"
 import { createCalls, type KafkaCalls } from "../calls.ts"
@@ -9,7 +12,9 @@ import { probeGroups, probeTransactions } from "./coordinators.ts"
 import { below, DescribedConfigs } from "./settings.ts"
 import { largestBatch, probeConfigs, probeTemplate } from "./topic-template.ts"
 
-/** Reads the settings of a cluster, and tries out what they do not tell. It creates at most one topic, and deletes it. */
+/**
+ * Reads the settings of a cluster, and tries out what they do not tell. It creates at most one topic, and deletes it.
+ */
 export async function probeConstraints(brokers: TestedBrokers, shouldStop: () => boolean): Promise<void> {
   const { constraints } = brokers
   const { blockers } = constraints
@@ -41,7 +46,9 @@ export async function probeConstraints(brokers: TestedBrokers, shouldStop: () =>
   }
 }
 
-/** The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them. */
+/**
+ * The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them.
+ */
 async function findBlocker(work: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await work()
@@ -64,7 +71,9 @@ async function readSettings(link: KafkaRunLink): Promise<void> {
     return typeof response === "string" ? undefined : response
   }
   const configs = await Promise.all(
-    ids.map((id) => ask(id, "DescribeConfigs", { resources: [{ resourceType: 4, resourceName: `${id}` }] })),
+    ids.map((id) =>
+      ask(id, "DescribeConfigs", { resources: [{ resourceType: resourceTypes.broker, resourceName: `${id}` }] }),
+    ),
   )
   // Kafka lists the quotas of addresses only if it is asked for them alone.
   const filters = [[], [{ entityType: "ip", matchType: 2 }]]

@@ -1,3 +1,5 @@
+// Translates the model's writes into Produce requests, in a version that can carry their batch format.
+
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { StrictBatch, StrictProduceRequest } from "../../../../oracle/strict/kafka/operations/logs.ts"
 import { type KafkaRequests, type KafkaResponses, only } from "../../../../wire/kafka/messages.ts"
@@ -103,7 +105,10 @@ async function send(
   return results
 }
 
-/** Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is cut. */
+/**
+ * Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is
+ * cut.
+ */
 async function sendOnly(
   link: KafkaRunLink,
   broker: number,
@@ -124,7 +129,7 @@ async function sendOnly(
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
   const answered = connection.failure?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)
-    throw link.lines.explainNoResponse(connection, `the request after Produce v${version}`)
+    throw link.pool.explainNoResponse(connection, `the request after Produce v${version}`)
   return { answered }
 }
 

@@ -16,8 +16,9 @@ function secondsOf(args: readonly string[], hasCache = true): number {
   const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: hasCache ? undefined : "1" }
   const start = performance.now()
   const { status, stderr } = spawnSync(process.execPath, args, { env })
-  // A replayed bug violates its property.
-  if (status !== (args.includes("replay") ? 1 : 0)) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
+  // A replayed bug violates its property, and so shallow a search is undecided.
+  const expected = args.includes("replay") ? 1 : args.includes("--depth") ? 2 : 0
+  if (status !== expected) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
   return (performance.now() - start) / 1_000
 }
 

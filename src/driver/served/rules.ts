@@ -1,5 +1,7 @@
-// Resolves the rule choices of a served cluster from a release and `--set`. It rejects a choice that a served cluster
-// would ignore, so that nobody believes to be testing against a rule that has no effect.
+// Decides how a served cluster behaves. A rule choice is a configuration key that selects a variant of one of Kafka's
+// rules, such as `kafka.truncation`. A release's profile sets the choices in which that release differs from today's
+// Kafka, and `--set` overrides them. A choice that a served cluster would ignore is rejected, so that nobody believes
+// that they are testing against a rule that has no effect.
 
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
@@ -21,7 +23,11 @@ type ServedSystem = (typeof servedSystems)[number]
 const qualifyKeys = (part: string, names: string): readonly string[] =>
   splitWords(names).map((name) => `${part}.${name}`)
 
-/** Choices of the model's own clients, of changing voters, and of steps that a served cluster does not take. */
+/**
+ * The rule choices whose code a served cluster never runs. A choice belongs here if it is about the model's own producers
+ * and consumers, which real clients replace, about changes of the KRaft voters, or about another step that only a search
+ * takes. Every other choice is listed in `served-choices.txt`.
+ */
 export const withoutEffect = new Set([
   ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
   ...qualifyKeys("group", "grain lateJoin lateHeartbeat offsetExpiry"),
@@ -53,6 +59,7 @@ export const withoutEffect = new Set([
   ...qualifyKeys("transactions", "versionFeature recordAtVersionZero protocolSwitch"),
 ])
 
+/** Rule choices that users must set through the real broker setting instead. */
 const settingsInstead = new Map([
   ["kafka.autoCreateTopics", "auto.create.topics.enable"],
   ["kafka.uncleanElection", "unclean.leader.election.enable"],
@@ -87,6 +94,7 @@ export function resolveServedRules(
   const buildConfig = (name: ServedSystem, start: object) => {
     const found = release === undefined ? undefined : findReleaseProfile(name, release)
     if (typeof found === "string") throw new QuorateError("USAGE", `kafka: ${found}`)
+    // The values that this release had, where today's defaults differ. The user's values come later, and so win.
     const former = Object.entries(found?.profile.choices ?? {}).map(([id, { is }]) => [id, is] as const)
     const own = idsOf(name)
     const changes = [...former, ...set]

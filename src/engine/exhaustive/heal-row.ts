@@ -1,5 +1,7 @@
-// Runs the fair schedule from one state until the system has settled, on rows instead of plain states. liveness.ts does
-// this for the first states of a search, to find a violation of `afterHealing` long before all states are known.
+// Heals one state: without further faults or workload, it takes steps until none changes anything, and the system has then
+// settled. The order is the fair schedule, in which the step that has waited longest comes first. ../healing.ts does this
+// for plain states, and this file for rows. liveness.ts heals the first states of a search, to find a violation of an
+// `afterHealing` property, which must hold in the settled state, long before all states are known.
 
 import { runSchedule } from "../fair-schedule.ts"
 import type { ComponentValues } from "../memo/catalogue.ts"
@@ -14,6 +16,7 @@ export interface HealedRow {
   readonly row: Int32Array
   /** The numbers of the steps. */
   readonly steps: readonly number[]
+  /** False if the schedule was still taking steps at its limit. */
   readonly settled: boolean
 }
 
@@ -21,8 +24,9 @@ export interface HealedRow {
 const cachedWordsMax = 2 ** 21
 
 /**
- * Returns a function like `heal`, from a row. It is quick, but follows only one of many fair runs. `fair` lists the queries of the
- * actions that still run.
+ * Returns a function that heals a row in at most `stepsMax` steps. It is quick, but follows only one of many fair runs.
+ * `fair` has the memo's queries for the actions that may run during healing: those of the protocol and, unless the faults
+ * are to stay, the repairs.
  *
  * Runs from different states soon meet, so the transitions of a state are cached by its 64-bit hash. No proof rests on that
  * hash: a violation is replayed, and all fair runs are checked without it.

@@ -1,6 +1,13 @@
 // The dictionary between states and rows. For the state `{ leader: 2, logs: { 1: ["a"] } }`, it may have the components
 // `leader` and `logs.1`, each with the list of the values that it has had so far. A row has one index into each list.
 // Components and values are only ever added, so a row stays valid.
+//
+// A place is a node in the tree of a state's parts, such as `logs` or `logs.1`, and its split says how it divides into
+// children. Most places are components, and have a slot, which is their index in a row. If a component's content is in its
+// children, its own value is the marker `splitUp`. A set with the split `byItem` has one child for each item.
+//
+// Two kinds of place store no value, and so have slot -1: a key that the model's `components` declares as split, because
+// it is always a record, and a selection, which groups the items of a set that one call of `where` matches.
 
 import { invariant } from "../../support/errors.ts"
 import { notARecordError } from "../check-model.ts"

@@ -1,3 +1,7 @@
+// The state of a ZooKeeper ensemble and its clients. The setting `grain` chooses the level of detail, and so which fields
+// are used. With `atomic`, an election or a write is one step. With `zab`, servers exchange Zab's packets. With `server`,
+// they also have ZooKeeper's threads, disk and fast leader election.
+
 import type { Draft } from "immer"
 import type { Visible } from "../../engine/model.ts"
 import { memoizeOne, memoizeTwo } from "../memoized.ts"
@@ -144,7 +148,10 @@ export interface ZooKeeperHistory {
   readonly zkFaults?: QuorumFaults
 }
 
-/** What lost disks and changed lists of members have cost an ensemble. All lists are in ascending order. */
+/**
+ * What lost disks and changed lists of members have cost an ensemble. ZooKeeper cannot keep its guarantees under all such
+ * faults, so the properties exempt the transactions that these fields show to be affected. All lists are in ascending order.
+ */
 export interface QuorumFaults {
   /** The servers that have lost a disk. */
   readonly lostDisks: readonly number[]
@@ -152,11 +159,18 @@ export interface QuorumFaults {
   readonly exposed: readonly Zxid[]
   /** The committed ones among them that no disk has, that a later leader lacked, or that were committed on less than a quorum. */
   readonly lost: readonly Zxid[]
-  /** The latest epoch that such a fault has left on less than a quorum, or `lostPromise` once its loss has done harm. Otherwise 0. */
+  /**
+   * The latest epoch that the ensemble may have forgotten, or 0. That happens if a fault leaves the epoch on less than a
+   * quorum. It is also raised to `lostPromise` if a server's forgotten promise does harm. Once `hasForked` is true, the
+   * transactions up to this epoch are exempt.
+   */
   readonly forgottenEpoch: number
-  /** The latest epoch that a lost disk had accepted. This alone exempts nothing. Absent with `grain: atomic`. */
+  /**
+   * The latest epoch that a lost disk had accepted. By accepting it, the server promised to follow no older leader, and it
+   * has now forgotten that. This is often harmless, so no property reads this field. Absent with `grain: atomic`.
+   */
   readonly lostPromise?: number
-  /** Whether this has done harm: a committed transaction is lost or on a minority, an epoch was used again, or two quorums are disjoint. */
+  /** Whether these faults have done harm: a committed transaction is lost or on a minority, an epoch was used again, or two quorums are disjoint. */
   readonly hasForked: boolean
 }
 
@@ -187,7 +201,10 @@ export type ZooKeeperView = Visible<ZooKeeperState>
 
 export type ZooKeeperDraft = Draft<ZooKeeperState>
 
-/** The components of the state, also for larger models that contain an ensemble. */
+/**
+ * How the engine divides the state for its caches: `each` by entry, and `eachField` by the fields of each entry. Larger
+ * models that contain an ensemble use this too.
+ */
 export const zooKeeperComponents = {
   servers: "eachField",
   zkClients: "eachField",

@@ -1,3 +1,7 @@
+// The working state of the group coordinator while it handles one input, which is a request or a timeout. The result is
+// called a decision: the changed group, the records to append to `__consumer_offsets`, and the responses. decide.ts creates
+// a `GroupOperation`, the handlers in this folder fill it in, and runtime.ts carries out the decision.
+
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import type { Subscription } from "../assignors.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
@@ -16,8 +20,9 @@ export interface ConsumerCodec {
   assignmentOf(partitions: readonly PartitionName[], metadata?: string): string
 }
 
-/** All that a decision takes from outside. */
+/** All that a decision depends on, besides the group and the input. */
 export interface GroupContext {
+  /** The values of the coordinator's rule choices, which select the behaviour of a release. */
   readonly rules: CoordinatorRules
   readonly codec: ConsumerCodec
   /** The partitions that exist. */
@@ -35,9 +40,16 @@ export interface GroupContext {
 /** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */
 export interface GroupOperation extends GroupContext {
   group: GroupMetadata | null
+  /** The running timers that cannot be derived from the group's state, and so are kept beside it. */
   timers: readonly KeptTimer[]
+  /** To append to the log. */
   readonly records: GroupRecord<unknown>[]
+  /** To send at once. */
   readonly responses: AddressedGroupResponse<unknown>[]
+  /**
+   * What waits until all records so far are committed: responses to send, and follow-up inputs that the coordinator then
+   * handles (`PostCommitInput`), such as "the assignment is stored".
+   */
   readonly deferred: (AddressedGroupResponse<unknown> | PostCommitInput)[]
 }
 
@@ -55,7 +67,7 @@ export function respondAtOnce(op: GroupOperation, reply: GroupReply): null {
   return null
 }
 
-/** Responds to a held request, if the member has one. */
+/** Responds to the JoinGroup or SyncGroup of a member, if the coordinator is holding one until the rebalance proceeds. */
 export function release(
   op: GroupOperation,
   member: ClassicMember,

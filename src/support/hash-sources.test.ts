@@ -38,6 +38,7 @@ test.each([
   "src/model/a.test.ts",
   "src/model/a.slow.test.ts",
   "properties/suites/runs.ts",
+  "src/cli/check/transcripts/a.txt",
   "src/model/README.md",
   "src/model/a.ts~",
   "src/model/.#a.ts",

@@ -8,7 +8,7 @@ const folders = ["properties", "spec", "src", "traces"]
 
 /** A list of suffixes also leaves out the files of editors and of the operating system, which only some clones have. */
 const codeOrData = /\.(tsx?|yaml|json|tsv|txt|xml|properties)$/
-const testCode = /\.test\.ts$|^properties\/suites\//
+const testCode = /\.test\.ts$|^properties\/suites\/|\/transcripts$/
 
 /**
  * A hash of the names and contents of the files that decide what a run does, as 12 hex digits. It does not depend on tests, docs or

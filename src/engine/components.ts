@@ -67,6 +67,7 @@ export function newInterner<S extends object>(
     return Object.keys(value).map((part) => entry(column, part, value[part]))
   }
 
+  /** Frozen values cannot change, and states share them. So their entries are cached by identity. */
   function remembered(column: Column, value: unknown): readonly Entry[] {
     const isShared = typeof value === "object" && value !== null && Object.isFrozen(value)
     if (!isShared) return entries(column, value)

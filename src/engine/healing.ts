@@ -76,6 +76,7 @@ export function runFairly<S extends object>(
     },
     stepsMax,
   )
+  // After a loop was found, its steps are repeated up to the limit. Only the last, partial round changes the state.
   const round = steps.slice(steps.length - loops.period())
   if (round.length > 0) {
     const rest = Array.from({ length: stepsMax - steps.length }, (_, at) => round[at % round.length] as EnabledStep<S>)

@@ -18,6 +18,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
     shift() {
       const node = openNodeOf(this)
       if (lengthOf(node) === 0) return undefined
+      // The removed item becomes a draft first, because the effect may change it.
       itemAt(node, 0)
       return node.modifyItems().shift()
     },
@@ -31,6 +32,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
         count >= 0 &&
         start + count <= lengthOf(node)
       const changesLength = count !== given.length - 2
+      // Other calls take the slow path through the proxy, which handles odd indices and notices if nothing changes.
       if (!isWithin || !changesLength) return Array.prototype.splice.apply(this, given)
       for (let index = start; index < start + count; index += 1) itemAt(node, index)
       return node.modifyItems().splice(...given)

@@ -8,7 +8,7 @@ import { assignment } from "./assignment.ts"
 /** A record or an array, by name or index. */
 export type DraftParts = Record<PropertyKey, unknown>
 
-/** One call of `changed`. */
+/** One run of an effect, which all its drafts share. */
 export interface DraftScope {
   /** Whether its drafts can still be used. */
   isOpen: boolean
@@ -45,7 +45,11 @@ export class DraftNode {
   declare name: PropertyKey | null
   /** For a record: the names of parts that were assigned an object. That object can contain drafts. */
   declare assigned: PropertyKey[] | null
-  /** For a copy of a followed record: the names that were assigned. Null for other nodes, and once a name was added or deleted. */
+  /**
+   * For a copy of a followed record: the names that were assigned. Null for other nodes, and once a name was added or
+   * deleted. A followed record is a large one whose writes are noted, so that its versions are quick to compare
+   * (../large-records.ts).
+   */
   declare written: string[] | null
   /** The proxy that the effect sees, once it was needed. */
   declare proxy: object | null

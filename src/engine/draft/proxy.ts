@@ -47,6 +47,8 @@ const recordHandler: ProxyHandler<DraftParts> = {
     if (isSame(node, key, value)) return true
     node.modify()[key] = value
     node.dropPart(key)
+    // For a large record, `written` lists the changed entries. A new key ends that, because the list assumes the same
+    // keys.
     if (node.written !== null && Object.hasOwn(node.base, key)) node.written.push(key as string)
     else node.written = null
     if (!isObject(value)) return true
@@ -113,6 +115,7 @@ const arrayHandler: ProxyHandler<unknown[]> = {
   defineProperty: refuse,
 }
 
+/** An item of the old state, or a frozen one, must not change, so it gets a draft. Any other is returned as it is. */
 function draftOfItem(node: DraftNode, index: string | number, value: object): object {
   const { base, latest } = node
   const isOld =

@@ -134,6 +134,9 @@ export function searchBreadthFirst<S extends object>(
     }
   }
 
+  /**
+   * Runs before each slice. Reports the progress, and returns whether a stop, `maxStates` or memory ends the search.
+   */
   function isOver(): boolean {
     const frontier = distinct - expanded
     const evaluations = sumReported(board, "evaluations")
@@ -192,6 +195,8 @@ export function searchBreadthFirst<S extends object>(
     expanded = minReported(board, "expandedTo")
     distinct = sumReported(board, "states")
     end = confirmedEnd()
+    // The transition that led to the first state beyond the limit. The search ends there, unless a violation came
+    // first.
     const full = distinct > limits.maxStates ? fetchOrigin(thread, board, limits.maxStates) : undefined
     if (full !== undefined && (end === undefined || isBefore(full.parent, full.ordinal, end.parent, end.ordinal))) {
       end = undefined
@@ -236,13 +241,15 @@ export function searchBreadthFirst<S extends object>(
   const taken = (): readonly number[] => actions.map((_, action) => sumCounts(board, action))
   const generated = (): number => 1 + taken().reduce((sum, count) => sum + count, 0)
 
-  // A resumed search would lose its states.
+  // The watch restarts a search whose sets split into too many components. A resumed search has no watch, because it
+  // would lose its states.
   const endWatch = from === startPosition ? watchItems(rowModel, () => distinct) : undefined
   run()
   endWatch?.()
   // Only mailboxes can hold successors of states that do not count as expanded.
   if (last === undefined && expanded < target && thread.kernel === undefined)
     cut({ parent: expanded - 1, ordinal: ordinalMask })
+  // A search that ended at a transition has expanded a state only in part, so it is saved as it was before that slice.
   limits.onPause(last === undefined ? pause() : beforeSlice, true)
   return {
     expanded,

@@ -96,6 +96,7 @@ export function resume<S extends object>(
   sendCommand(thread, board, "relayout")
   const { position, findings } = header
   loadStates(rowModel, thread, board, header, load)
+  // The board sums the counts of all threads. The first thread's are adjusted, so that the sums equal the saved ones.
   const ours = board.counts[0] as Float64Array
   for (const [at, count] of counts.entries()) ours[at] = (ours[at] as number) + count - sumCounts(board, at)
   for (const { property, parent, ordinal } of findings) board.findings.set([parent, ordinal], property * 2)

@@ -65,7 +65,10 @@ export function runCommands<S extends object>(thread: SearchThread<S>, board: Sh
   while (run(thread, board))
 }
 
-/** Every command calls `waitForAll`, so the first thread cannot send the next one before all have read this one. */
+/**
+ * Runs the command on the board, and returns false for `stop`. Every other command calls `waitForAll`, so the first
+ * thread cannot send the next one before all have read this one.
+ */
 function run<S extends object>(thread: SearchThread<S>, board: SharedBoard): boolean {
   const [order, a, b] = board.command as unknown as readonly [number, number, number]
   const name = names[order]

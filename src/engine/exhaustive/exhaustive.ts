@@ -184,6 +184,8 @@ function leadSearch<S extends object>(
   if (recordsEdges && thread.kernel) thread.kernel.edgeLog = new EdgeLog(searchedModel.actions.map(({ kind }) => kind))
   const from = saved && resume(rowModel, thread, board, of, saved, canon)
   const searched = searchBreadthFirst(rowModel, thread, board, limits, from ?? startPosition)
+  // The complete liveness checks need the rows of all states up to the depth bound. Without `all`, an earlier violation
+  // makes them needless. `certify` then only tests whether a liveness violation that was found is a shortest one.
   const isWhole = searched.bounds.every(({ bound }) => bound === "depth") && !searched.usesFingerprints
   const mayJudge =
     isWhole && (all || (searched.findings.every((finding) => isGoal(rowModel, finding)) && liveness.found.length === 0))
@@ -191,6 +193,7 @@ function leadSearch<S extends object>(
   else liveness.certify()
   const mayJudgeLeadsTo = mayJudge && searched.bounds.length === 0 && (all || liveness.found.length === 0)
   const leadsTo = checkLeadsTo(rowModel, mayJudgeLeadsTo ? judged : [], fairLimits)
+  // The limit that ended a liveness check early, or null.
   const cut = (mayJudge ? liveness.cut : null) ?? leadsTo.cut
   function confirmAll(): readonly Violation[] {
     const broken = searched.findings.flatMap((finding) => {

@@ -33,6 +33,7 @@ export class Expander<S extends object> {
   #after: Int32Array = new Int32Array(0)
   /** The row that step properties read: the number of the step, and each component before and after it. */
   #both: Int32Array = new Int32Array(0)
+  /** The ends that `cutAfter` may still have to remove from the count. */
   #endsOfRound: number[] = []
 
   constructor(parts: ExpanderParts<S>) {
@@ -105,7 +106,7 @@ export class Expander<S extends object> {
 
   /**
    * Sends the state after a transition. Only what the transition writes differs from the parent, so the packed row and
-   * the hashes of the parent are copied and adjusted.
+   * the hashes of the parent are copied and adjusted. Returns false if a new number does not fit into its bits.
    */
   #send(
     transition: number,

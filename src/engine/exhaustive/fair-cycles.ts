@@ -30,6 +30,7 @@ export function newFairCycles<S>(steps: readonly EnabledStep<S>[]): FairCycles {
   const conditions: (FairnessCondition | null)[] = []
   const places = new IntList()
 
+  /** The fairness condition that an edge meets, or null for a step that need never happen, such as a fault. */
   function conditionOf({ step }: FairEdge): FairnessCondition | null {
     while (conditions.length <= step) conditions.push(findCondition(steps[conditions.length] as EnabledStep<S>))
     return conditions[step] ?? null
@@ -47,6 +48,7 @@ export function newFairCycles<S>(steps: readonly EnabledStep<S>[]): FairCycles {
     }
   }
 
+  /** The conditions that a run neglects if it tours all these states, and the edges between them, for ever. */
   function listUnmet(states: readonly number[], edgesOf: EdgesOf): readonly FairnessCondition[] {
     const placeOf = indexStates(states)
     const debts = new FairnessDebts()

@@ -51,6 +51,7 @@ export function newFairRuns(graph: FairGraph, cycles: FairCycles, judge: QueryMe
     return edges.map(({ to }) => to)
   }
 
+  /** The properties that are false in a state. `judge` answers with their indices, counted from 1. */
   function brokenIn(state: number): Mask {
     const count = judge.lookUp(graph.row(state))
     let mask = 0

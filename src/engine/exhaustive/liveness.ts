@@ -88,6 +88,7 @@ export function newLivenessCheck<S extends object>(
       (property): property is AfterHealing<S> =>
         property.kind === "afterHealing" && property.faultsStay === ending.faultsStay,
     )
+    // A check keeps a set of properties in the bits of one number, so it takes at most `maskBits` of them.
     return Array.from({ length: Math.ceil(healing.length / maskBits) }, (_, at) => {
       const some = healing.slice(at * maskBits, (at + 1) * maskBits)
       return newEndingCheck(rowModel, thread, board, { ending, healing: some }, limits)
@@ -130,10 +131,12 @@ function newEndingCheck<S extends object>(
     rowModel.catalogue,
     rowModel.recorder,
   )
+  /** The queries of the actions that still run during this healing. */
   const fair = rowModel.transitions.queriesOf(isFairIn(ending))
   const healRow = newRowHealer(rowModel, triedStepsMax, fair)
   const growing = newFairGraph(rowModel, fair)
   let graph: FairGraph = growing
+  /** The indices of the properties that have no violation yet. */
   let open = healing.map((_, index) => index)
   let checks = 0
   let cut: BoundHit | null = null
@@ -189,6 +192,7 @@ function newEndingCheck<S extends object>(
 
   function checkAll(end: number): void {
     const { kernel } = thread
+    // If the kernel has logged the edges of all these states, they need not be computed again.
     if (kernel?.edgeLog?.stateCount === end && kernel.store.count === end)
       graph = newRecordedGraph(rowModel, kernel.edgeLog, (state) => kernel.rowOf(state), ending, fair)
     const runs = newFairRuns(graph, newFairCycles(rowModel.transitions.steps.list), judge, mayGoOn)

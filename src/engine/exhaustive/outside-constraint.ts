@@ -24,7 +24,7 @@ export function withoutOutsideStates<S extends object>(
 ): BreadthFirstResult & { readonly outside?: number } {
   if (constraint === undefined || searched.expanded < searched.distinct) return searched
   const bounds = [...searched.bounds, newBoundHit("constraint")]
-  // The rows are gone, so it may have cut the search.
+  // Without the rows, the states outside cannot be counted. So the report assumes that the constraint cut the search.
   if (searched.usesFingerprints) return { ...searched, bounds }
   let outside = 0
   let { represented } = searched

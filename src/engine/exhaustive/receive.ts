@@ -47,6 +47,7 @@ export class StateReceiver<S extends object> {
     const size = head.words + this.#store.layout.words
     const limit = minReported(this.#board, "expandedTo")
     updateMailboxes(this.#board, this.#me)
+    // The parent and ordinal of each new state, from which the threads then compute its number in the whole search.
     const keys = threads === 1 ? undefined : enlarge(fresh, this.#me, (this.#unreadWords() / size) * 2)
     let freshCount = 0
     let maxOutDegree = this.#report.get("maxOutDegree")
@@ -115,6 +116,7 @@ export class StateReceiver<S extends object> {
       const high = mailbox[at + head.high] as number
       const parent = mailbox[at] as number
       const ordinal = mailbox[at + 1] as number
+      // For a saved state, the word of the action holds the state's number.
       if (this.#store.add(mailbox, at + head.words, low, high, parent, ordinal))
         stateNumbers.add(mailbox[at + head.action] as number)
     }

@@ -57,6 +57,7 @@ export function newRecordedGraph<S extends object>(
     let ordinal = 0
     for (let at = starts[state] as number; at < (starts[state + 1] as number); at += 1) {
       const target = targets[at] as number
+      // The log stores the target of a repair as its complement. Repairs do not run if the faults stay.
       if (target < 0 && faultsStay) continue
       const to = target < 0 ? ~target : target
       if (to !== state) found.push(new RecordedEdge(state, ordinal, to, listSteps))

@@ -36,6 +36,7 @@ export function newSoloPhase<S extends object>(
   memoryLeft: (needed: number) => number,
 ): SoloPhase {
   let evaluationsBeforeLevel = 0
+  /** The amount of work at which the other threads join. Infinite until that is planned. */
   let endsAt = Number.POSITIVE_INFINITY
   board.isAlone = thread.kernel !== undefined && board.threads > 1 && joinsAt > 0
   const leftAtStart = memoryLeft(0)
@@ -54,6 +55,7 @@ export function newSoloPhase<S extends object>(
     },
     beforeSlice(expanded, levelEnd) {
       if (!board.isAlone || staysAlone) return
+      // The work so far, and an estimate for this level. `joinsAt` is the work in a level from which threads pay off.
       const done = expanded + counts.evaluations * evaluationCost
       const ofLevel = levelEnd - expanded + (counts.evaluations - evaluationsBeforeLevel) * evaluationCost
       const wasPlanned = Number.isFinite(endsAt)

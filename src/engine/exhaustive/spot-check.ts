@@ -48,6 +48,7 @@ export function spotCheck<S extends object>(
     .flatMap((global) => read(global).flatMap(({ row }) => successors(row)))
   if (!numbers.every((global) => global === 0 || isReached(global)) || !next.every(hasKnownValues))
     throw modelChangedError()
+  // Adding a known state changes nothing. So if the count grows, one of the successors was not among the saved states.
   const loader = newStateLoader(thread, board)
   for (const row of next) loader.add(distinct, 0, 0, row)
   loader.end()

@@ -14,6 +14,10 @@ export function newSccFinder(
   onComponent: (states: readonly number[]) => void,
   mayGoOn: () => boolean = () => true,
 ): SccFinder {
+  /**
+   * By state: when it was first visited, or 0. `lowLink` is the earliest such time among the open states that it
+   * reaches.
+   */
   const order = new IntList()
   const lowLink = new IntList()
   const stack: number[] = []

@@ -82,7 +82,10 @@ export class SearchThread<S extends object> {
     this.#parts.report.set("needsBits", 0)
   }
 
-  /** Unpacks into a new row, or into one that it has returned since the layout last changed. */
+  /**
+   * Unpacks into a new row, or into one that it has returned since the layout last changed. `words` has the packed row
+   * at the index `at`.
+   */
   rowOf({ words, at }: SentState, reused?: Int32Array): Int32Array {
     const row = reused ?? new Int32Array(this.#parts.rowModel.catalogue.slots.length)
     unpack(this.store.layout, words, at, row)

@@ -55,6 +55,7 @@ export class DerivedValues<S> {
     }
   }
 
+  /** Computes a derived value again, and returns whether it still equals `value`. */
   #isStill(one: Derived<S>, value: unknown): boolean {
     try {
       this.#compute(one)

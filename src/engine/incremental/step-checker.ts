@@ -79,12 +79,14 @@ export function newTrackedStepChecker<S extends object>(
   const names = ["action", "choice", "definition"] as const
   const stepView = newGetterRecord(Symbol("step"), names, names.map(ofStep)) as unknown as Step
 
+  /** Returns whether the step violates the property or reaches the goal. Sets `read` and `hasReadStep`. */
   function run(status: PropertyStatus<S>, seenAfter: () => S): boolean {
     read = 0
     hasReadStep = false
     return state.lender.call(() => isViolatedOrReached(status.property, before(), seenAfter(), stepView))
   }
 
+  /** The same, but skips the property if the step has changed none of the state's keys that it last read. */
   function findsByKeys(status: PropertyStatus<S>): boolean {
     if (!status.isStale && (status.read & state.changed) === 0) return false
     const isFinding = run(status, after)
@@ -93,6 +95,10 @@ export function newTrackedStepChecker<S extends object>(
     return isFinding
   }
 
+  /**
+   * The same for a goal that reads only the state after the step, which is skipped unless a component that it read has
+   * changed. If it turns out to read the step or the state before, it runs again, and is tracked by keys from then on.
+   */
   function findsByComponents(status: PropertyStatus<S>): boolean {
     if (readers.startNext(status.reader, status.reader + 1) === -1 && !status.isStale) return false
     readers.start(status.reader)

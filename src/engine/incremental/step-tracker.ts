@@ -24,7 +24,7 @@ export class StepTracker<S extends object> {
     try {
       return steps.list(this.#numbers.get(action) as number)
     } catch (error) {
-      // The guard that failed would not run again.
+      // The guard that threw already counts as up to date, and would not run again. So the tracking begins anew.
       this.#tracking = undefined
       throw error
     }

@@ -1,6 +1,9 @@
 // One node of the tree that mirrors the current state of a run (tracked-state.ts). Guards and properties read the state
 // through these nodes, which records who depends on what. After a step, `update` walks down only where the new state
 // differs by identity, and marks the readers of the changed nodes for another run.
+//
+// A place that the state lacks has the value `absent`. A split of 0 keeps a value whole, 1 splits a record by entry
+// (`each`), and 2 also by the fields of each entry (`eachField`).
 
 import { newGetterRecord } from "../getter-record.ts"
 import { followRecord, largeRecordMin, writtenBetween } from "../large-records.ts"
@@ -82,6 +85,7 @@ export class TrackedPlace {
   /** Sets the value after a step. */
   update(value: unknown): void {
     if (this.value === value) return
+    // For a large record, the draft has noted which entries it wrote, so the others need no comparison.
     const written = this.count < largeRecordMin ? undefined : writtenBetween(this.value, value)
     this.value = value
     if (written !== undefined) {
@@ -151,6 +155,7 @@ export class TrackedPlace {
     if (this.parent?.split === 2) this.parent.invalidate()
   }
 
+  /** The hash of the state is the XOR of the shares of all places. A place with its initial value contributes 0. */
   private updateHash(): void {
     const own = this.tracking.hashOf(this.ownValue, this.name)
     const isInitial = own.low === this.initialHash.low && own.high === this.initialHash.high

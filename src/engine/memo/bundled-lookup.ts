@@ -40,6 +40,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
   /** The results before anything is read: for all queries, and for some. */
   let start = 0
   const starts = new Map<readonly number[], number>()
+  /**
+   * Set once a tree was removed. The bundles then refer to nodes that are gone, so the look-up clears them and
+   * restarts.
+   */
   let isStale = false
   let stack: Int32Array = new Int32Array(64)
   function clear(): void {
@@ -67,6 +71,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     const tree = treeOf(query)
     const next = node === missingNode ? tree.root : tree.follow(node, number)
     if (next === missingNode) return false
+    // A leaf holds the complement of its answer. The answer 0 means "nothing", so it is left out.
     if (tree.wordAt(next) === ~0) return true
     remaining.add(query)
     remaining.add(next)
@@ -125,6 +130,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
 
   const membersEnd = (bundle: number): number => memberEnds.all[bundle / bundleWords] as number
 
+  /** Builds and stores the result of a bundle for a number that it has not seen yet. */
   function resolve(bundle: number, number: number, row: Int32Array): number {
     remaining.length = 0
     for (let at = membersEnd(bundle - bundleWords); at < membersEnd(bundle); at += 2) {
@@ -211,6 +217,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     return true
   }
 
+  /** Copies a result to `answers` and `next`, where the kernel reads it after a visit. */
   function show(result: number): void {
     const { answers, next } = single
     answers.length = 0

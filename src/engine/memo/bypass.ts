@@ -12,8 +12,9 @@ const costly = { rows: 512, misses: 30_000 } as const
 export class MemoBypass {
   readonly #memo: QueryLookup
   readonly #answer: (query: number, row: Int32Array) => number
+  /** The queries that run without the memo. */
   #direct: readonly number[] = []
-  /** Undefined while these are all. */
+  /** The queries that still use the memo. Undefined while all do. */
   #memoized: readonly number[] | undefined
   #rows = 0
   /** The evaluations that were no miss of this window: earlier ones, and direct ones. */
@@ -39,6 +40,7 @@ export class MemoBypass {
     return this.#direct.length > 0
   }
 
+  /** Ends a window of rows. The queries that missed too often in it run directly from now on. */
   #choose(): void {
     const { evaluationsOf } = this.#memo
     const queries = this.#memoized ?? [...evaluationsOf.keys()]

@@ -128,6 +128,8 @@ function newStepTest<S extends object>(catalogue: ComponentCatalogue<S>, recorde
   const plain = { before: newPlainView(beforeAt), after: newPlainView(afterAt) }
   return (property, step) => {
     hasReadBefore = false
+    // Most goals read only the state after the step, and its view records finer reads. If the goal turns out to read
+    // the state before too, it runs again with plain values.
     if (property.kind === "sometimes") {
       const isReached = isViolatedOrReached(property, plain.before(), after(), step)
       if (!hasReadBefore) return isReached

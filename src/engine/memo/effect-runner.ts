@@ -26,7 +26,7 @@ export interface EffectRunner<S> {
   run(effect: (draft: Draft<S>) => void): RowWrites
 }
 
-/** A key of the state, with its draft or the value that was assigned to it in some run. */
+/** A top-level key of the state. `value` is its draft, or what was assigned to it, in the run `scope`. */
 interface TouchedKey {
   readonly place: StatePlace
   value: unknown
@@ -45,6 +45,7 @@ export function newEffectRunner<S extends object>(
   let touched: TouchedKey[] = []
   let writes: number[] = []
 
+  /** Keeps the value of a key for the rest of this run. At its end, `write` looks for changes in these keys only. */
   function touch(key: TouchedKey, value: unknown): unknown {
     if (key.scope !== scope) touched.push(key)
     key.scope = scope
@@ -52,6 +53,7 @@ export function newEffectRunner<S extends object>(
     return value
   }
 
+  /** The draft of the whole state. All runs share it, and its accessors use the present `scope`. */
   const root = {}
   for (const [name, place] of catalogue.top) {
     const key: TouchedKey = { place, value: undefined, scope: null, readIn: null }
@@ -98,6 +100,7 @@ export function newEffectRunner<S extends object>(
     else replace(place, backing === undefined ? value : backing.valueAfter())
   }
 
+  /** Writes a whole new value to a place and all its children. Children that the value lacks become `absent`. */
   function replace(place: StatePlace, value: unknown): void {
     const { slot, split } = place
     const parts = partsOf(split, value)

@@ -27,12 +27,14 @@ export function newRowEnabledSteps<S extends object>(
 ): RowEnabledSteps {
   const state = newRowView(catalogue, recorder, oneState)
   const { choices } = definition
+  /** The steps of a fixed list of choices, each with its own query. Null if the choices depend on the state. */
   const fixed = typeof choices === "function" ? null : staticStepsOf(definition, choices)
   /** By answer: the numbers of the enabled steps. */
   const lists: (readonly number[])[] = fixed === null ? [[]] : [[], ...fixed.map((step) => [steps.numberOf(step)])]
   const answers = new Map<string, number>()
   const found = new IntList()
 
+  /** The single query for choices that depend on the state. Each distinct list of enabled steps is one answer. */
   function answerForAll(): number {
     const numbers = listEnabledSteps([definition], state()).map((step) => steps.numberOf(step))
     if (numbers.length === 0) return 0

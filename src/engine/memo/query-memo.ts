@@ -69,6 +69,7 @@ export interface QueryMemo extends QueryLookup {
   learn(fact: MemoFact): void
 }
 
+/** The end of the error message for a model with `components`, whose views are the same objects in every state. */
 function warnOfCaches({ components }: { readonly components?: object | undefined }): string {
   if (components === undefined) return ""
   const split = Object.entries(components).flatMap(([key, how]) => (how === "one" ? [] : [key]))
@@ -222,6 +223,10 @@ export function newQueryMemo<S extends object>(
     forget(query)
   }
 
+  /**
+   * Runs a query for the bypass, and caches nothing. The code gets unfrozen copies of arrays, which are faster to read,
+   * so this checks afterwards that it has changed none.
+   */
   function answerDirectly(query: number, row: Int32Array): number {
     recorder.begin(row)
     recorder.copies = copies

@@ -32,6 +32,7 @@ export function newStepEffects<S extends object>(
   const answers = new Map<string, number>()
   /** By step. */
   const memos: (QueryMemo | undefined)[] = []
+  // Answers begin at 1, because the memo treats 0 as no answer. So even a step that writes nothing has one.
   begins.push(0, 0)
 
   function answerFor(step: EnabledStep<S>): number {

@@ -109,6 +109,7 @@ export function newTransitions<S extends object>(
   /** How many of the last answers the memo does not have. */
   let temporary = 0
   from.add(0)
+  // The answer 0 is reserved: it has no query and no transitions.
   queryOf.add(-1)
   firstTransition.push(0, 0)
 
@@ -137,6 +138,7 @@ export function newTransitions<S extends object>(
     return addAnswer(query, transitions)
   }
 
+  /** For a query that bypasses the memo. The next `find` or `findOnce` removes its answer, so the lists do not grow. */
   function answerOnce(query: number): number {
     const transitions = run(query)
     if (transitions.length === 0) return 0
@@ -180,7 +182,10 @@ export function newTransitions<S extends object>(
     return true
   }
 
-  /** Ends with -1, so that a step which writes nothing differs from one that is not enabled. */
+  /**
+   * The writes of an answer, for other threads. They end with -1, so that a step which writes nothing differs from one
+   * that is not enabled. Null if the choices depend on the state, because each thread numbers such steps differently.
+   */
   function encode(number: number): readonly number[] | null {
     if (number === 0) return []
     const transition = firstTransition.all[number] as number

@@ -81,6 +81,7 @@ export function assertModel<S extends object>(
     taken += steps.length
     return violation === undefined
   })
+  // fast-check passes examples to the test as they are, so their violations must be found first.
   const judged = examples.map(([{ steps }]): [Run] => [checkRun(setup, steps)])
   reporter(checkRuns(property, { ...others, numRuns, examples: judged, reporter }))
   if (taken === 0)
@@ -136,6 +137,7 @@ const noLimits = {
 function checkRuns(property: fc.IProperty<[Run]>, given: Settings): fc.RunDetails<[Run]> {
   const settings = withGlobalSettings(given)
   const details = fc.check(property, settings)
+  // A fast-check path is the number of a run. With a colon, it leads on to a shrunk value, and no run is generated.
   const { path = "" } = settings
   if (!details.interrupted || details.counterexample !== null || path.includes(":")) return details
   const number = Number(path) + details.numRuns + details.numSkips

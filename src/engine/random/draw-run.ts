@@ -20,6 +20,7 @@ export function generateRun<S extends object>(
   path?: RunPath<S>,
 ): GeneratedRun<S> {
   const { walks, lastRun } = context
+  // The length of the last run tells `walks` whether caching pays, and so which kind of walk to use.
   const walk = walks.next(lastRun.steps)
   lastRun.steps = 0
   walk.begin()
@@ -30,6 +31,7 @@ export function generateRun<S extends object>(
   observer.onRun(walk)
   if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: steps.length === 0 || null }) }
 
+  // A run that will heal takes its steps through `RunHealing`, which notes earlier states to heal from too.
   const healing = heals ? new RunHealing(context, walk, healingOrder) : undefined
   while (steps.length < stepsMax) {
     const deadlock = findDeadlock(context, walk, steps)

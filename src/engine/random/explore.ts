@@ -51,6 +51,7 @@ export function explore<S extends object>(
   const counter = newRunCounter(model, properties, resolved)
   const range = shard === undefined ? { from: 0, to: runs } : computeShardRange(shard, runs)
   const shared = crew && shareRuns(crew, setup, counter, resolved)
+  /** A search over the runs of this seed, which shrinks each violation up to the given stage. */
   const searchTo = (shrinkTo: "quick" | "thorough"): RunSearch<S> => ({
     runsFor: (observer) => new RunArbitrary({ ...setup, shrinkTo, shouldStop }, observer),
     seeds: newRunSeeds(seed),
@@ -89,6 +90,10 @@ export function explore<S extends object>(
     }
   }
 
+  /**
+   * Repeats the run of `path`, or else makes all runs. Only the best violation gets the expensive thorough shrinking,
+   * for which its run is generated again from its number.
+   */
   function searchAll(): Violation | undefined {
     const thorough = searchTo("thorough")
     if (path) return findFirstViolation(thorough, { from: firstNumber(path), to: firstNumber(path) + 1 })

@@ -70,6 +70,7 @@ function refuse(number: number, property: string): never {
   )
 }
 
+/** Takes the first shrunk value until there is none. Each adds `:0` to the path, as it does in fast-check. */
 function shrinkFully(runs: fc.Arbitrary<Run>, found: fc.Value<Run>, path: string): Violation | undefined {
   const [next] = runs.shrink(found.value, found.context).take(1)
   if (next !== undefined) return shrinkFully(runs, next, `${path}:0`)

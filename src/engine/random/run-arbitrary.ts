@@ -26,6 +26,7 @@ interface Shrinking {
 interface Context<S> {
   readonly steps: readonly EnabledStep<S>[]
   readonly stage: ShrinkStage
+  /** The number of steps before shrinking, for the report. */
   readonly shrunkFrom: number
 }
 
@@ -89,6 +90,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
     )
   }
 
+  /** Delays the shrinking until fast-check asks for a smaller value. */
   *#lazily(make: () => fc.Value<Run> | null): IterableIterator<fc.Value<Run>> {
     const value = make()
     if (value !== null) yield value
@@ -117,6 +119,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
       : { steps: takeEnabledSteps(this.#setup.model, violation.steps), violation }
   }
 
+  /** For a run that this arbitrary has not generated, such as one of the `examples`. */
   #contextOf({ steps }: Run): Context<S> {
     return { steps: takeEnabledSteps(this.#setup.model, steps), stage: "drawn", shrunkFrom: steps.length }
   }

@@ -70,12 +70,14 @@ export function newRunSetup<S extends object>(
 ): RunSetup<S> {
   checkOptions(options)
   checkProperties(givenProperties)
+  // If the model has a `constraint`, a run stops in a state outside it, and that is no deadlock or stall.
   const properties = excuseOutside(given, givenProperties)
   const model = stopOutside(given)
   const resolved = { ...defaults, ...options }
   const checker = newPropertyChecker(properties)
   const walks = walksOf(withoutUnbudgetedActions(model), [...properties, ...listCountedSituations(properties)])
   const sortedModel = { ...model, actions: sortByName(model.actions) }
+  // `events` and `races` heal every run. Without a liveness property nothing heals, so no estimate is needed either.
   const isCheap = checker.endings.length === 0 || hasEvents(resolved.strategy)
   const healEvery = options.healEvery ?? (isCheap ? 1 : usualHealEvery(sortedModel, resolved))
   return {

@@ -66,6 +66,8 @@ export function newSampler<S extends object>(
       const healEvery = hasEvents(recipe.strategy) ? 1 : healEveryMin
       const context = { ...setup, ...recipe, healEvery }
       const { violation } = generateRun(context, newSeededRandom(seed), counter, path)
+      // If healing hit the estimated limit, the run may only have needed more steps. `retrace` heals with the full
+      // limit.
       return violation?.unsettledAfter === undefined ? violation : retrace(model, properties, violation)
     },
     tally: () => counter.tally({ from: 0, to: counter.progress().runs }),

@@ -49,12 +49,14 @@ export function newImageComparer<S extends object>(
   }
 
   return (row, outcome) => {
+    // Trying all permutations would be slow, so each call tries the next one, besides the canonical row.
     permutation = (permutation + 1) % canon.size
     compare(row, outcome, canonicaliseRow(rowModel, canon, row))
     compare(row, outcome, canon.imageOf(withCapacity(row, rowModel.catalogue.slots.length), permutation))
   }
 }
 
+/** A number that is in only one of the two lists. */
 const findOdd = (some: readonly number[], others: readonly number[]): number | undefined =>
   [...some, ...others].find((one) => some.includes(one) !== others.includes(one))
 

@@ -1,3 +1,7 @@
+// Chooses the states of the sample in sample.ts, which tests whether cached results equal those of plain execution. A
+// model's code can wrongly depend on the order of keys or on object identity, so equal states that differ in these are
+// all sampled.
+
 import { cached } from "../../support/collections.ts"
 import { isCanonical } from "../canonical.ts"
 import { isObject } from "../data.ts"
@@ -43,6 +47,7 @@ export class SampleFrontier<S extends object> {
     return this.#open.length + this.#twins.length === 0
   }
 
+  /** Removes the next state to compare. That is usually a random successor of the last one, so the sample gets deep. */
   take(): OpenState<S> {
     const open = this.#open
     if (open.length === 0) return this.#twins.shift() as OpenState<S>
@@ -53,6 +58,7 @@ export class SampleFrontier<S extends object> {
   }
 
   add(from: OpenState<S>, { state, row, step }: StateWithRow<S> & { readonly step: EnabledStep<S> }): void {
+    // The step is taken a second time, because an object that both results share was not created by the effect.
     this.#findConstants(from.state, state, take(from.state, step), from.state)
     const known = cached(this.#seen, JSON.stringify(state), () => new Set())
     const places = this.#locateConstants(state)

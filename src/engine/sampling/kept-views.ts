@@ -17,6 +17,7 @@ export function newKeptViewCheck<S extends object>(
   { model, catalogue, recorder: { lender } }: RowModel<S>,
   stateTests: readonly Always<S>[],
 ): (row: Int32Array) => void {
+  // Without `components`, each call gets new views, so such a cache does no harm.
   if (lender.isOn) return () => {}
   const users: readonly (readonly [name: string, use: (state: S) => unknown])[] = [
     ...stateTests.map(
@@ -43,7 +44,7 @@ export function newKeptViewCheck<S extends object>(
 
   return (row) => {
     for (const [name, use] of users) {
-      // A cache by a whole value is right, and is filled by now.
+      // This first call fills any cache that is keyed by a whole value and not by a view. Such a cache is correct.
       listReadsTwice(row, use)
       const [all, known] = listReadsTwice(row, use)
       if (known.length >= all.length) continue

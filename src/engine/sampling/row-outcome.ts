@@ -9,9 +9,13 @@ import type { RowModel } from "../memo/row-model.ts"
 import type { EnabledStep } from "../model.ts"
 import { type Always, always, type Property } from "../property.ts"
 
-/** Everything that an engine finds in one row. Properties are given by their index. */
+/**
+ * Everything that an engine finds in one row. `findings` are the indices of the properties that are violated, or of the
+ * goals that are reached.
+ */
 export interface RowOutcome<S> {
   readonly findings: readonly number[]
+  /** Whether the row is at the depth limit, so that its transitions are left out. */
   readonly isLast: boolean
   readonly transitions: readonly RowTransition<S>[]
 }
@@ -64,7 +68,7 @@ export function newOutcomeFinder<S extends object>(
 ): (row: Int32Array, isLast?: boolean) => RowOutcome<S> {
   const { catalogue, recorder, transitions, stepProperties } = rowModel
   const ofStates = newRowStateChecker(stateTests, catalogue, recorder)
-  // The row model's own has stopped checking the goals that were reached.
+  // This needs a new checker, because that of the row model has stopped checking the goals that were reached.
   const ofSteps = newRowStepChecker(stepProperties, catalogue, recorder, transitions.steps).memo
 
   function checkStep(before: Int32Array, after: Int32Array, transition: number): readonly number[] {

@@ -61,6 +61,10 @@ export function makeTrialRuns<S extends object>(model: Model<S>): TrialRuns<S> {
   return { splits, states, steps }
 }
 
+/**
+ * Takes a step, and notes what it does to each place. `listed` are the enabled steps whose choices depend on the state,
+ * and `count` is the number of this step in the trial.
+ */
 function observeStep<S extends object>(
   root: ObservedPlace,
   state: S,
@@ -147,6 +151,7 @@ class ObservedPlace {
     this.#orders.set(sorted, names.join())
   }
 
+  /** 0 keeps the place whole, 1 splits it by whatever names it has, and a shape splits it by its fixed names. */
   split(): Split {
     if (!this.#isEdited || this.#isInChoice) return 0
     if (!this.#keepsShape) return this.#isSmallDictionary() ? 1 : 0

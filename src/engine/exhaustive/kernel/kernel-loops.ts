@@ -110,6 +110,9 @@ export class KernelLoops<S extends object> implements SearchLoops {
     this.#kernel.memory.refresh()
   }
 
+  /**
+   * Runs in the first thread only. Resets the batches, counts and checks the ends, and frees rows that are not needed.
+   */
   #closeRound(): void {
     const { rowModel, report } = this.#parts
     this.#round.batches.reopen()

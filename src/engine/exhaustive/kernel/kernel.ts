@@ -36,6 +36,7 @@ export class Kernel<S extends object> {
   layout: RowLayout = { ...newLayout([]), words: 1 }
   /** The row that the kernel unpacks states to. */
   row: Int32Array = new Int32Array(0)
+  /** The row that step properties read: the number of the step, and each component before and after it. */
   #both: Int32Array = new Int32Array(0)
   readonly #rowModel: RowModel<S>
   readonly #mirrors: readonly MemoMirror[]
@@ -115,6 +116,7 @@ export class Kernel<S extends object> {
     return this.#rowModel.catalogue.slots.length > this.#slotsMax
   }
 
+  /** Drops the kernel's copies of memos that have changed, and copies the hashes of new values. */
   #update(): void {
     const { slots, added } = this.#rowModel.catalogue
     for (let memo = 0; memo < this.#mirrors.length; memo += 1) (this.#mirrors[memo] as MemoMirror).update()

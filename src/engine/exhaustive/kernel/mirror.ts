@@ -33,6 +33,7 @@ export class MemoMirror {
     wordOf = (answer: number) => answer,
   ) {
     const newList = (): number => lasting.take((bundles.queries * blockStates + 1) * itemWords)
+    // A `Memo` record: no first result yet, the id, three work lists, and a look-up width of one state.
     this.address = lasting.put([0, id, newList(), newList(), newList(), 1])
     this.tables = new Arena(memory)
     this.#memory = memory
@@ -59,6 +60,10 @@ export class MemoMirror {
     return this.#bundles.visitKnown(bundle, value) ? this.#copyResult() : 0
   }
 
+  /**
+   * Writes the result of the last visit, and returns its address. It has the two counts, four words for each next
+   * bundle (the offset that it reads, its mask, its table and its id), the answers, and then the bundles' empty tables.
+   */
   #copyResult(): number {
     const { answers, next, positionOf } = this.#bundles
     if (answers.length + next.length === 0) return nothing

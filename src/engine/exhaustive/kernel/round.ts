@@ -64,6 +64,10 @@ export class KernelRound<S extends object> {
     }
   }
 
+  /**
+   * Expands one batch. If its successors do not fit, it begins again in a larger buffer, unless the buffer has reached
+   * its full size. Then the batch ends early. `reached` is the first state that was not expanded.
+   */
   #expandBatch(batch: number): void {
     const { memory, exports, space } = this.#kernel
     const { board, report } = this.#parts
@@ -162,6 +166,7 @@ export class KernelRound<S extends object> {
     return this.#fresh.address
   }
 
+  /** Counts the states that a list of new states represents, and checks the invariants on them. */
   #judge(list: number, end: number): void {
     const { exports, space } = this.#kernel
     const { report, rowModel } = this.#parts
@@ -178,6 +183,7 @@ export class KernelRound<S extends object> {
       const to = this.batches.get(batch, "to")
       exports.numberSuccessors(this.#table.address, components.layout, from, to)
       for (let at = from; at < to; at += size)
+        // `numberSuccessors` has replaced the hash of each successor by the number of its state.
         log.add(memory.get(at, successor.parent), memory.get(at, successor.action), memory.get(at, successor.low))
     }
   }
@@ -205,6 +211,7 @@ export class KernelRound<S extends object> {
           continue
         }
         report.countAction(memory.get(at, successor.action), -1)
+        // A successor without a table entry was a known state.
         if (memory.get(at, successor.entry) === 0) continue
         report.addToSum("represented", -(word >>> ordinalBits))
         removed += 1

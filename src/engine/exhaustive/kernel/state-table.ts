@@ -82,6 +82,7 @@ export class StateTable<S extends object> {
     if (present >= wanted) return
     if (me === 0) this.#extend("table", wanted)
     wait()
+    // A page splits into itself and a twin. All descendants of a page go to one thread, so doublings need no barrier.
     for (let pages = present; pages > 0 && pages < wanted; pages *= 2)
       for (let page = 0; page < pages; page += 1)
         if ((page % present) % threads === me) this.#kernel.exports.split(this.address, page, pages, this.#spare)

@@ -85,6 +85,10 @@ export function newCanonicaliser<S extends object>(
     best = new Int32Array(known)
   }
 
+  /**
+   * Whether a permutation can change the value of a component. An item of a set only moves, because its value is a
+   * count.
+   */
   function isRenamed({ path: [key, below], item }: StatePlace): boolean {
     if (item !== undefined) return false
     const { whole, entry, value } = group[0]?.renamings.get(key as string) ?? {}
@@ -153,6 +157,8 @@ export function newCanonicaliser<S extends object>(
   function canonise(row: Int32Array): number {
     if (known !== slots.length) prepare()
     for (let at = 0; at < order.length; at += 1) best[order[at] as number] = row[order[at] as number] as number
+    // Counts the permutations that give the smallest image. The orbit is the number of all permutations divided by
+    // this.
     let equal = 1
     for (let index = 1; index < group.length; index += 1) {
       const permutation = group[index] as Permutation
@@ -164,7 +170,10 @@ export function newCanonicaliser<S extends object>(
     return group.length / equal
   }
 
-  /** Compares the image of a row with the best one so far, and replaces it where the image is smaller. */
+  /**
+   * Compares the image of a row with the best one so far, and replaces it where the image is smaller. Returns -1 if the
+   * image is smaller, 0 if it is equal, and 1 if it is larger.
+   */
   function tryOne(permutation: Permutation, row: Int32Array): number {
     const { source, images } = permutation
     for (let at = 0; at < order.length; at += 1) {

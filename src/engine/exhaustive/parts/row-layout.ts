@@ -83,7 +83,10 @@ export function pack(
   }
 }
 
-/** Converts packed rows from one layout to another. `source` and `target` must not overlap. */
+/**
+ * Converts packed rows from one layout to another. `source` and `target` must not overlap. `step` has the words of one
+ * record in the source and in the target, of which the first `head` are copied unchanged.
+ */
 export function repack(
   from: RowLayout,
   to: RowLayout,

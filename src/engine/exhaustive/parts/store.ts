@@ -27,6 +27,10 @@ export class StateStore {
   #rows: (Int32Array | null)[] = []
   #parents: Int32Array[] = []
   #ordinals: Uint16Array[] = []
+  /**
+   * An entry has the lower half of the hash, and then the state's index plus 1 or, with fingerprints, the upper half. A
+   * second word of 0 marks an empty entry.
+   */
   #table = newReturnableWords(1_024 * entryWords)
   #firstRow = 0
 

@@ -31,6 +31,7 @@ export function checkRun<S extends object>(setup: RunSetup<S>, steps: readonly S
   const last = states.at(-1) as S
   if (checker.deadlock !== undefined && checker.isStuck(enabledSteps(model, last), last))
     return upTo(steps.length, { property: checker.deadlock.name, where: {} })
+  // A step of the healing can violate a safety property. That is reported in preference to a stall.
   const healings = new Map<HealingMode, HealingResult<S>>()
   for (const ending of checker.endings) {
     const healed = heal(model, last, healingStepsMax, ending)

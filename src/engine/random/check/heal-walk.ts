@@ -10,6 +10,10 @@ export function healWalk<S extends object>(
   onStep?: (step: number) => void,
 ): HealingResult<S> {
   const isFair = isFairIn(ending)
+  /**
+   * Lists the steps that may run during healing. The schedule takes a step that never ran (`isNew`) first, so the list
+   * can end there, once it is longer than the number of steps that have just changed nothing (`idle`).
+   */
   function possible(isNew: (step: number) => boolean, idle: number): readonly number[] {
     const steps: number[] = []
     for (const step of walk.all(isFair)) {
@@ -18,6 +22,7 @@ export function healWalk<S extends object>(
     }
     return steps
   }
+  /** Returns whether the step changed the state. One that would not is left out of the run. */
   function take(step: number): boolean {
     if (!walk.changes(step)) return false
     walk.take(step)

@@ -29,6 +29,7 @@ export function retrace<S extends object>(
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
   let wasRefused = false
 
+  /** The steps to take for one step of the trace: itself, a detour that ends with it, or none. */
   function wayTo(state: S, step: Step, mayDetour: boolean): readonly EnabledStep<S>[] {
     const direct = findEnabledStep(model, state, step)
     if (direct !== undefined) return [direct]
@@ -59,6 +60,7 @@ export function retrace<S extends object>(
     const ended = checkAfterHealing(checker, (ending) => heal(model, state, defaults.healingStepsMax, ending))
     if (ended !== null) return createViolation(ended.broken, taken, { shortest: null, healed: ended.healed })
     // An exhaustive search heals in every fair order, and the fixed one may be harmless.
+    // So the violation's own `healing` and `loop` (the steps that repeat forever) are tried last.
     const settled = properties.find(({ name }) => name === property)
     const waiting = settled?.kind === "leadsTo" ? checkLeadsToRun(model, settled, { steps: taken, loop }) : null
     if (waiting !== null)

@@ -13,7 +13,9 @@ import { beginHealingAtRandom } from "./random-healing.ts"
 interface HealingStart<S> {
   /** The steps of the run that lead to it. */
   readonly length: number
+  /** Returns the walk to this state. */
   readonly goBack: () => void
+  /** The healing modes to check from there, each with its properties. */
   readonly endings: readonly HealingCheck<S>[]
 }
 
@@ -51,8 +53,9 @@ export class RunHealing<S extends object> {
   }
 
   /**
-   * Takes the step that follows `length` others. To save time, the system will settle before it only if there was an earlier event,
-   * and a property does not hold yet.
+   * Takes the step that follows `length` others. If it is an event that exempts a liveness property, the state before
+   * it is saved, and `finish` heals from there too. To save time, that happens only if there was an earlier event (the
+   * run is no longer calm), and the property does not hold in that state yet.
    */
   take(step: number, length: number): void {
     const walk = this.#walk
@@ -84,6 +87,7 @@ export class RunHealing<S extends object> {
       for (const ending of start.endings) {
         const isRecorded = start === end && !ending.faultsStay
         if (isMoved || start !== end) start.goBack()
+        // A healing is skipped if all its properties are exempt, unless the caller needs its steps.
         if (!isRecorded && ending.isNeedless(walk.state())) continue
         isMoved = true
         const run = this.#settle(steps.slice(0, start.length), ending, isRecorded ? record : undefined)

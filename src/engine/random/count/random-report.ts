@@ -10,6 +10,7 @@ export function buildRandomReport<S>(
   violation: Violation | undefined,
   { runs, steps, depth, distinct, isStopped, isFull, reached, checked, coverage }: RunCounts,
 ): RandomReport {
+  // The verdicts of a property that no run violated: `clean` in general, and `healing` for a liveness property.
   const clean = steps > 0 ? "passed" : isStopped ? "undecided" : "not-judged"
   const hasHealed = properties.some(({ name, kind }) => kind === "afterHealing" && (checked.get(name) ?? 0) > 0)
   const healing = steps > 0 && hasHealed ? "passed" : "not-judged"

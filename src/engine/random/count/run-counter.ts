@@ -65,9 +65,11 @@ export function newRunCounter<S extends object>(
   const skippable = properties.filter(
     ({ kind, isSkipped }) => isSkipped && (kind === "always" || kind === "alwaysNext"),
   )
+  /** By property: the runs that did not check it, because it was exempt. */
   const unchecked = new Map<string, number>()
   const countUnchecked = (name: string, more = 1): unknown => unchecked.set(name, (unchecked.get(name) ?? 0) + more)
   const taken = new Map(model.actions.map(({ name }) => [name, { times: 0 }]))
+  /** The actions that a run tried, and those that were enabled then. The report lists the others as never enabled. */
   const tried = new Set<string>()
   const possible = new Set<string>()
   const reached = new Map<string, number>()

@@ -31,6 +31,7 @@ export function* generateChainRun<S extends object>(walk: ModelWalk<S>, start: E
   const kinds = drawKinds(roles.kinds, chance, start.focus, "few")
   const [interrupt, load, stray] = [chance.pick(ranges.interrupt), chance.pick(ranges.load), chance.pick(ranges.stray)]
   const isAdded = (step: number): boolean => start.focus.added?.includes(walk.stepOf(step).action) === true
+  /** The steps that were pending before the last step. Any other pending step was enabled by that one. */
   let earlier = new Set<number>()
 
   function drawEvent(): number | undefined {
@@ -40,6 +41,7 @@ export function* generateChainRun<S extends object>(walk: ModelWalk<S>, start: E
     return possible.length === 0 ? undefined : moves.stepOf(chance.pick(possible).actions)
   }
 
+  /** Prefers a step that has just become enabled, and among those an added one. Ties are broken at random. */
   function drawProtocolStep(): number | undefined {
     const pending = moves.pending()
     const strays = chance.happens(stray)

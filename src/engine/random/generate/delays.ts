@@ -44,8 +44,9 @@ export class StepDelays {
   #holds: Hold[] = []
   readonly #mayBeHeld: Set<number>
   readonly #mayBeInterrupted: Set<number>
-  /** The probability that a step after an event is held, and how many steps come before it. */
+  /** The probability that an event is followed by a hold. 0 in a run that chooses its holds by action. */
   #byDepth: number
+  /** How many more steps pass before that hold begins. Negative if none is planned. */
   #stepsToHold = -1
 
   constructor(actions: readonly NamedAction[], chance: Chance) {
@@ -67,6 +68,7 @@ export class StepDelays {
     return this.#holds.length > 0
   }
 
+  /** Decides whether one of the steps after this event is held. Each existing hold makes that less likely. */
   afterEvent(): void {
     const chance = this.#chance
     const isDue = chance.happens(this.#byDepth / (1 + this.#holds.length))

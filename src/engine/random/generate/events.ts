@@ -31,6 +31,7 @@ const ranges = {
   /** Fewer, because the given steps have spent some budgets already. */
   eventCountAfterPrefix: [1, 2, 3, 4, 6, 8],
   splicedEvents: [1, 1, 2, 3],
+  /** How many of the steps that an inserted event has enabled are taken (see `#splice`). */
   consequences: [0, 1, 2, 4, 8, 12],
   /** The probabilities that an action skips its turn, that the protocol gets no time to settle, and that a request precedes an event. */
   skipTurn: [0, 0.3, 0.6],
@@ -75,6 +76,10 @@ class EventRun<S extends object> {
     this.#delays = new StepDelays(roles.protocol, chance)
   }
 
+  /**
+   * The whole run: the given `opening`, the random events, and the ending. A continuation begins in a saved state of an
+   * earlier run, and inserts events before the opening.
+   */
   *steps({ opening, isContinuation }: RunFocus): StepGenerator {
     const chance = this.#chance
     const skipSettling = chance.pick(ranges.skipSettling)
@@ -96,6 +101,7 @@ class EventRun<S extends object> {
       this.#delays.afterEvent()
       if (option !== undefined && chance.happens(skipSettling)) continue
       const isAtRest = yield* this.#settle()
+      // The protocol is at rest and a liveness property is false. The run ends, before a later event can hide that.
       if (isAtRest && step !== undefined && this.#heldSteps().length === 0 && this.#moves.isUnhealed()) return
     }
     yield* this.#end()
@@ -151,6 +157,7 @@ class EventRun<S extends object> {
     return this.#chance.shuffled(options, ({ weight }) => weight)[0]
   }
 
+  /** What can happen next: a fault or request, a repair, a step that was held back, or the end of a hold. */
   #options(): readonly NextEvent[] {
     const options: NextEvent[] = this.#kinds
       .filter(({ actions }) => this.#moves.isPossible(actions))

@@ -91,7 +91,10 @@ export class StepChooser<S extends object> {
     return this.chance.happens(probability) && this.isPossible(actions) ? this.stepOf(actions) : undefined
   }
 
-  /** Later events may repair by chance what would not heal by itself. So a run ends at once in such a state, and is checked there. */
+  /**
+   * Whether a liveness property is false now, although it has no repair to wait for. Call it when the protocol is at
+   * rest. A run ends in such a state, because later events may repair by chance what would not heal on its own.
+   */
   isUnhealed(): boolean {
     const due = this.#endings.filter(({ faultsStay }) => faultsStay === true || !this.isPossible(this.roles.repairs))
     return due.some((ending) => ending.ofResting(this.walk.state()) !== null)

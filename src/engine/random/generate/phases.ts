@@ -19,6 +19,7 @@ const speeds = [1, 1, 3, 9] as const
 
 /** The actions that are switched on in a run. Some faults and workload are off, in some runs many. */
 export function drawActiveActions<S>(actions: readonly Action<S>[], random: RandomSource): readonly NamedAction[] {
+  // A fault is off with a probability of 0, 1/4, 1/2 or 3/4, and a request with half of that.
   const offInTwelve = random.nextInt(0, 3) * 3
   const salt = drawSalt(random)
   return namedActions(actions).filter(

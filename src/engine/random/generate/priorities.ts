@@ -51,6 +51,7 @@ interface TopPriority {
 
 type PriorityOf = (key: unknown) => number
 
+/** `on` lists the actions that are switched on. With `isWeighted`, faults and workload are drawn by weight instead. */
 function byPriority<S>(
   actions: readonly Action<S>[],
   on: readonly NamedAction[],

@@ -46,6 +46,7 @@ class RaceRun<S extends object> {
 
   constructor(moves: StepChooser<S>, { actions, focus }: EventRunStart<S>) {
     const { roles, chance, walk } = moves
+    // `focus.part` limits the run to the actions of one part of the system, such as the quorum.
     const isInPart = (number: number): boolean => focus.part?.includes(actions[number]?.name ?? "") ?? true
     const own = roles.kinds.filter((kind) => kind.actions.some(isInPart))
     // An event from outside gives the part something to do.
@@ -94,6 +95,7 @@ class RaceRun<S extends object> {
     }
   }
 
+  /** Draws a repair, a fault or a request. With the probability `aims`, it tries to disable a pending step. */
   #event(aims = conflictProbability): number | undefined {
     const moves = this.#moves
     const { chance, roles } = moves
@@ -153,7 +155,10 @@ class RaceOrder<S> {
     return priority
   }
 
-  /** See `ActionDefinition.choices`. With another first field, runs are as valid, but processes take no exact turns. */
+  /**
+   * The process that takes a step, which by convention is the first field of its choice. With another first field, runs
+   * are as valid, but processes take no exact turns.
+   */
   #processOf(step: number): unknown {
     const { choice } = this.#walk.stepOf(step)
     const first: unknown = isObject(choice) ? Object.values(choice)[0] : choice

@@ -93,6 +93,7 @@ export function retime<S extends object>(
     return listPossible(numbers.get(action)).find((step) => sameData(walk.stepOf(step).choice, choice))
   }
 
+  /** The enabled steps that may replace an event: those of the same action. */
   const listStandIns = ({ action }: Step): readonly number[] => (mayReplace ? listPossible(numbers.get(action)) : [])
 
   /** One of the stand-ins that differ from an event in the fewest fields. */
@@ -137,6 +138,7 @@ export function retime<S extends object>(
     return false
   }
 
+  /** Returns a function that undoes all steps taken after this call. */
   function markRun(): () => void {
     const { length } = steps
     const goBack = walk.mark()
@@ -179,7 +181,7 @@ export function retime<S extends object>(
   }
 
   for (const [position, wanted] of [...opening, ...events].entries()) {
-    // A repair whose fault was omitted would take a turn, and end every delay.
+    // A repair whose fault was omitted (an orphan) never becomes possible. Waiting for it would only end every delay.
     const isRepair = model.actions[numbers.get(wanted.action) ?? -1]?.kind === "healing"
     const isOrphan = mayReplace && isRepair && listStandIns(wanted).length === 0
     if (position >= opening.length && !isOrphan) {

@@ -68,6 +68,7 @@ export function searchFrom<S extends object>(
     return { path: null, exhausted }
   }
 
+  // The map is also the queue, because its iterator visits the entries that are added meanwhile.
   for (const node of nodes.values()) {
     const bestDepth: number = (violating as Node<S> | null)?.depth ?? stepsMax + 1
     if (node.depth + 1 > Math.min(bestDepth, stepsMax)) return result(true)
@@ -78,6 +79,7 @@ export function searchFrom<S extends object>(
       const reached: Node<S> = { state: after, depth: node.depth + 1, faults, step, parent: node }
       const finding = tester.checkStep(node.state, step)
       consider(reached, finding)
+      // A trace ends at its first violation, whether of the target or of another property.
       if (finding !== null) continue
       const key = tester.keyOf(after)
       const known = nodes.get(key)

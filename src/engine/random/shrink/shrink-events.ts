@@ -38,6 +38,10 @@ export function shrinkEvents<S extends object>(
   let script: Script = { steps: known, free: [] }
   let trace = runScript(tester, script)
 
+  /**
+   * Removes some steps from the script, and lets more protocol actions run freely. The change is kept if the target is
+   * still violated.
+   */
   function attempt(omitted: readonly Step[], freed: readonly string[]): void {
     const changed = { steps: script.steps.filter((step) => !omitted.includes(step)), free: [...script.free, ...freed] }
     const result = runScript(tester, changed)

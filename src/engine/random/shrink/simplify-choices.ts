@@ -67,6 +67,7 @@ export function simplerOf<S extends object>(best: FailingTrace<S>, other: Failin
 const countFaults = <S extends object>({ steps }: FailingTrace<S>) =>
   steps.filter(({ definition }) => definition.kind === "fault").length
 
+/** The position of each step's choice among those of its action. Their sum comes first, so it is compared first. */
 function rankChoices<S extends object>({ steps, states }: FailingTrace<S>): readonly number[] {
   const ranks = steps.map(({ definition, choice }, index) => {
     let rank = 0

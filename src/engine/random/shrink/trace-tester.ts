@@ -105,6 +105,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
   function checkHealed(state: S): ShrinkFinding<S> {
     if (targetJudge.endings.length === 0) return null
     const { finding, cost } = cached(healings, state, () => healingOf(state))
+    // A cached healing counts in full, so that the limit is reached at the same point with or without the cache.
     made += cost
     return finding
   }
@@ -120,6 +121,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     return { finding: isUnsafe(state, found.healed.steps) ? { kind: "other" } : { kind: "target", ...found }, cost }
   }
 
+  /** Whether the steps of a healing violate a safety property. The trace then counts for that property instead. */
   function isUnsafe(from: S, steps: readonly EnabledStep<S>[]): boolean {
     if (setup.properties.length === 1) return false
     let state = from

@@ -1,5 +1,9 @@
 import type { RunRange } from "../../report.ts"
 
+/**
+ * The words of the shared memory. `next` is the first run that nobody has claimed, and `limit` the end of the offer.
+ * `changes` counts the updates, so that a waiting thread misses none.
+ */
 const field = { next: 0, limit: 1, size: 2, isFull: 3, isOver: 4, changes: 5 } as const
 
 /** The runs that threads may claim, in blocks of `size`. */
@@ -27,7 +31,10 @@ export class RunBoard {
     return this.#read("isOver") === 1
   }
 
-  /** Returns true if nobody had claimed the first run. It then belongs to the caller. */
+  /**
+   * Publishes an offer, and wakes the waiting threads. Returns true if nobody had claimed the run `from`. The caller
+   * must then make that run itself, and the other threads begin after it.
+   */
   offer({ from, to, size, isFull }: Offer): boolean {
     let next = this.#read("next")
     while (next <= from && !this.#advance(next, from + 1)) next = this.#read("next")
@@ -64,6 +71,7 @@ export class RunBoard {
     }
   }
 
+  /** Claims the runs from `from` up to `to`. Returns false if another thread has moved `next` first. */
   #advance(from: number, to: number): boolean {
     return Atomics.compareExchange(this.#words, field.next, BigInt(from), BigInt(to)) === BigInt(from)
   }

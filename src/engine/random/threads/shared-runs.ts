@@ -1,3 +1,8 @@
+// The first thread's side of random runs on several threads. Runs are numbered. This thread offers ranges of numbers on
+// the board, a small piece of shared memory (run-board.ts). Any thread claims a block of them there, makes those runs,
+// and returns their tally. The tallies are counted in the order of the runs, so the report is the same as with one
+// thread.
+
 import type { RunRange, RunTally } from "../../report.ts"
 import type { RunCounter } from "../count/run-counter.ts"
 import type { TallySource } from "../count/tally.ts"
@@ -18,8 +23,9 @@ export interface RunCrew {
   receive(): RunTally | undefined
 }
 
-/** The first thread's side of runs on several threads. */
+/** What `explore` uses to get the results of all threads. */
 export interface SharedRuns {
+  /** Returns the tally of the first runs of a range, or undefined if the caller must make the first run itself. */
   readonly source: TallySource
   /** Lets `joinRuns` return in the other threads. */
   end(): void
@@ -44,13 +50,21 @@ export function shareRuns<S extends object>(
   const board = new RunBoard()
   const options = { depth, strategy, healEvery, healingStepsMax }
   const job: RunJob = { memory: board.memory, seed, statesSeenMax, options }
+  /** The tallies that are not counted yet, by the number of their first run. */
   const ready = new Map<number, RunTally>()
   const makeBlock = newBlockMaker(setup, job, counter.watch, (tally) => ready.set(tally.from, tally))
   let threads = 1
+  /** Set once a block in this thread was stopped, or the model threw in it. This thread then claims no more blocks. */
   let hasFailed = false
 
+  /**
+   * Lets the threads claim the next runs of a range. Returns true if no thread had claimed its first run, which is then
+   * reserved for the caller. `isFull` tells the threads that the limit on distinct states was reached, so their tallies
+   * need no more state hashes.
+   */
   function offer({ from, to }: RunRange): boolean {
     const { runs, generated, distinct } = counter.progress()
+    // `generated / runs` is the average number of states in a run so far.
     const size = runs === 0 ? 1 : Math.min(runs, Math.ceil((blockStates * runs) / generated))
     const limit = Math.min(to, from + size * threads * blocksAhead)
     return board.offer({ from, to: limit, size, isFull: distinct >= statesSeenMax })
@@ -75,6 +89,7 @@ export function shareRuns<S extends object>(
     if (offer(range)) return undefined
     for (;;) {
       const tally = tallyWith(range.from)
+      // A tally cannot be divided, so one that begins before the range or ends after it is of no use.
       if (tally !== undefined) return tally.from === range.from && tally.to <= range.to ? tally : undefined
       const block = hasFailed ? undefined : board.claim()
       if (block === undefined) return undefined

@@ -30,12 +30,14 @@ interface CostCheck {
   readonly evaluationsMax: number
 }
 
-/** This checkpoint repeats after each list. A trial ends early for a model in which nearly everything is new. */
+/** The check that repeats once rows have passed all checks of a trial. */
 const steady: CostCheck = { steps: 2_000, evaluationsMax: 2 }
+/** The checks for the first runs. The first one ends the trial early for a model in which nearly everything is new. */
 const trial: readonly CostCheck[] = [
   { steps: 250, evaluationsMax: 12 },
   { steps: 1_750, evaluationsMax: 3 },
 ]
+/** For a later start with empty caches: after plain runs, or after the caches were dropped. */
 const longTrial: readonly CostCheck[] = [{ steps: 4_000, evaluationsMax: 4 }]
 
 /** Plain runs change to rows when this many steps bring few new values. A model with `valuesMax` of them stays plain. */
@@ -67,6 +69,7 @@ export function plainWalks<S extends object>(model: Model<S>, properties: readon
 }
 
 function newWalkChooser<S extends object>(model: Model<S>, properties: readonly Property<S>[]): WalkChooser<S> {
+  /** A phase with rows. It changes to `otherwise` at the first check that it fails. */
   function overRows(checkpoints: readonly CostCheck[], otherwise: () => WalkPhase<S>): WalkPhase<S> {
     const rowModel = newRowModel(model, properties)
     let steps = 0
@@ -88,6 +91,7 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
     }
   }
 
+  /** A phase with plain states. Once few values are new, rows get one more trial. */
   function untilValuesRepeat(): WalkPhase<S> {
     const walk = new PlainWalk(model, properties)
     const forGood: WalkPhase<S> = { walk, after: () => undefined }

@@ -16,6 +16,10 @@ export function newDistinctStates(most: number): DistinctStates {
   let table = new Int32Array(2 ** 12)
   let count = 0
 
+  /**
+   * Returns whether the hash is new. The table uses linear probing over pairs of words. A second word of 0 marks an
+   * empty entry, so `add` stores 1 in place of 0.
+   */
   function put(low: number, high: number): boolean {
     const mask = table.length - 1
     let at = (low * 2) & mask

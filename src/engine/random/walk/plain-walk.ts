@@ -40,6 +40,7 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
     this.#numbers = newStepNumbers(model.actions)
     this.#invariants = properties.filter((property) => property.kind === "always")
     const ofSteps = properties.filter((property) => property.kind === "alwaysNext" || property.kind === "sometimes")
+    // Readers are numbered in this order: derived values, invariants, step properties, and from `first` on the guards.
     const first = derivedMax + this.#invariants.length + ofSteps.length
     this.#readers = new ReadTracker(model.actions.reduce((count, action) => count + readerCount(action), first))
     this.#tracked = new TrackedState(model, this.#readers)
@@ -124,6 +125,7 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
     return after
   }
 
+  /** Whether an invariant is violated. Only those run again that have read something which has changed. */
   #isStateBroken(): boolean {
     const readers = this.#readers
     const { lender, view } = this.#tracked

@@ -16,10 +16,14 @@ export class RowWalk<S extends object> implements ModelWalk<S> {
   readonly reached: string[] = []
   readonly #rowModel: RowModel<S>
   #row: Int32Array
-  /** The states before and after the last step, for properties that judge steps. */
+  /**
+   * The row that step properties read: the number of the step, and each component before and after it. `stepAt`,
+   * `beforeAt` and `afterAt` give the positions. Between steps, both states are the present one.
+   */
   #both: Int32Array
   /** By action: the state in which its steps were last found. States are counted over all runs. */
   readonly #foundAt: Float64Array
+  /** Grows with each move, which outdates the enabled steps that were found before. */
   #now = 1
 
   constructor(rowModel: RowModel<S>) {
@@ -70,6 +74,7 @@ export class RowWalk<S extends object> implements ModelWalk<S> {
     const { effects } = this.#rowModel
     effects.find(this.#row, step)
     const { written, from, to } = effects
+    // Between `from` and `to`, `written` has pairs of a slot (an index in the row) and the number of its new value.
     for (let at = from; at < to; at += 2) if (this.#row[written.all[at] as number] !== written.all[at + 1]) return true
     return false
   }
@@ -136,6 +141,7 @@ export class RowWalk<S extends object> implements ModelWalk<S> {
     const { stepChecker, stepProperties } = this.#rowModel
     const count = stepChecker.memo.lookUp(this.#both)
     for (let i = 0; i < count; i += 1) {
+      // An answer is the index, from 1, of a property that is violated or a goal that is reached.
       const property = stepProperties[(stepChecker.memo.answers[i] as number) - 1] as (typeof stepProperties)[number]
       if (property.kind === "sometimes") this.reached.push(property.name)
       else this.isBroken = true

@@ -33,6 +33,7 @@ export function canonise(group: Group, components: usize, row: usize): i32 {
   const best = group.best
   for (let at = 0; at < positions; at += 1)
     store<u32>(best + (at << 2), load<u32>(row + load<usize>(order + (at << 2))))
+  // Counts the permutations that give the smallest image. The orbit is the number of all permutations divided by this.
   let equal = 1
   for (let permutation = 0; permutation < group.permutations; permutation += 1) {
     const difference = tryOne(group, permutation, components, row)
@@ -44,7 +45,10 @@ export function canonise(group: Group, components: usize, row: usize): i32 {
   return (group.permutations + 1) / equal
 }
 
-/** Compares the image of a row with the best one so far, and replaces that where the image is smaller. */
+/**
+ * Compares the image of a row with the best one so far, and replaces that where the image is smaller. Returns -1 if the
+ * image is smaller, 0 if it is equal, and 1 if it is larger.
+ */
 function tryOne(group: Group, permutation: i32, components: usize, row: usize): i32 {
   const positions = group.positions
   let difference = 0

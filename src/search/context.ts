@@ -16,6 +16,7 @@ export interface SearchContext extends ClusterBuilders {
   readonly shouldStop: () => boolean
   /** The scenario as it is written. */
   ownCluster(): BuiltCluster
+  /** The sweep over the whole cluster's faults, or the one in which only the quorum's actions run. */
   sweep(of: "faults" | "quorum"): Sweep
   /** The actions of the quorum, if the cluster has one that works on its own. */
   quorumActions(cluster: BuiltCluster): readonly string[] | undefined

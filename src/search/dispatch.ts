@@ -49,6 +49,7 @@ export function newDispatcher(
 
   /** Yields the results of a range in order, up to the first violation. It also does the earlier jobs that they need. */
   function* run(range: JobRange): Iterable<JobResult> {
+    // `due` is the number of the job whose result must be yielded next.
     let due = range.from
     for (let made = 0; due < range.to && due <= firstViolation; ) {
       const result = roundOf(due).results.get(due)
@@ -66,6 +67,7 @@ export function newDispatcher(
 
   /** Feeds the other threads, does one job, and collects what has arrived. */
   function work(rest: JobRange, made: number): void {
+    // If no new job can be created, this thread repeats the oldest unfinished one, which another thread is working on.
     const [overdue] = roundOf(rest.from).unfinished.values()
     const own = createJob(rest) ?? overdue
     invariant(own, "a result that is due has a job")
@@ -76,20 +78,21 @@ export function newDispatcher(
     }
     for (let result: JobResult | undefined = doJob(context, own); result !== undefined; result = pool?.receive()) {
       const round = rounds.get(firstOfRound(result.number))
+      // A repeated job returns two results, and the second is ignored.
       if (!round?.unfinished.delete(result.number)) continue
       round.results.set(result.number, result)
       if (result.tally.finding !== null) firstViolation = Math.min(firstViolation, result.number)
     }
   }
 
-  /** The next job of the first round that has the results for it. */
+  /** Creates the next job of the first round that has the results for it. Undefined if no round has a job ready. */
   function createJob({ from, to, skippedJobs = 0 }: JobRange): Job | undefined {
     for (let ahead = 0; ahead < openRoundsMax; ahead += 1) {
       const first = firstOfRound(from) + ahead * (jobsInRound + skippedJobs)
       const end = Math.min(first + jobsInRound, to, firstViolation)
       const round = roundOf(first)
       const { results } = round
-      // A shard skips the jobs before its range that teach nothing.
+      // A shard may begin within a round. It does the earlier jobs that its own jobs learn from, and skips the rest.
       if (round.created < from && round.created >= round.needsJobsBelow(Number.MAX_SAFE_INTEGER)) round.created = from
       const needed = round.needsJobsBelow(round.created)
       for (; round.learned < needed && results.has(round.learned); round.learned += 1) {

@@ -87,7 +87,10 @@ export function describeDoubt(doubt: Doubt): string {
 export const doubtClusterSource = ({ source }: { readonly source?: ClusterSource | undefined }): readonly Doubt[] =>
   source?.doubts.length ? [{ kind: "realCluster", name: source.doubts.join(". Also, ") }] : []
 
-/** The wrong rules of a configuration that no step can use. */
+/**
+ * The wrong rules of a configuration that no step can use. A wrong rule is a deliberately wrong value of a rule choice.
+ * If another setting disables it, a pass does not show that it is harmless.
+ */
 export const findIdleSettings = (system: System, config: unknown): readonly (Doubt & { readonly name: string })[] =>
   ruleChoicesLabelled(system, config, ["wrong"]).flatMap(({ id, path }) => {
     const why = findUnmetCondition(system, config, path)

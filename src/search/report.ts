@@ -98,6 +98,7 @@ export interface SearchReport extends RandomReport {
 export function buildCounterexample({ plan, build }: SearchContext, found: SearchFinding): Counterexample {
   const { spec, violation } = found
   const { config, model, properties } = requireCluster(build, spec)
+  // Keeps only the last setting for each path, and only if the result differs from the scenario.
   const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan.knownDefects, spec.fixedBugs)]
     .filter(({ path }, at, all) => all.slice(at + 1).every((later) => !sameData(later.path, path)))
     .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))

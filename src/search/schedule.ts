@@ -38,6 +38,7 @@ export function newSchedule(plan: SearchPlan, mode: SearchMode): Schedule {
       return Array.from({ length: share }, (_, index) => ({ strategy, share, index, time: (index + delay) / share }))
     })
     .toSorted((a, b) => a.time - b.time)
+  // The schedule ends with the job that makes the last planned run. `fullJobs` jobs with such runs come before it.
   const withRuns = cycle.flatMap(({ strategy }, position) => (strategies[strategy].makesNoPlannedRuns ? [] : position))
   const fullJobs = Math.ceil(plan.runs / runsInJob) - 1
   const last = Math.floor(fullJobs / withRuns.length) * cycle.length + (withRuns[fullJobs % withRuns.length] ?? 0)

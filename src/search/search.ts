@@ -71,7 +71,9 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
     }
   }
 
+  /** Whether the search may add work. A shard may not, because it sees only a part of the results. */
   const isOpen = (): boolean => shard === undefined && tally.finding === null && !shouldStop()
+  /** Makes extra runs in this thread, until every goal was reached or the overtime is used up. */
   function seekGoals(firstJob: number): void {
     const goals = context.ownCluster().properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
     const needsGoals = (): boolean => isOpen() && goals.some(({ name }) => !tally.checked[name])

@@ -91,12 +91,17 @@ export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
     const cluster = cached(kept, key, () =>
       workFor("building", () => buildCluster(spec, settings, history === "forNotices")),
     )
+    // Inserting the key again moves it to the end, so the first key is the least recently used one.
     kept.delete(key)
     kept.set(key, cluster)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
     return cluster
   }
 
+  /**
+   * With `isWatched`, the model also keeps the history that notices read. `system.watched` gives the configuration for
+   * that.
+   */
   function buildCluster(spec: ClusterSpec, settings: VaryAlternative, isWatched: boolean): BuiltCluster | undefined {
     const system = spec.originalRules ? withoutRules(plan.system) : plan.system
     const plain = tryOverrides(system, plan.config, settings)

@@ -43,6 +43,8 @@ function listFacts(input: unknown): Facts {
         numbers.push({ path, unit: "count", value: value.length })
       }
     } else if (Object.keys(value).some(isServerId)) {
+      // A record by server id is reduced to its extremes, so that the facts do not depend on which server has which
+      // value.
       const byServer = Object.values(value).map((one) => one ?? -1)
       visit({ lowest: Math.min(...byServer), highest: Math.max(...byServer) }, path)
     } else for (const [key, part] of Object.entries(value)) visit(part, `${path}.${key}`)

@@ -33,6 +33,9 @@ export function runBoundedSearch(
   const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
   if (judged.length + ofHealing.length === 0) return {}
   let level = 0
+  /**
+   * The evaluations (runs of the model's code) up to the previous level, from which the next level's cost is estimated.
+   */
   let before = Number.POSITIVE_INFINITY
   let isSpent = false
   // It ends between two levels, so that its result does not depend on how the engine slices its work.

@@ -47,7 +47,10 @@ export interface Sweep {
   reportOn(boundedSearches: readonly BoundedSearchResult[]): SweepReport
 }
 
-/** A cluster with its timing, and the requests that every search has. */
+/**
+ * A cluster with its timing. `work` has the budgets that every search in it gets, and `kinds` the budgets that the
+ * searches combine.
+ */
 interface SweepCluster extends Omit<SweepSetup, "settings">, Pick<BoundedSearch, "actions"> {
   readonly spec: ClusterSpec
   readonly prompt: readonly string[]
@@ -101,6 +104,7 @@ export function newSweep(plan: SearchPlan, build: ClusterBuilder, of: "faults" |
           return combinationAt(number).at(-1) as number
       return kinds.length
     }
+    // The incomplete searches, except those that the next round has repeated with higher limits.
     const cut = searched.filter(({ number, isComplete }) => !isComplete && !done.has(number + searchesInRound))
     const least = (key: "steps" | "states"): number =>
       cut.reduce((min, bounded) => Math.min(min, bounded[key]), Number.POSITIVE_INFINITY)

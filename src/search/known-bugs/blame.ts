@@ -22,6 +22,7 @@ export function blame(
   const { build } = context
   const { fixedBugs } = found.spec
   const { property, healing } = found.violation
+  // Bugs that are known to violate this property come first. One that only causes stalls explains no safety violation.
   const suspects = knownDefects
     .filter(({ id, onlyStalls }) => !fixedBugs.includes(id) && !(onlyStalls && healing === undefined))
     .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
@@ -35,8 +36,10 @@ export function blame(
   const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
   const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
+  // The fixes are added in order, and the one with which the violation disappears is blamed.
   const knownBug = suspects[findShortestPrefix(suspects, isRemovedBy) - 1] as string
-  // A control that was cut short is no evidence against the user's rule.
+  // The bug is to blame only if the original rules fail too. If that test was stopped early, it is no evidence against
+  // the user's rule.
   const isKnown = failsWithOriginalRules(context, short, knownBug) || context.shouldStop()
   return isKnown ? { ...short, knownBug } : short
 }

@@ -45,6 +45,7 @@ export function dropEventsAndRetime(
   const eventsOf = ({ spec, violation }: SearchFinding): readonly Step[] =>
     listEvents(requireCluster(build, spec).model, violation.steps)
   let best = found
+  /** The finding whose events the next attempt uses. It can be longer than `best`, if it has fewer events. */
   let source = found
 
   function attempt(spec: ClusterSpec): SearchFinding | undefined {

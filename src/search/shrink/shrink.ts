@@ -50,6 +50,10 @@ export const shrinkFinding = (context: SearchContext, found: NumberedFinding): S
 export const shrinkTiming = (context: SearchContext, found: SearchFinding): SearchFinding =>
   withShortHealing(context, found, (limited) => runPasses(limited, found, withinGivenEvents))
 
+/**
+ * Shrinks with all known bugs fixed, if the violation survives that. It may not if it comes from a stored trace
+ * (`found.trace`), or if it needs both a replaced rule and a known bug.
+ */
 function shrinkAsNewBug(context: SearchContext, found: NumberedFinding): SearchFinding {
   const fixedBugs = listKnownBugs(context.plan)
   const mayNeedKnownBug = found.trace !== undefined || replacedRules(context.plan.system).length > 0
@@ -78,6 +82,7 @@ function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): Se
   const coarse = runPasses(context, small, toFewEvents)
   // Without `vary`, a user expects a trace of the scenario as it is written.
   const home = (plan.variations.length === 0 && reproduceInScenario(context, small, coarse)) || coarse
+  // A trace without fixes shows the release as it is. It is preferred if it also fails with them, and so is still new.
   const released = fixedBugs.length === 0 ? undefined : reproduceIn(build, home, { fixedBugs: [] })
   const shortest = released && searchShorterSteps(context, released)
   if (shortest !== undefined && reproduceIn(build, shortest, { fixedBugs }) !== undefined) return shortest

@@ -46,6 +46,10 @@ export function newFittedTraces(plan: SearchPlan): FittedTraces {
   }
 }
 
+/**
+ * The system's own traces. If the user has replaced a rule that it shares with another model, that model's traces are
+ * borrowed too, as far as `port` can translate them.
+ */
 function listTraces(system: System): readonly string[] {
   const borrowed = system.storedTraces?.borrowed
   const foreign = borrowed?.rules.some((rule) => replacedRules(system).includes(rule))
@@ -54,6 +58,10 @@ function listTraces(system: System): readonly string[] {
   return [...foreign.filter((name) => borrowed?.port(readStoredTrace(name) as never)), ...listStoredTraces(system.name)]
 }
 
+/**
+ * Undefined if the cluster differs from the trace's in one of the `sizes`, the settings that must match. `narrowings`
+ * has a function for each setting that a trace may restrict, which combines the scenario's value with the trace's.
+ */
 function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]): FittedTrace | undefined {
   const { system, config } = plan
   const { sizes = [], narrowings = {} } = system.storedTraces ?? {}
@@ -71,7 +79,10 @@ function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]
   return { trace, spec: { picks, settings, budgets, fixedBugs: selectFixes(plan, trace) } }
 }
 
-/** A trace's values of `tracesMaySet`. An undefined one undoes what an alternative has set. */
+/**
+ * The trace's values for the keys of `tracesMaySet`, which the scenario lets a stored trace override. An undefined
+ * value undoes what an alternative has set.
+ */
 function pickTraceSettings(
   { config, tracesMaySet = [] }: SearchPlan,
   trace: StoredTrace,
@@ -90,8 +101,9 @@ function pickTraceSettings(
 }
 
 /**
- * The known bug that a trace shows, and those whose rules it does not have. Any other fix could derail its steps. The trace of a property
- * may show any known bug, so it gets all fixes.
+ * The known bugs to fix for a replay. The trace of a bug gets the fix of that bug, and the fixes for rule choices in
+ * which it differs from the scenario. Any other fix could derail its steps. The trace of a property may show any known
+ * bug, so it gets all fixes.
  */
 function selectFixes({ knownDefects, config: own }: SearchPlan, { name, config }: StoredTrace): readonly string[] {
   const isOfBug = /^(bugs|real)\//.test(name)

@@ -25,8 +25,11 @@ const costs = { size: 1_000, number: 15, setting: 10, extra: 1 } as const
 /** Returns a function that picks from each list of `vary` the alternative that brings the scenario closest to a configuration. */
 export function newNearestCluster(plan: SearchPlan): (wanted: unknown) => readonly number[] {
   const { system, config, variations } = plan
+  // `sizes` are the settings that must match for a trace to replay. `narrowings` has a function for each setting that a
+  // trace may restrict, so a difference that this function removes costs nothing.
   const { sizes = [], narrowings = {} } = system.storedTraces ?? {}
   const own = flattenConfig(config)
+  /** By list and alternative: the values that it sets. */
   const lists = variations.map((alternatives) =>
     alternatives.map((settings): Leaves => {
       const leaves = flattenConfig(tryOverrides(system, config, settings))

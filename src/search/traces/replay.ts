@@ -56,6 +56,7 @@ export function findSuspects(
   config: unknown,
 ): readonly KnownBug[] {
   if (!hasRegressed(system, trace, config)) return knownDefects
+  // The first value of a rule choice is its default. A bug's `correction` lists the rule choices that fix it.
   const released = new Map(ruleChoicesIn(system, config).map(({ id, values }) => [id, values[0]]))
   return knownDefects.filter(({ correction }) =>
     correction.some(({ path }) => partAt(config, path) !== released.get(formatPath(path))),

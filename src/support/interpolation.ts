@@ -1,3 +1,5 @@
+// Expands variables in a text as Docker Compose does: `$NAME`, `${NAME}`, and forms such as `${NAME:-default}`.
+
 /** A text with the values of its variables. A variable without a value stays in it as `${NAME}`. */
 export interface InterpolatedText {
   readonly value: string
@@ -51,6 +53,10 @@ export function interpolate(text: string, scope: VariableScope): InterpolatedTex
 
 const unknown = (name: string): InterpolatedText => ({ value: `\${${name}}`, isUnknown: true })
 
+/**
+ * The value of an expansion, whose `word` is the text after the operator. `-` uses the word if the variable is unset,
+ * and `+` if it is set. With `?`, an unset variable is unknown. After a colon, an empty variable counts as unset.
+ */
 function applyOperator(
   { name, operator }: OpenExpansion,
   word: InterpolatedText,

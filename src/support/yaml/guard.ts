@@ -25,6 +25,7 @@ export function guardYaml(text: string, { isForeign = false }: GuardOptions = {}
   let isScalar = false
   for (const word of new (loadYaml().Lexer)().lex(text)) {
     if (isControl(word)) {
+      // This marker announces a scalar, whose first character is text and not syntax.
       isScalar = word === "\x1f"
       continue
     }

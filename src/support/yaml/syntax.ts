@@ -99,6 +99,7 @@ function explainIndentation(lines: readonly Line[], index: number): SyntaxProble
   const line = lines[index]
   if (line === undefined) return null
   const found = indentOf(line)
+  // The indentations of the enclosing levels, in ascending order.
   const valid: number[] = []
   for (const above of lines.slice(0, index).filter(isContent).reverse()) {
     const indent = indentOf(above)
@@ -118,6 +119,7 @@ function findUnclosed(text: string, before: number): SyntaxProblem | null {
   let isScalar = false
   for (const word of new (loadYaml().Lexer)().lex(text)) {
     const sign = isScalar ? "" : word[0]
+    // The lexer puts this marker before a scalar, whose first character is text and not syntax.
     isScalar = word === "\x1f"
     if (isControl(word)) continue
     if (sign === "[" || sign === "{") open.push({ offset, sign })

@@ -70,6 +70,7 @@ export function createHistoryReport<E extends HistoryEvent, C>(
   const [violation, ...others] = findings.map((one) => truncateViolation(withOrigins(explainFinding(one), originOf)))
   const until = findings[0]?.line ?? Number.POSITIVE_INFINITY
   const operations = progress.answers.findLastIndex((number) => number < until) + 1
+  // The requests and responses before the first impossible response.
   const explained = operations + progress.requests.findLastIndex((number) => number <= until) + 1
   const isStopped = verdict === "undecided" && (progress.end === "stopped" || shouldStop())
   return {
@@ -89,6 +90,11 @@ export function createHistoryReport<E extends HistoryEvent, C>(
   }
 }
 
+/**
+ * `firstMisfit` is the first line that was left out because it did not fit the format, or Infinity. Such a line could
+ * explain a later violation or hide one. `unreached` means that no operation succeeded in a way that shows a working
+ * server.
+ */
 function decideVerdict(
   { findings, undecided, isUnreached, isStopped }: HistoryCheckResult,
   { end, hasSucceeded }: HistoryReadProgress,

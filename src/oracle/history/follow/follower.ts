@@ -68,6 +68,7 @@ export function newFollower<S extends object, L>(
   let states: readonly PossibleState<S>[] = [{ state: initialState(model), last: undefined }]
   /** All states that were possible before the kept lines; undefined where they are not known. */
   let sure: readonly PossibleState<S>[] | undefined = states
+  /** The lines since `sure`, which have only been explained quickly. */
   let kept: L[] = []
   let count = 0
   let nextCheck = linesBetween
@@ -88,7 +89,10 @@ export function newFollower<S extends object, L>(
     nextCheck = linesBetween
   }
 
-  /** Forgets the kept lines where that is possible. */
+  /**
+   * Runs after a quick pass has explained a line. It moves `sure` forward and forgets the kept lines if the observer
+   * says that only one state is possible, if a thorough pass finds only a few, or if too many lines are kept.
+   */
   function tidy(quick: readonly PossibleState<S>[]): void {
     if (observer.isSettled !== undefined) {
       const [only] = quick

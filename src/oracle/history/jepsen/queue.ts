@@ -22,6 +22,7 @@ export function newQueueWorkload(): JepsenWorkload {
   /** The processes that have subscribed, and those that have polled without. */
   const inGroups = new Set<string>()
   const alone = new Set<string>()
+  /** The processes that have called `assign`. Their `subscribe` always counts as joining a group. */
   const assigning = new Set<string>()
 
   function invoked(operation: JepsenOperation): readonly ImportedEventFields[] | undefined {
@@ -48,6 +49,7 @@ export function newQueueWorkload(): JepsenWorkload {
       : requests
   }
 
+  /** The responses to the requests that `invoked` made. `op` ties each to its request. */
   function completed(operation: JepsenOperation, invocation: JepsenOperation): readonly ImportedEventFields[] {
     const { process, type } = operation
     if (/^(assign|subscribe|crash|debug-topic-partitions)$/.test(invocation.f)) {
@@ -85,6 +87,7 @@ function translateSendResponse(
   const [offset] = Array.isArray(done?.[2]) ? done[2] : []
   const given = typeof offset === "number" ? { offset } : undefined
   if (operation.type === "ok") return { type: "ok", ...given }
+  // With `ifCommitted`, the acknowledgement counts only if the transaction turns out to be committed.
   if (operation.type === "info" && (isInTransaction || given)) return { type: "ok", ...given, ifCommitted: true }
   return isInTransaction ? { type: "info" } : translateOutcome(operation)
 }
@@ -100,7 +103,11 @@ const polledBy = ([, byKey]: MicroOperation): Polled =>
     return records.length === 0 ? [] : [[partitionOf(key), records] as const]
   })
 
-/** The polls of one operation count as one, except in the partitions that a rebalance has touched meanwhile. */
+/**
+ * The polls of one operation count as one, except in the partitions that a rebalance has touched meanwhile. For those,
+ * a `lost` event before and after each poll makes the checker forget the consumer's position, which the rebalance may
+ * have moved.
+ */
 function translatePollResponses(operation: JepsenOperation, polls: readonly Polled[]): readonly ImportedEventFields[] {
   // Maelstrom saves its last polls without their records. A poll that brought nothing has an empty map.
   const isUnrecorded = microOperationsOf(operation).some((part) => isPoll(part) && !isMap(part[1]))

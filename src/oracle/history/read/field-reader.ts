@@ -23,6 +23,7 @@ export interface FieldReader {
 
 type Unit = Parameters<UnusedInputCounter["add"]>[1]
 
+/** `respelt` reports misspelt field names in an event, and returns the data to validate (typos.ts). */
 export function newFieldReader(
   added: readonly string[],
   history: Pick<History, "name" | "counts">,

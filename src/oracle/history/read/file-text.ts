@@ -25,6 +25,7 @@ export function readFileText(path: string, name: string, shouldStop: () => boole
     let last = ""
     for (const text of decode(decompress(bytes(), name))) {
       stopIfAsked()
+      // Drops a byte order mark at the start, or the LF of a CRLF that was split between two pieces.
       const isRest = (last === "" && text.startsWith("\ufeff")) || (last === "\r" && text.startsWith("\n"))
       const rest = isRest ? text.slice(1) : text
       last = text.at(-1) ?? last
@@ -41,6 +42,7 @@ function* decode(pieces: Iterable<Uint8Array>): Iterable<string> {
   for (const piece of pieces) {
     const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length)
     decoder ??= new TextDecoder(detectEncoding(bytes), { fatal: true, ignoreBOM: true })
+    // ASCII needs no decoder, so it takes the faster path.
     const isPlain = !isWithin && decoder.encoding === "utf-8" && isAscii(bytes)
     isWithin = (bytes.at(-1) ?? 0) > 0x7f
     const text = isPlain ? bytes.toString("latin1") : tryDecode(decoder, bytes)
@@ -48,6 +50,7 @@ function* decode(pieces: Iterable<Uint8Array>): Iterable<string> {
     yield text ?? bytes.toString().split("\ufffd", 1).join("")
     if (text === undefined) throw new HistorySyntaxError("found text that is not UTF-8; save the file as UTF-8")
   }
+  // The file ends inside a character. That becomes a replacement character, as the file may have been cut off.
   if (decoder !== undefined && tryDecode(decoder) === undefined) yield "\ufffd"
 }
 

@@ -44,6 +44,7 @@ export function historyInFile(path: string, options: HistoryFileOptions = {}): H
     const isJepsen = format === undefined ? syntax === edn || isJepsenOperation(firstOf(history)) : format === "jepsen"
     return isJepsen ? importJepsenHistory(history) : history
   } catch (error) {
+    // A stop is thrown again when the history is read, where it becomes the verdict `undecided`.
     if (!(error instanceof ReadingStoppedError)) throw error
     return {
       name,
@@ -79,6 +80,7 @@ function openSequence(text: Text, name: string, syntax: HistorySyntax): History 
   if (syntax === json) return historyOfLines(name, () => splitLines(text()))
   const history = historyWithEnd(name, (onCutOff) => readEventSequence(text(), name, syntax, onCutOff))
   const [first, second] = readEventSequence(text(), name, syntax, () => undefined)
+  // If the first two events share a line, line numbers cannot tell them apart, so messages count events.
   return second !== undefined && second.line === first?.line ? { ...history, counts: "events" } : history
 }
 

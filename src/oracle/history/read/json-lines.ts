@@ -19,6 +19,9 @@ export function* readEventLines(
 ): Iterable<NumberedEvent> {
   let number = 1
   let blanks = 0
+  /**
+   * A line with an unclosed bracket or string. It is an error if another line follows, and was cut off if none does.
+   */
   let open: { readonly number: number; readonly error: HistorySyntaxError } | undefined
   try {
     for (const line of lines) {

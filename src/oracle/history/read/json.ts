@@ -23,6 +23,7 @@ export const json: HistorySyntax = {
 
 /** The data in a line of JSON. Throws `HistorySyntaxError` where it is wrong. */
 export function parseLine(line: string): unknown {
+  // `findEnd` is called only to check the limits, which a shorter line of valid JSON cannot exceed.
   if (line.length > 2 * limits.depth) findEnd(line, json.skip(line, 0))
   return parseJson(line)
 }

@@ -6,10 +6,11 @@ import type { HistoryEvent, HistoryLine } from "./line.ts"
 /** A request that waits for its response. */
 export interface OpenRequest<E extends HistoryEvent> {
   readonly line: HistoryLine<E>
+  /** False for a request that the checker does not get. It is kept so that its response is skipped too. */
   readonly isJudged: boolean
 }
 
-/** It is in a list with the others of its process and operation. */
+/** An open request, in a doubly linked list with the other open requests of its process that have the same `f`. */
 interface Entry<E extends HistoryEvent> extends OpenRequest<E> {
   older: Entry<E> | undefined
   newer: Entry<E> | undefined
@@ -18,7 +19,7 @@ interface Entry<E extends HistoryEvent> extends OpenRequest<E> {
 interface Client<E extends HistoryEvent> {
   /** The end of the list of each operation. */
   readonly newest: Map<string, Entry<E> | undefined>
-  /** Oldest first. */
+  /** The open requests by `op`, the id with which a recorder ties a response to its request. Oldest first. */
   readonly byOp: Map<string, Entry<E>[]>
 }
 

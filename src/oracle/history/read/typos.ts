@@ -24,7 +24,7 @@ function findIntendedName(name: string, known: readonly string[]): string | unde
 const fieldsOf = (schema: unknown): readonly string[] =>
   Object.keys((schema as { readonly shape?: object }).shape ?? {})
 
-/** A recorder may give each event fields of its own. */
+/** The limit of the cache of looked-up names, because a recorder may give each event fields of its own. */
 const namesMost = 10_000
 
 /** Names the fields and operations that are nearly known ones. With `fixesTypos`, it reads them as those. */
@@ -47,6 +47,7 @@ export function newTypoDetector(
   return {
     isFound: (): boolean => isFound,
 
+    /** The known operation that `f` probably means. Undefined if `f` is known itself, or resembles none. */
     operation(f: string): string | undefined {
       const meant = fields.has(f)
         ? undefined
@@ -55,7 +56,10 @@ export function newTypoDetector(
       return meant
     },
 
-    /** The data of an event, for one of the schemas of its operation. */
+    /**
+     * Reports the misspelt fields of an event, given the schema of its request or response. Returns the event, with
+     * `fixesTypos` also under the intended names.
+     */
     fields(data: Data, f: string, schema: unknown): Data {
       let fixed = data
       const known = exact.get(f)

@@ -51,7 +51,11 @@ export function findConflict(
   return undefined
 }
 
-/** No lines, the lines that have used up writes of the missing value, and those that have used up any. */
+/**
+ * The sets of lines around which `findConflict` keeps responses. The empty set stands for just the last responses. The
+ * others are the lines at which the best order used an unanswered write of the value that is now missing, and the lines
+ * at which it used any, because an earlier use can be the reason why none is left.
+ */
 function linesToTry({ prepared, furthest, options }: LinearizationProgress): readonly (readonly number[])[] {
   const missing = prepared.moments[furthest.at]?.access.from
   const counted = listUses(furthest.used).filter(({ pool }) => options.isCounted(pool))

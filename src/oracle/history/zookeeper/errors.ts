@@ -11,7 +11,7 @@ export type ZooKeeperErrorClass = TreeError | "other" | "unanswered"
 
 /**
  * ZooKeeper's codes, and what the clients call them: the Java client and Curator, the C client, kazoo, go-zookeeper and
- * node-zookeeper-client. Spellings that `plain` makes equal are listed once.
+ * node-zookeeper-client. Spellings that `normalize` makes equal are listed once.
  */
 const errors: Readonly<Record<ZooKeeperErrorClass, readonly (readonly (string | number)[])[]>> = {
   NoNode: [[-101, "NoNode", "node does not exist"]],

@@ -94,6 +94,10 @@ export function newOrderViolation(
   }
 }
 
+/**
+ * The offsets that the response could have given, for the report. If every other record that was sent is refused or has
+ * its offset, only the end of the log is left.
+ */
 function describeFreeOffsets(
   { log, sent, refused, placed }: PartitionHistory,
   { values, after }: ObservedBatch,

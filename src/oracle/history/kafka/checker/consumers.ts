@@ -76,6 +76,7 @@ export interface LastPoll {
 /** Follows the positions of consumers. */
 export function newConsumerTracker(cluster: KafkaCheckerState) {
   const consumers = new Map<string, Consumer>()
+  /** By group: each line at which an event showed a higher generation than all before. */
   const generations = new Map<string | undefined, { readonly generation: number; readonly line: number }[]>()
   const closed: ConsumerStop[] = []
   const starts: ConsumerStart[] = []
@@ -118,6 +119,11 @@ export function newConsumerTracker(cluster: KafkaCheckerState) {
     for (const name of held.keys()) held.set(name, { position: undefined, given: undefined })
   }
 
+  /**
+   * Takes the records that one poll got from one partition, and returns their entries. `moves` is false for a poll that
+   * did not succeed, which leaves the position as it was. `isPrompt` is false if the response may have been recorded
+   * later than it arrived, so that the line order does not tell how far consumers had read.
+   */
   function recordPolled(
     name: string,
     held: HeldPartition | undefined,
@@ -171,6 +177,7 @@ export function newConsumerTracker(cluster: KafkaCheckerState) {
         given: undefined,
       })
       consumer.held = new Map(partitions.map((name) => [name, kept(name)]))
+      // If the outcome of `assign` is unknown, a member may still be in its group, so its partitions are unknown.
       consumer.isInGroup = isInGroup && type === "info"
       if (consumer.isInGroup) consumer.held.clear()
     },

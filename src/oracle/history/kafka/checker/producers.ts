@@ -23,6 +23,7 @@ export function newProducerTracker(cluster: KafkaCheckerState): ProducerTracker 
   const numbered = new Map<string, ObservedBatch>()
   /** Batches that share their numbers with other records. A broker takes one for the other, so their responses say nothing. */
   const confused = new Set<ObservedBatch>()
+  /** The keys of `numbered` that several batches have had. Every later batch with such a key is confused too. */
   const reused = new Set<string>()
 
   function getOrAddBatch(

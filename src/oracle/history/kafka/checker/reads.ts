@@ -43,7 +43,11 @@ export function recordFetch(
 export const describeRecord = ({ value, offset }: Pick<ObservedRecord, "value" | "offset">): string =>
   `${value} at offset ${offset}`
 
-/** Takes the records that a reader gets from a position on, and returns their entries. */
+/**
+ * Takes the records that a reader gets from a position on, and returns their entries. `log` is undefined if records
+ * need not stay, as with unclean elections or after a request to delete the topic. A record that the log does not
+ * already have then becomes a stray.
+ */
 export function recordRead(
   cluster: KafkaCheckerState,
   partition: PartitionHistory,

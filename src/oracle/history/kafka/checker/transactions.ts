@@ -58,6 +58,10 @@ export function newTransactionTracker(notes: CoverageNotes): TransactionTracker 
     return producer
   }
 
+  /**
+   * The producer that a request belongs to. If the request names a transactional id that its process has not
+   * initialised, this is the producer that owns the id, because another process may have begun the transaction.
+   */
   function producerOf({ process, transactionalId: id }: KafkaEvent): Producer | undefined {
     const last = lastUsed.get(process)
     if (id === undefined || id === last?.id) return last

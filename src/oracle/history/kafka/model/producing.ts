@@ -1,6 +1,9 @@
 // The producer's steps in the reference model of a partition (partition.ts): a request is sent, and is acknowledged or
 // rejected. Each function returns the next state, or undefined if a correct cluster cannot give that response. The
 // write itself is a hidden step, in writing.ts.
+//
+// `numbers` are the id, epoch and sequence of an idempotent producer. An entry's `place` is its index in its batch.
+// `log` chooses one of the partition's logs, of which each topic deletion or unclean election adds one.
 
 import { sameData, toCanonicalJson } from "../../../../engine/data.ts"
 import {
@@ -42,6 +45,7 @@ export function acknowledge(
   const isElsewhere = (one: VisibleLogEntry, at: number): boolean =>
     one.request?.id === id && one.place === 0 && !isNamed(at)
   if (!isRetried(request, rules) && state.logs.some((one) => one.some(isElsewhere))) return undefined
+  // `newest` is the last request sent so far. No later one can come before this batch in the log.
   const known: AcceptedProduce = { ...request, offset, newest: state.sent.at(-1)?.id ?? id }
   return { ...state, sent: state.sent.map((one) => (one === request ? known : one)), changed: null }
 }

@@ -1,5 +1,8 @@
 // The consumer's steps in the reference model of a partition (partition.ts). A fetch response must agree with a log,
 // and adds what it shows to that log's entries. Each step returns the next state, or undefined if it is impossible.
+//
+// The state has several `logs`, because each topic deletion or unclean election adds one. For each final read, `due` is
+// the length of the newest log when the read was sent, and `end` is how far its response went.
 
 import type { ShownRecord } from "../events.ts"
 import {

@@ -1,5 +1,8 @@
 // The hidden step of the reference model (partition.ts) in which a batch is committed to a log. No line of a history
 // shows this moment, so the observer tries the step whenever a response needs a longer log.
+//
+// The state has several `logs`, because each topic deletion or unclean election adds one. `changed` is the log that was
+// written since the last response. Only that log may be written or respond next, because other writes can wait.
 
 import {
   type NextVisiblePartition,
@@ -52,6 +55,7 @@ function batchAfter(
 ): VisibleLog | undefined {
   const sent = state.sent.find((one) => one.id === id)
   if (sent === undefined) return undefined
+  // Both are null until the batch is acknowledged. `newest` is the last request that had been sent by then.
   const { offset, newest, ...request } = sent
   // A leader had the batch, and all before it, when it acknowledged it. With acks=1 they are committed later, or never.
   const isAsAcknowledged =

@@ -1,6 +1,9 @@
 // Lists the writes that the linearizability search should try next, when it stands at a response that is not explained
 // yet. Most of its speed comes from what is omitted here: writes whose value nobody needs, and all but one of several
 // equal writes.
+//
+// `next` is the access whose response the search stands at. `awaited` has the values that unanswered compare-and-sets
+// must find.
 
 import type { RegisterAccess } from "../access.ts"
 import type { AccessEvent, PreparedHistory, WritePool } from "./prepare.ts"
@@ -58,6 +61,11 @@ export function listPoolMoves(
 const poolsOf = ({ pools }: PreparedHistory, value: string, line: number): readonly WritePool[] =>
   pools.get(value)?.filter(([oldest]) => oldest.request < line) ?? []
 
+/**
+ * Whether an access can take effect now, and no equal one should go before it. A compare-and-set must find its value. A
+ * plain write is pointless while `isPreparing`, because it would overwrite a value that was written only for a
+ * compare-and-set.
+ */
 const isFirstChoice = (access: RegisterAccess, { value, usable, isPreparing }: LinearizationState): boolean =>
   (access.from === undefined ? !isPreparing : access.from === value) && !usable.some((one) => replaces(one, access))
 

@@ -5,6 +5,12 @@
 // (state.ts). It then tries the writes that could come first (moves.ts). It prefers the states that have come furthest,
 // and skips a state if a visited one has at least the same possibilities. Once it has forgotten states to save memory,
 // it can still find an order, but can no longer prove that there is none.
+//
+// A state is the end of a partial linearization. `at` is the index of the next request or response (a moment), and
+// `value` is the register's value. Of the accesses that are open there, `due` lists those that must still take effect,
+// and `usable` those that can still change the value. `isPreparing` means that no response needed the last write, so
+// the write is useful only if a compare-and-set of its value comes next. `used` counts the unanswered writes taken from
+// each pool.
 
 import type { RegisterAccess } from "../access.ts"
 import { isHopeless, listOpenMoves, listPoolMoves } from "./moves.ts"
@@ -24,7 +30,12 @@ export interface LinearizationSearch {
 }
 
 export interface LinearizationOptions {
-  /** An order may use more writes than a pool has, unless the pool is counted. Fewer states differ then. */
+  /**
+   * Whether the search limits an order to the writes that this pool has. Otherwise it treats the pool as unlimited,
+   * because states that differ only in their counts are then merged, which is much faster. That allows too many orders,
+   * so "impossible" is still certain. decide.ts checks the order that was found, and searches again with the overused
+   * pools counted.
+   */
   isCounted(pool: WritePool): boolean
   shouldStop(): boolean
   /** Without it, the search begins at the start. */
@@ -61,7 +72,10 @@ export function newSearch(
     work += pairs / 8
   }
 
-  /** Returns false if the search has not come far enough since it last forgot. */
+  /**
+   * Frees memory by restarting from a recent state of the best order. Returns false if the search has not come far
+   * enough since it last did so.
+   */
   function forget(): boolean {
     const kept = pathSince(furthest.at - momentsKept, furthest).at(-1)
     if (kept === undefined || kept.at < forgottenAt + momentsKept) return false
@@ -73,6 +87,10 @@ export function newSearch(
     return true
   }
 
+  /**
+   * Queues the ways to continue at a response: an open write takes effect, or an unanswered one does. If the answered
+   * access is not due, it can also be dropped without changing the value. The queue runs the last of these tasks first.
+   */
   function expand(state: LinearizationState, moment: AccessEvent): void {
     const { at, isPreparing, due } = state
     if (!isHopeless(prepared, state, moment)) {
@@ -83,6 +101,10 @@ export function newSearch(
     if (!isPreparing && !due.includes(moment.access)) queue.add(at, () => dropAccess(prepared, state, moment.access))
   }
 
+  /**
+   * Queues the unanswered writes that can help. They rank lower if their pool is used up, or if more compare-and-sets
+   * (`distance`) must follow before the value is the needed one.
+   */
   function offerPools(state: LinearizationState, moment: AccessEvent): undefined {
     const moves = listPoolMoves(prepared, state, moment)
     work += moves.length
@@ -154,7 +176,11 @@ interface Memo {
 function newMemo(isCounted: (pool: WritePool) => boolean, onCompared: (pairs: number) => void): Memo {
   const visited = new Map<string, LinearizationState[]>()
 
-  /** A state that prepares a compare-and-set has fewer moves, so it stands only for states with the same due accesses. */
+  /**
+   * Whether `one` can do all that `other` can: it has no more due accesses, no fewer usable ones, and has used no more
+   * unanswered writes. A state that prepares a compare-and-set has fewer moves, so it dominates only preparing states
+   * with the same due accesses.
+   */
   const dominates = (one: LinearizationState, other: LinearizationState): boolean =>
     (!one.isPreparing || (other.isPreparing && one.due.length === other.due.length)) &&
     isPartOf(one.due, other.due) &&

@@ -83,7 +83,10 @@ function withNumbers(state: VisibleZooKeeper, { events }: TreeWriteEffect): Visi
   return next
 }
 
-/** A node with a new version. If it was deleted at a certain version, nothing else has happened in between. */
+/**
+ * A node with a new version. If the change is a delete that required a version number, the version before it is marked
+ * `isLast`, so that no unseen `set` is inserted between the two later (`applyWriteBefore`).
+ */
 function withVersion(node: VisibleNode, version: NodeVersion, { facts }: NodePrecondition): VisibleNode {
   const isLast = version.facts.exists === false && facts.version !== undefined
   const versions = isLast ? node.versions.with(-1, { ...newestOf(node), isLast }) : node.versions
@@ -114,7 +117,10 @@ export function applyWriteBefore(
   return { ...changed, state: { ...changed.state, order, nodes: withNodes(nodes, { [path]: { ...node, versions } }) } }
 }
 
-/** The deletions before which data can have been set without being seen. Others may as well come later than the write. */
+/**
+ * For a `set`: the acknowledged or seen deletions of its node that it may have preceded unnoticed. Other deletions are
+ * not listed, because the model can also apply them after the `set`.
+ */
 export function findLaterDeletions(state: VisibleZooKeeper, request: VisibleRequest): readonly ChangeId[] {
   const path = pathOfSet(request)
   if (path === undefined || state.rules.countsChildren) return []
@@ -191,7 +197,10 @@ function withSessionOrder(state: VisibleZooKeeper, request: VisibleRequest): Vis
   return withClient(next, name, { ...client, wrote: place })
 }
 
-/** A request, with what another change of its session says about it. */
+/**
+ * Updates a pending request after another request of its session took effect. An earlier request must come before that
+ * change (`until`), and one that was sent after a `close` can no longer take effect (`isTooLate`).
+ */
 function limitedBy({ session, id, operation: { f } }: VisibleRequest, other: VisibleRequest): VisibleRequest {
   if (other.session !== session || other.change !== undefined || other.id === id) return other
   const isLater = other.id > id && f !== "expire"

@@ -109,7 +109,11 @@ export function listHiddenBeforeNotification(
 const openWrites = ({ open, lost }: VisibleZooKeeper): readonly VisibleRequest[] =>
   [...open, ...lost].filter(({ change, operation }) => change === undefined && !isRead(operation))
 
-/** The steps that can matter for what is seen after a place: these preconditions, or that a request has taken effect. */
+/**
+ * The steps that can matter for what is seen after a place: these preconditions, or that a request has taken effect. It
+ * starts from the pending writes that can meet a precondition and those in `also`, and then adds every write that can
+ * matter for one of them.
+ */
 function listHiddenBefore(
   state: VisibleZooKeeper,
   at: OrderPosition,

@@ -20,6 +20,7 @@ export function* applyNotification(
   name: string,
   notice: RecordedNotification,
 ): Iterable<VisibleZooKeeper> {
+  // No read has recorded whether it sets a watch, so notifications cannot be checked.
   if (!state.tellsWatches) {
     yield state
     return
@@ -28,6 +29,7 @@ export function* applyNotification(
   const fired = client.watches.filter((watch) => isUsedUp(watch, notice))
   for (const watch of fired) {
     const rest = client.watches.filter((other) => !fired.includes(other))
+    // The read that may have set this watch had no response, so nothing is known about the change that fired it.
     if (watch.isDoubtful) {
       yield withClient(state, name, { ...client, watches: rest })
       return
@@ -36,6 +38,10 @@ export function* applyNotification(
   }
 }
 
+/**
+ * One state for each change that can have fired the watch. That change has happened by now, and unless the watch is
+ * loose, it came before the other changes that would have fired it.
+ */
 function* firedBy(
   state: VisibleZooKeeper,
   name: string,
@@ -56,6 +62,7 @@ function* firedBy(
       for (const other of triggers)
         if (order !== undefined && other.by !== by) order = withLater(order, other.by, placeAfter(order, by))
     if (order === undefined) continue
+    // The client now sees the change, unless it may have moved to a lagging server without the history saying so.
     const at = client.tellsConnections ? join(order, client.at, placeAfter(order, by)) : client.at
     yield withClient({ ...state, order }, name, { ...client, at })
   }

@@ -2,6 +2,9 @@
 // the read. This matters only for a write that was already sent, since a later write follows the read anyway. So
 // readers are noted while a write may be in flight, and forgotten afterwards. Otherwise many possible states would
 // differ in nothing else.
+//
+// The place of a read is kept in a version's `seen` if the read showed data, and in the node's `found` if it only
+// showed whether the node exists. A client's `wrote` is the place of its last change.
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"

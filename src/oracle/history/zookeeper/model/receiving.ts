@@ -27,6 +27,7 @@ export function receiveResponse(
     order = withLater(order, id, place)
     if (order === undefined) return undefined
   }
+  // `at` is all that the client has seen. `answered` excludes later notifications, and is what survives a reconnect.
   const at = join(order, join(order, client.at, place), { clock: { answers: 0, zxid: zxid ?? 0 }, also: [] })
   return withClient({ ...state, order }, name, { ...client, at, answered: at })
 }

@@ -54,9 +54,11 @@ export function* applyResponse(
     return
   }
   const isWrite = operation.f === "close" || writesOf(operation).length > 0
+  // An error that says nothing about the tree, such as NoAuth, only requires that the write has not taken effect.
   if (response.error === "other") {
     if (request.change === undefined) yield state
   } else if (response.error === undefined && isWrite) {
+    // A later request of the session has been answered, so this write must have taken effect already.
     if (request.overtakenAt !== undefined && request.change === undefined) return
     for (const after of afterChange(state, request, response))
       yield operation.f === "close" ? withNewSession(after, client) : withoutReadersFor(after, request)

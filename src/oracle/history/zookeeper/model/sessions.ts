@@ -1,6 +1,10 @@
 // Sessions and connections in the reference model of ZooKeeper. The end of a session is a change like a write, which
 // deletes its ephemeral nodes, and it can happen before the client learns of it. That change has no request of its own,
 // so its id is that of an earlier request of the session plus 0.5.
+//
+// A client's `at` is the place that it has seen, and `answered` is the part of that which responses have shown. `first`
+// is the first request of its session, and `end` is the change that ended the session while the client does not know
+// it. `tellsConnections` says that the history records the client's reconnects.
 
 import { applyWrite } from "./changes.ts"
 import { isSameSession, type SessionName } from "./operations.ts"
@@ -54,6 +58,7 @@ function firstNodeOf({ nodes }: VisibleZooKeeper, session: string): number | und
 
 /** The state after a client has learnt that its session is over. */
 export function expireSession(state: VisibleZooKeeper, name: string): VisibleZooKeeper | undefined {
+  // A deposed leader may have announced the expiry, so the old session need not have ended yet.
   if (state.rules.expiry === "announced") return withNewSession(state, name)
   const { end, first } = clientOf(state, name)
   const ended =

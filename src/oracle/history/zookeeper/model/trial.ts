@@ -2,6 +2,10 @@
 // without changing the state. It collects what they need of the tree (`preconditions`), and what they would make of it
 // (`makes`). For example, creating /a/b needs /a to exist and not be ephemeral, and /a/b not to exist. changes.ts then
 // checks the preconditions and applies the result.
+//
+// A node's `dates` name the changes whose zxids its stat shows, and a change has the `id` of its request. `numberedIn`
+// is the change that created the parent of a sequential node. With `countsChildren`, the history shows `cversion`,
+// `numChildren` or `pzxid`, so creating or deleting a node also changes its parent.
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"

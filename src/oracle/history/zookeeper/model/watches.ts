@@ -63,7 +63,11 @@ export const isWatching = ({ kind, path }: VisibleWatch, changed: string, events
 export const isUncertain = ({ isLoose, exists, isDoubtful }: VisibleWatch): boolean =>
   (isLoose && !exists) || isDoubtful === true
 
-/** The state after a client has read a node, with the watch that it asked for. */
+/**
+ * The state after a client has read a node, with the watch that it asked for. `tellsWatches` notes that the history
+ * records watches, so that notifications are checked from now on. If the history does not record the client's
+ * reconnects (`tellsConnections`), its watches are loose from the start.
+ */
 export function withWatch(
   state: VisibleZooKeeper,
   name: string,

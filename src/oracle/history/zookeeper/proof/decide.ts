@@ -29,7 +29,11 @@ export type OrderingVerdict =
   | { readonly kind: "violated"; readonly proof: ImpossibilityProof }
   | { readonly kind: "undecided"; readonly line: number }
 
-/** Each round begins again, and tries more at each place. */
+/**
+ * Each round begins the search again with wider limits. `reach` is how many lines before its first request a client may
+ * have read the tree, `breadth` is how many hidden steps are tried at one position, and `depth` is how many later steps
+ * the lookahead checks for a changed node.
+ */
 const rounds: readonly Omit<OrderingLimits, "shouldStop" | "stepLimit">[] = [
   { reach: 256, breadth: 16, depth: 16 },
   { reach: Number.POSITIVE_INFINITY, breadth: 1_024, depth: 128 },

@@ -39,7 +39,10 @@ export function sliceFrom({ steps, nodes, ...rest }: OrderingProblem, cut: numbe
   return { ...rest, steps: [...ends, ...pendingAt(before, cut), ...afterCut(after, before, cut, nodes)] }
 }
 
-/** The changes that were sent before the cut, and may take effect after it. */
+/**
+ * The changes that were sent before the cut, and may take effect after it. A change is omitted if a later write of its
+ * session, or the session's end, was answered before the cut, because it cannot take effect after that.
+ */
 function pendingAt(before: readonly OrderingStep[], cut: number): readonly OrderingStep[] {
   const closed = new Set<OrderingSession>()
   const pending: OrderingStep[] = []

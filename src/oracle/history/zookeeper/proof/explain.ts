@@ -25,7 +25,8 @@ export function explainViolation(problem: OrderingProblem, proof: ImpossibilityP
   const [operation] = reportStep(step) as [ToldOperation]
   const isShown = (one: OrderingStep) =>
     !isHidden(one) || (property?.name === "requests-keep-their-order" && overlaps(one, step))
-  // Where the fault is in a detail, the data was right.
+  // Other responses are listed only if the data is wrong. If the text had to show a detail such as a zxid, the
+  // violation is in that detail, and the data was right.
   const isOtherData = operation.answer === textOf(step.source as Source).answer && !effort.shouldStop()
   return {
     line,
@@ -42,7 +43,10 @@ export function explainViolation(problem: OrderingProblem, proof: ImpossibilityP
 /** An explanation with more responses than this is hard to read. */
 const many = 8
 
-/** The lines nearby can be impossible for a tangled reason, where the whole past of one node gives a plain one. */
+/**
+ * The few steps that the report shows. If the shrunk proof still has many, this tries the whole past of the nodes that
+ * the impossible step is about, which often gives a shorter explanation.
+ */
 function findSmallCore(problem: OrderingProblem, proof: ImpossibilityProof, step: OrderingStep): OrderingProblem {
   const core = shrinkProof(proof)
   if (countResponses(core) <= many) return core

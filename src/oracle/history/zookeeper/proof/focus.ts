@@ -52,12 +52,17 @@ export function focusOnPaths(problem: OrderingProblem, paths: readonly string[],
   const isAnchor = (step: OrderingStep): boolean =>
     lastWrites.get(step.client) === step || (step.isWrite && waiting.has(step.session))
 
+  /** Updates `waiting` with a step that is kept, and returns that step as a list. */
   function noted(step: OrderingStep | undefined): readonly OrderingStep[] {
     if (step?.isWrite && isHidden(step)) waiting.add(step.session)
     else if (step?.isWrite) waiting.delete(step.session)
     return step === undefined ? none : [step]
   }
 
+  /**
+   * What remains of a step: its writes to the chosen nodes, or else a `look` that keeps its position and what it showed
+   * of them. Undefined if the step is dropped.
+   */
   function stepOf(step: OrderingStep): OrderingStep | undefined {
     const { kind, watches, ends, sent } = step
     if (kind === "event")

@@ -43,6 +43,7 @@ export function newCandidates(
 ): CandidateSteps {
   const frontier = (): number => plan.due.next?.item.step.line ?? never
   const firstOf = (client: UndoableList<OrderingTask>): OrderingStep => client.next?.item.step as OrderingStep
+  /** The clients by the line at which their first step becomes a candidate. `reach` can delay that line. */
   const sleeping = [...plan.clients.values()]
     .map((client) => ({ client, wakes: Math.max(firstOf(client).after, firstOf(client).sent - reach) }))
     .sort((a, b) => a.wakes - b.wakes)
@@ -86,6 +87,10 @@ export function newCandidates(
     const line = frontier()
     const low = lowest()
     const most = low === undefined ? never : rankOf(low.step)
+    /**
+     * Whether a step can come before the waiting step with the lowest zxid. A write whose zxid is unknown needs a free
+     * zxid between the tree's and that one. Ranks are doubled zxids (`rankOf`).
+     */
     const hasRoom = ({ step }: OrderingTask): boolean =>
       step.zxid === undefined
         ? !step.isWrite || step.kind === "look" || 2 * (tree.now.zxid + 1) <= most

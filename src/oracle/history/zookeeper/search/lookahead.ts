@@ -1,6 +1,10 @@
 // Prunes the ZooKeeper search. If /a has just reached version 5, a pending read needs version 4, and no remaining write
 // can delete and create /a again, then this order is already wrong. The answer must be cautious: a step is reported
 // only if it certainly cannot be placed any more.
+//
+// `agendas` has for each node the unplaced steps that create, set, delete or need it. `families` has the same for a
+// node's children: listings, and sequential children. A node's `known.next` is the lowest number that its next
+// sequential child can get.
 
 import type { NodePrecondition } from "../model/facts.ts"
 import { type ChildListing, lists } from "../steps/step.ts"
@@ -24,12 +28,14 @@ export function newLookahead(
   const isInTime = (chain: UndoableList<OrderingTask> | undefined, line: number): boolean =>
     chain?.next !== undefined && chain.next.item.step.after <= line
 
+  /** Whether a remaining write can create the node before the response at `line`. */
   function canCome({ id, parent, number }: SearchTreeNode, line: number): boolean {
     if (isInTime(agendas[id]?.creates, line)) return true
     if (parent === undefined || number === undefined || !isInTime(families[parent.id]?.creates, line)) return false
     return number >= parent.known.next || canCome(parent, line)
   }
 
+  /** Whether a remaining write, or the end of its session, can delete the node before the response at `line`. */
   function canGo(node: SearchTreeNode, line: number): boolean {
     const { session } = node.known
     if (session !== undefined && sessionOf(session).lastsUntil <= line) return true
@@ -50,6 +56,7 @@ export function newLookahead(
     return false
   }
 
+  /** Whether the node meets a task's precondition, or can still do so through sets, or by being deleted and created. */
   function canMeet(node: SearchTreeNode, task: OrderingTask, { facts, notVersion }: NodePrecondition): boolean {
     const { line } = task.step
     const exists = tree.exists(node)

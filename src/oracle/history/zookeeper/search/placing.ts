@@ -60,6 +60,7 @@ export function newPlacer(
     return error === undefined || (parts.length > 0 && tryReject(trail, context, choices.pick(parts.length), error))
   }
 
+  /** Applies a write, or the end of a session, which deletes its ephemeral nodes. Returns whether that succeeds. */
   function changes(context: TreeWriteContext): boolean {
     const { step, zxid } = context
     const session = plan.sessionOf(step.session)
@@ -86,6 +87,7 @@ export function newPlacer(
     return nodes
   }
 
+  /** False if the lookahead finds a remaining step that this node can no longer satisfy. */
   function hasFuture(node: SearchTreeNode | undefined): boolean {
     const lost = node && lookahead(node)
     if (lost !== undefined) blame(lost, node)
@@ -106,11 +108,13 @@ export function newPlacer(
     if (step.zxid !== undefined && tree.now.zxid > step.zxid) return false
     tree.raise(step.zxid ?? 0)
     const nodeEvents = step.kind === "look" ? [] : context.nodeEvents
-    // Where parents do not count their children, nobody notices a node without a name.
+    // A name with \0 is that of a sequential node which no step mentions. In a flat tree nobody can notice such a node,
+    // so the search need not try the write.
     if (tree.isFlat && isHidden(step) && nodeEvents.every(({ node }) => node.name.includes("\0"))) return false
     const against = watching.fire(nodeEvents, context.zxid)
     if (against !== undefined) blame(against)
     finish(task)
+    // `awaits` has the notifications that the client got before this response. Their changes must be placed already.
     if (against !== undefined || step.awaits.some((line) => plan.events.get(line)?.isDone === false)) return false
     watching.set(task)
     if (!overtakes(step).every(hasFuture)) return false

@@ -42,6 +42,7 @@ export function isRefused(tree: SearchTree, part: OrderingWrite, error: TreeErro
   const node = tree.nodeAt(write.path)
   if (write.f !== "delete" || error !== "NotEmpty" || !tree.requires(node, writePrecondition(part, write.path)))
     return false
+  // Unless its children were listed or counted, the node may have one that the history never mentions.
   return hasChildren(node) || (!node.known.isListed && node.known.numChildren === undefined)
 }
 

@@ -51,7 +51,10 @@ export interface OrderingProgress {
   readonly suspects: readonly SuspectStep[]
 }
 
-/** A place in the order, and the steps that were not yet tried there. */
+/**
+ * A position in the order: the trail's `mark` to go back to, the state's fingerprint, the number of steps placed before
+ * it, and the tries that remain there.
+ */
 interface Fork {
   readonly mark: number
   readonly print: number
@@ -88,7 +91,10 @@ export function search({ steps, ...start }: OrderingProblem, effort: OrderingLim
       suspects.push({ step, path: node?.path })
   }
 
-  /** Tries a step in each way. The caller takes each try back. */
+  /**
+   * Tries a step once for each combination of its open choices, such as which write of a `multi` failed, or the name of
+   * a sequential node. It yields whether the step fits. The caller undoes each try.
+   */
   function* triesOf(task: OrderingTask): Generator<boolean> {
     const picks: { index: number; readonly count: number }[] = []
     let at = 0
@@ -123,7 +129,10 @@ export function search({ steps, ...start }: OrderingProblem, effort: OrderingLim
     for (const task of options.all()) yield* triesOf(task)
   }
 
-  /** Places a read-only step now if that takes no possibility from any other step. */
+  /**
+   * Places a read-only step now, without a fork, if that takes no possibility from any other step: it sets no watch,
+   * discards no hidden write, and decides no unknown field of the tree (`learnedFacts`). Returns whether it did.
+   */
   function placesAtOnce(task: OrderingTask): boolean {
     const { kind, after, zxid = 0, watches, isWrite, session } = task.step
     if (kind !== "look" || after > options.frontier() || zxid > tree.now.zxid || watches.length > 0) return false
@@ -140,6 +149,7 @@ export function search({ steps, ...start }: OrderingProblem, effort: OrderingLim
     return false
   }
 
+  /** Places all steps that need no fork. It repeats while the frontier moves, because that admits more steps. */
   function settle(): void {
     for (let before = -1; before !== options.frontier(); ) {
       before = options.frontier()
@@ -166,6 +176,7 @@ export function search({ steps, ...start }: OrderingProblem, effort: OrderingLim
       Object.assign(furthest, { line: first.step.line, tries: 0, suspects })
     }
     const mark = trail.mark()
+    // The tree's zxid is not in the running fingerprint, so it is added just for this reading.
     trail.toggle(fingerprintKeys.zxid, tree.now.zxid)
     const print = trail.fingerprint()
     trail.backTo(mark)

@@ -59,6 +59,11 @@ export function newArmedWatches(
     trail.toggle(feature, one.task.id)
   }
 
+  /**
+   * Fires one watch, and returns the step that contradicts that, if any. This is the client's next response if it came
+   * before `until`, the line up to which the client cannot have seen the change. Or it is the recorded notification
+   * (`event`) if its type or zxid differs. A loose watch may have missed the change, so it stays armed instead.
+   */
   function fireOne(one: Armed, types: readonly WatchEventType[], zxid: number | undefined): OrderingTask | undefined {
     const { until, event } = one.watch
     const next = plan.clients.get(one.task.step.client)?.next?.item

@@ -1,5 +1,9 @@
 // ZooKeeper's rules for create, set, delete and check, applied to the mutable tree of the search. A function returns
 // false if the write cannot succeed there, and the caller then undoes what it has changed.
+//
+// `tree.requires` checks a condition on a node, and assumes it from then on where the node's fields were unknown. In a
+// node's `known` state, `next` is the lowest number for a sequential child, `isListed` means that all its children are
+// known, and `pzxidMin` is a lower bound for an unknown `pzxid`. `shown` is what the response says about the node.
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"

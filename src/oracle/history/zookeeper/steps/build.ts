@@ -38,8 +38,14 @@ interface Client {
   session: OrderingSession
   /** When its session began. A new session knows all that had happened. */
   since: number
+  /**
+   * Whether the history records its reconnects. If not, it may change servers at any time, so its watches are loose.
+   */
   tellsConnections: boolean
-  /** The events since its last response. Another server may know no more than that answer. */
+  /**
+   * The lines of its notifications since its last response. The next response must come after their changes. A
+   * reconnect clears them, because the new server need only know what the last response showed.
+   */
   events: readonly number[]
 }
 
@@ -60,6 +66,7 @@ export function buildSteps(
   const clients = new Map<string, Client>()
   const open = new Map<number, Open>()
   let known = 0
+  /** Whether some read has recorded if it sets a watch. Until then, notifications cannot be checked. */
   let tellsWatches = false
 
   function clientOf(name: string): Client {
@@ -179,12 +186,14 @@ function connect(client: Client, sent: number, line: number, { session: name }: 
   }
 }
 
+/** The client has lost its connection or reconnected, and keeps its session. */
 function move(client: Client, line: number): void {
   client.watches.loosen(line)
   client.events = none
   client.tellsConnections = true
 }
 
+/** The client's session ends at `line`. Its next one sees all that was answered before the line `since`. */
 function renew(client: Client, since: number, line: number): void {
   client.watches.clear(line)
   client.events = none

@@ -105,7 +105,10 @@ export const partOf = (write: VisibleTreeWrite): OrderingWrite => ({
   path: write.f === "create" && write.sequential ? undefined : write.path,
 })
 
-/** A step as it would be without its response: a hidden change, or nothing. */
+/**
+ * A step as it would be without its response: a hidden change, or nothing. With `keepsNames`, its sequential nodes keep
+ * the names that the response gave them.
+ */
 export function withoutResponse(
   { source, client, session, sent, parts }: OrderingStep,
   keepsNames: boolean,

@@ -25,6 +25,7 @@ export function checkDeleted(
   const newest = new Set(finals.flatMap(({ entries }) => entries))
   const isCovered = newCoverage(finals)
   const last = finals.at(-1)?.by
+  /** Whether a record was known before the last final read, which should have shown it and did not. */
   const isGone = (entry: ObservedRecord): boolean =>
     last !== undefined &&
     endOf(entry.by) < last[0] &&
@@ -32,9 +33,11 @@ export function checkDeleted(
     isCovered(entry.offset) &&
     entry.batch?.transaction === undefined &&
     !newest.has(entry)
+  // If the final read still shows the first log, no deletion has happened, so no older log can hold a record.
   const olderLogs = isDense && showsFirstLog(partition, written, newest) ? 0 : deletions.length
   for (const [offset, entries] of groupBy(listDurableRecords(partition), (entry) => entry.offset)) {
     const gone = entries.filter(isGone)
+    // A dense older log has at most the written records that are not in the newest one, which limits its offsets.
     const isBeyondOlderLogs = isDense && offset >= written.length - newest.size
     const entry = gone.at(-1) ?? entries[0]
     const violation = { property: durabilityProperty(entry), part, offset }

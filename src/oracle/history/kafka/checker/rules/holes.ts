@@ -32,7 +32,9 @@ const floorOf = ({ after }: ObservedBatch): number => (after?.offset ?? -1) + 1
 export function checkHoles(log: SortedLog): void {
   const { marks, partition, violations } = log
   if (log.all.length === lengthOf(log)) return
+  /** For each record that can fill a hole, the lowest offset that it can have. */
   const floors: number[] = []
+  /** The offsets that a stray or a pinned record can fill, so that they need none from `floors`. */
   const claimed = new Set<number>()
   /** From here on, one record that was sent again and again can fill all holes. */
   let repeatedFrom = lengthOf(log)
@@ -114,7 +116,10 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   }
 }
 
-/** Each skip ends at an entry, so it takes the end of a hole or all of it. */
+/**
+ * Removes the offsets that a reader passed over from the holes, since no required record can be there. Each skip ends
+ * at an entry, so it takes the end of a hole or all of it.
+ */
 function withoutSkips({ skips }: SortedLog, holes: readonly Hole[]): readonly Hole[] {
   const byEnd = skips.toSorted((a, b) => a.to - b.to)
   let skippedFrom = Number.POSITIVE_INFINITY

@@ -21,7 +21,10 @@ import { checkSequences } from "./sequences.ts"
 import { type SortedLog, sortLog } from "./sorted.ts"
 import { noteUncovered } from "./uncovered.ts"
 
-/** Runs every rule. The outcomes of transactions come first, since they join the partitions. */
+/**
+ * Runs every rule. The outcomes of transactions are settled before the rules about each log, because a read in one
+ * partition can show that the transaction's records in another are committed.
+ */
 export function checkAll(observations: KafkaObservations): void {
   const { cluster, transactions, offsets, checkTime } = observations
   const { settings, violations } = cluster
@@ -43,6 +46,7 @@ export function checkAll(observations: KafkaObservations): void {
   checkCycles(violations, transactions.all)
   for (const one of offsets) checkFinalOffsets(cluster, one)
 
+  // A commit or abort without a begin counts too, because any record may then belong to an aborted transaction.
   const mayVanish =
     transactions.withoutBegin() > 0 || (settings.compaction ?? (settings.gaps && transactions.all.length === 0))
   const logs = partitions.map((one) => checkPartition(observations, one, mayVanish))

@@ -30,7 +30,10 @@ export function newLossViolation(
 
 export const isUnread = ({ read }: ObservedRecord): boolean => read === undefined
 
-/** No reader passes over a record that it must be shown. */
+/**
+ * No reader passes over a record that it must be shown. One skip can give several violations, because the report keeps
+ * one of each kind: a record that nobody ever read, a transaction that is only partly visible, and the skip itself.
+ */
 export function checkSkips(log: SortedLog): void {
   const { skips, violations, partition } = log
   const unread = { ...log, all: log.all.filter(isUnread), visible: log.visible.filter(isUnread) }
@@ -74,6 +77,7 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
         (batch?.transaction?.commit?.[0] ?? 0) < last.by[0],
     )
     if (entry !== undefined) {
+      // If a read with another isolation level got further, the record is there, and an open transaction hides it.
       const beyond = finals.find(({ end }) => end > entry.offset)
       const violation = newLossViolation(log, entry, isUnread(entry) ? "unseen" : undefined, [last.by, beyond?.by])
       violations.add({ ...violation, isAtEnd: true, ...(beyond && { property: "transactions-end" }) })

@@ -2,6 +2,9 @@
 // group's committed offset, so that it neither skips nor repeats records. After all faults, a consumer whose last poll
 // is empty must have reached the end of the log. Commits can be in flight or unanswered, so any offset that the
 // coordinator may have had is accepted.
+//
+// `given` is the event that assigned the partition to a member. Its `formedAt` is the line at which any member first
+// heard of that generation, and its `kept` is the member's position if it already had the partition.
 
 import type { ConsumerStart, ConsumerStop } from "../consumers.ts"
 import { endOf, isCommitted } from "../facts.ts"
@@ -53,13 +56,17 @@ export function checkMemberStarts(
       canBeFetched(one, start) && (!one.isAcknowledged || settings.retries || certainAt(one) >= newest.by[0])
     const required = requiredFor(log, isolation)
     const before = required[findFirstIndex(required, (one) => one.offset >= offset) - 1]
+    // A start is right if it comes from an offset after the last required record before it, since nothing is then
+    // skipped. That offset can be a commit (`fitting`), or the member's own position (`goesOn`).
     const limits = [before?.offset ?? -1, offset] as const
     const fitting = byOffset.slice(...limits.map((limit) => findFirstIndex(byOffset, (one) => one.offset > limit)))
     const goesOn = given.kept !== undefined && given.kept > limits[0] && given.kept <= offset
+    // Empty unless the start is wrong, and is the first wrong one.
     const possible = isReported || goesOn || fitting.some(mayApply) ? [] : byOffset.filter(mayApply)
     const lowest = possible[0]
     const highest = possible.at(-1)
     if ([lowest, highest].some((one) => one !== undefined && !isInLog(log, one.offset, given.by[0]))) continue
+    // Tells polls.ts that the group's offset decided this start, so `auto.offset.reset` does not apply.
     start.isJudged = true
     if (lowest === undefined) continue
     isReported = true

@@ -32,6 +32,7 @@ export function checkFetchedOffsets(
   }
 }
 
+/** The line at which both an offset commit and the commit of its transaction, if it has one, have ended. */
 export const settledAt = ({ by, transaction }: ObservedCommit): number =>
   Math.max(endOf(by), endOf(transaction?.commit ?? by))
 

@@ -21,7 +21,11 @@ export function newSentAfter({ all }: SortedLog): (line: number) => AttributedRe
   return (line) => latest[findFirstIndex(latest, ({ batch }) => batch.sentAt > line)]
 }
 
-/** Records lie in the order of time, and of their transaction. */
+/**
+ * Checks three orders: a record lies above all offsets that were durable when it was sent, it lies below all records
+ * that were sent after its acknowledgement, and it follows the earlier records of its transaction. Batches with
+ * sequence numbers are exempt from the third, because sequences.ts checks their order.
+ */
 export function checkOrder(log: SortedLog): void {
   const { partition, violations } = log
   const sentAfter = newSentAfter(log)

@@ -20,6 +20,7 @@ export function findOrigins({ settings, violations, notes }: KafkaCheckerState, 
   const senders = groupBy(findRecords(partition, orphans), ({ batch, index }) => batch.values[index])
   // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
   const forgets = partition.mayBeDeleted || settings.uncleanElection
+  /** The record, once for each copy that its requests can have written and that has no known offset yet. */
   const copiesOf = (one: Sent): readonly Sent[] => {
     const { requests, refusals, mayRepeat } = one.batch
     const written = Math.min(requests - refusals, forgets ? requests : 1)

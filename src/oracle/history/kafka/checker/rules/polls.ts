@@ -9,8 +9,11 @@ import { isUnread, newLossViolation } from "./losses.ts"
 import { findFirstIndex, findFirstInRange, requiredFor, type SortedLog } from "./sorted.ts"
 
 /**
- * With `reset: earliest`, a consumer begins at the start, or at an offset of its group. Where the commits are not recorded,
- * that is an offset up to which some consumer has read.
+ * With `reset: earliest`, a consumer begins at the start, or at an offset of its group. Where the commits are not
+ * recorded, that is an offset up to which some consumer has read. The first check finds a record that nobody read,
+ * although polls got past it and no commit or seek explains that. The second checks each start that members.ts has not
+ * decided (`isJudged`): the required record before it must be covered by a commit, or lie below `reached`, the furthest
+ * that any consumer had come.
  */
 export function checkStarts(
   log: SortedLog,

@@ -13,6 +13,10 @@ export interface SortedLog extends ObservedLog {
   readonly visible: readonly ObservedRecord[]
 }
 
+/**
+ * `mayBeAborted` says that a record whose batch is unknown may belong to an aborted transaction. Such a record counts
+ * as visible only if a read_committed read has shown it.
+ */
 export function sortLog(partition: PartitionHistory, violations: KafkaViolations, mayBeAborted: boolean): SortedLog {
   const { log } = partition
   const all = [...log.entries.values()].sort((a, b) => a.offset - b.offset)

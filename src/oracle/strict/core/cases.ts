@@ -3,9 +3,10 @@
 import * as fc from "fast-check"
 import type { CommandCall, CommandGenerator } from "./feature.ts"
 
-/** No API of Kafka has more versions. */
+/** The highest `age`. No API of Kafka has more versions. */
 const oldest = 19
 
+/** How many versions before the newest a call's requests use. At least half of the calls use the newest. */
 const age = fc.oneof(fc.constant(0), fc.nat(oldest))
 
 /** All calls of one command. */

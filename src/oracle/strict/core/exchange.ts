@@ -84,6 +84,7 @@ export function checkResponse({ expect }: ExchangeSpec, response: ExchangeFields
     checks.push({ expectation, isKept })
     if (isKept) continue
     const mustFail = allowed.every(({ error }) => error !== undefined)
+    // If the request failed or succeeded when it should not have, the later expectations would only repeat that.
     if (response.error !== undefined || mustFail) break
     for (const field of fields) wrongFields.add(field)
   }

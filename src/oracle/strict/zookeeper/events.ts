@@ -35,6 +35,7 @@ const textsOf = (due: readonly PendingWatchEvent[]): Events => due.map(({ event 
 export function* checkEvents(state: StrictZooKeeperState, session: StrictSession): ExchangeSteps {
   const { checked, due, seen } = session
   const isCurrent = seen === now(state)
+  // An event is required once the session has seen its moment. One without a rule is an optional repetition.
   const required = due.filter(({ rule, moment }) => rule !== undefined && moment <= seen)
   const hasNews = required.length > 0 || (isCurrent && checked !== seen)
   if (checked === undefined || !hasNews || state.isLost) return
@@ -58,6 +59,7 @@ export function* checkEvents(state: StrictZooKeeperState, session: StrictSession
     expect.push(rule(watchRules["events-come-in-order"], (events) => isInOrder(events, required)))
   if (required.length > 0) expect.push([watchRules["events-come-before-answers"], { late: [] }])
 
+  // A lagging session keeps its received events, so that they are checked again when it has caught up.
   const request = { session: session.number, awaited, keep: !isCurrent }
   const { events = [] } = yield* ask("events", request, {
     says: describeInSession(session, "events up to its last response"),

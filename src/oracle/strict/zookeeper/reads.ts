@@ -111,6 +111,7 @@ function* readLagging(state: StrictZooKeeperState, session: StrictSession, opera
   if (isMissing) expect.push([nodeRules["errors-name-their-cause"], ...allowed])
   const says = describeInSession(session, describeOperation(operation))
   const response = yield* ask(operation.f, { session: session.number, operation }, { says, expect })
+  // The session has now seen at least the earliest moment that matches the response.
   session.seen += Math.max(
     0,
     widened.findIndex((one) => matches(one as ResponsePattern, { ...response })),

@@ -55,6 +55,10 @@ export const expectRisingZxid = (
 export const zxidIn = (state: StrictZooKeeperState, { zxid = 0 }: Partial<StrictTreeResponse>): number | undefined =>
   zxid > lastZxid(state) ? zxid : undefined
 
+/**
+ * Adds a successful write to the oracle's log. It plans the write again with the paths in the response, because the
+ * server chooses the names of sequential nodes.
+ */
 function follow(
   state: StrictZooKeeperState,
   session: StrictSession,

@@ -118,8 +118,8 @@ export function applyWriteBefore(
 }
 
 /**
- * For a `set`: the acknowledged or seen deletions of its node that it may have preceded unnoticed. Other deletions are
- * not listed, because the model can also apply them after the `set`.
+ * For a `set`: the deletions of its node that it may have preceded unnoticed. A deletion that no line has shown yet is
+ * not listed, because the model can still apply it after the `set`.
  */
 export function findLaterDeletions(state: VisibleZooKeeper, request: VisibleRequest): readonly ChangeId[] {
   const path = pathOfSet(request)

@@ -54,7 +54,10 @@ export function* commit(
   return true
 }
 
-/** What the group has for a partition of the current topic. */
+/**
+ * What the group has for a partition of the current topic. `of` is the partition object at the time of the commit, so
+ * an offset of a topic that was deleted since does not count.
+ */
 function committedIn(
   state: StrictKafkaState,
   group: string,
@@ -73,8 +76,9 @@ function describeFetch({ group, asksForAll, after }: Omit<Fetch["request"], "par
 }
 
 /**
- * Reads the offsets of all partitions. A caller with a `rule` of its own reads in the plain way first. A wrong offset ends the run,
- * so a server that loses commits violates only the plain rule.
+ * Fetches the offsets of all partitions, and expects the stored ones. A wrong offset violates `rule`, or by default the
+ * general rule that commits are kept. Callers with a `rule` first read without one: a wrong offset ends the run, so a
+ * server that loses all commits is not also blamed for the special rule.
  */
 export function* readOffsets(
   state: StrictKafkaState,
@@ -85,6 +89,7 @@ export function* readOffsets(
   const partitions = partitionNumbers(state)
   if (partitions.length === 0) return
   const stored = state.groups.offsets.get(group) ?? new Map<number, never>()
+  // Offsets of a deleted topic. The coordinator may take a moment to drop them, so the fetch may be repeated.
   const outlived = [...stored.values()].filter(({ partition }) => committedIn(state, group, partition) === none)
   const right = partitions.map((partition) => committedIn(state, group, partition))
   const offsets = right.map(({ offset }) => offset)
@@ -102,7 +107,10 @@ export function* readOffsets(
   for (const { partition } of outlived) stored.delete(partition)
 }
 
-/** Sends a commit that the server should refuse, between two reads. */
+/**
+ * Sends a commit that the server should reject. It reads the offsets before and after, so that a change can be blamed
+ * on this commit.
+ */
 export function* sendRejectedCommit(
   state: StrictKafkaState,
   request: Commit,

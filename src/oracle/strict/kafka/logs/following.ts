@@ -33,6 +33,9 @@ const rules = followingRules
 /** A broker may drop a session at any time. */
 const evicted = { error: "FETCH_SESSION_ID_NOT_FOUND" }
 
+/**
+ * Waits for the log to settle. Returns whether a fetch at its end must show exactly the next record that is written.
+ */
 function* isQuiet(partition: StrictPartition): ExchangeSteps<boolean> {
   yield* settle(partition)
   return isPlain(partition) && !partition.mayLag

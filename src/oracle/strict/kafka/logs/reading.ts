@@ -47,7 +47,10 @@ export function* read(
   })
 }
 
-/** A broker may end its response after any batch. So the right records are those below the `next` offset of the response. */
+/**
+ * `due` has all records that the consumer may see from its offset on. A broker may end its response after any batch, so
+ * the right records are those below the response's `next`, the offset of the consumer's next fetch.
+ */
 function expectRecords(
   partition: StrictPartition,
   request: StrictFetchRequest,

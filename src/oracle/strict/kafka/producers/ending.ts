@@ -27,7 +27,9 @@ export function sendEnd(
   return ask("endTransaction", { by, end }, { says, expect, writes: true })
 }
 
-/** Kafka takes a new id when the epochs of the old one are used up. */
+/**
+ * The identities that may follow a session: a higher epoch, or a new id, which Kafka takes when the epochs are used up.
+ */
 function successors(
   state: StrictKafkaState,
   { by }: ProducerEpochState,

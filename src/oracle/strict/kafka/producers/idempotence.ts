@@ -1,5 +1,8 @@
 // The feature `idempotence`: commands in which an idempotent producer sends the next sequence number, repeats or skips
 // one, or changes its epoch. sequences.ts and resending.ts send the batches.
+//
+// `fill(writer, n)` first writes until the partition has n batches of the producer's current epoch. `write` sends a
+// batch that must be accepted, and `sendNew` sends one with the given expectations.
 
 import * as fc from "fast-check"
 import type { ExchangeSteps } from "../../core/exchange.ts"
@@ -92,7 +95,10 @@ function* raiseEpoch(writer: IdempotentWriter, count: number): ExchangeSteps {
   yield* write(writer, numbers, count, rules["new-epochs-begin-at-sequence-0"])
 }
 
-/** A server that takes no raised epoch at all shows that first, and so under one rule. */
+/**
+ * Makes sure that the partition has a batch in a raised epoch. If a server accepts no raised epoch at all, the run ends
+ * here, so that this is reported under one rule.
+ */
 function inRaisedEpoch(writer: IdempotentWriter): ExchangeSteps {
   return writer.producer.epoch === writer.producer.firstEpoch ? raiseEpoch(writer, 1) : fill(writer, 1)
 }

@@ -30,8 +30,10 @@ import { addWatch, isPersistent } from "../watches.ts"
 import { write } from "../writes.ts"
 import { basics } from "./nodes.ts"
 
+/** The read that sets a watch. With `isBlind`, it watches a node that does not exist yet. */
 const watched = { f: anyRead, place: anyPlace, isBlind: rarely }
 
+/** The write that follows: which client sends it, whether it goes to a child, and whether it deletes or sets. */
 const changed = { writer: anyClient, isBelow: fc.boolean(), removes: fc.boolean() }
 
 type Watched = { readonly f: StrictTreeRead["f"]; readonly place: number; readonly isBlind: boolean }
@@ -150,6 +152,7 @@ export const resumedWatches: StrictFeature<StrictZooKeeperState, ZooKeeperCapabi
         if (session.watches.some(isPersistent)) return
         const path = yield* watchSome(state, session, given)
         yield* cut(state, session, given.hop)
+        // With `isMissed`, another client makes the change while the session is still disconnected.
         if (!given.isMissed) yield* ensureSession(state, given.client)
         yield* change(state, path, { ...given, writer: given.isMissed ? (given.client + 1) % 3 : given.writer })
         yield* catchUp(state, yield* ensureSession(state, given.client))

@@ -124,10 +124,12 @@ const emptyGroup = command(1, {}, function* (state: StrictKafkaState) {
  */
 const missRebalance = command(1, {}, function* (state: StrictKafkaState) {
   if ((state.offer.versions.JoinGroup?.[1] ?? 0) < 1) return
+  // The command needs a group of one, so it abandons any other, and `growGroup` opens a new one.
   if (state.groups.classic?.members.length !== 1) state.groups.classic = undefined
   const group = yield* growGroup(state, { rebalanceTimeout: 50 })
   const [absent, other] = group?.members ?? []
   if (group === undefined || absent === undefined || other === undefined) return
+  // The oracle abandons the group here, because the timeout is about to remove its last member.
   state.groups.classic = undefined
   yield* leave(group, other)
   const request = { group: group.name, member: senderOf(group, absent) }

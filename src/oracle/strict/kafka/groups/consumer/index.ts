@@ -16,7 +16,10 @@ const addConsumer = memberCommand(5, function* (state, group) {
 
 const consumerHeartbeat = memberCommand(3, (state, group, member) => sendHeartbeats(state, group, [member]))
 
-/** Kafka computes a new assignment at most once a second (group.consumer.assignment.interval.ms), so few runs wait twice. */
+/**
+ * Waits until the group is at rest. Kafka computes a new assignment at most once a second
+ * (group.consumer.assignment.interval.ms), so after a run has waited once, only the highest `luck` makes it wait again.
+ */
 const awaitAssignment = command(4, { luck: fc.nat(19) }, function* (state: StrictKafkaState, { luck }) {
   const { groups } = state
   if (groups.consumers === undefined || (groups.hasWaited && luck < 19)) return

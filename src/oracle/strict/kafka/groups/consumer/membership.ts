@@ -35,6 +35,7 @@ export function* leave(
 export function* ensureConsumerGroup(state: StrictKafkaState): ExchangeSteps<StrictConsumerGroup | undefined> {
   const { groups, partitions: [reads] = [] } = state
   if (reads === undefined) return undefined
+  // `reads` is the topic's first partition. A recreated topic has a new object there, and so gets a new group.
   if (groups.consumers?.reads === reads) return groups.consumers
   const group = { name: newName(groups, "g"), reads, members: [], held: new Map(), epoch: 0, due: 0 }
   groups.consumers = group

@@ -63,6 +63,7 @@ export function* sendHeartbeats(
   goal?: Goal,
 ): ExchangeSteps {
   const free = findUnowned(state, [...bystanders(group, senders), ...senders])
+  // One right response, which is used when the commands run without a server.
   const example = senders.map(({ name, epoch, partitions }, index) => ({
     name,
     epoch: Math.max(epoch, group.due),
@@ -100,6 +101,7 @@ export function* sendHeartbeats(
   )
   if (consumers === undefined) return
   const isSound = expect.every(([, right]) => matches(right as ResponsePattern, { consumers }))
+  // After a wrong response the oracle abandons the group, and the next command opens a new one.
   if (!isSound) state.groups.consumers = undefined
   for (const { name, partitions } of senders) group.held.set(name, partitions)
   group.members = [...new Map([...group.members, ...consumers].map((one) => [one.name, one])).values()]
@@ -115,7 +117,10 @@ function findRevokingMember({ members, held }: StrictConsumerGroup): ConsumerAss
   return undefined
 }
 
-/** What the members still wait for. `isLast` allows no further step on the way there. */
+/**
+ * What the members still wait for. Any change in the responses counts as progress towards it, except in the last round
+ * (`isLast`), which must reach the goal itself.
+ */
 function findGoal(state: StrictKafkaState, { members, due }: StrictConsumerGroup, isLast: boolean): Goal | undefined {
   const goals: readonly Goal[] = [
     {

@@ -1,6 +1,10 @@
 import { spawn } from "node:child_process"
 
-/** Each line of input replaces the list of processes. The input also ends if Node is killed. A marked process may fork, so the search repeats. */
+/**
+ * The guard's shell script. Each line of input replaces the list of processes. When the input ends, which also happens
+ * if Node is killed, it kills them and every process with the marker `$2` in its environment, and removes the folder
+ * `$1`. A marked process may fork, so that search repeats.
+ */
 const script = `
 while read -r pids; do running=$pids; done
 [ -z "$running" ] || kill -9 $running

@@ -84,7 +84,9 @@ export function startGroup(
   if (child.pid) descendants?.adopt(child.pid)
   const guard = hasGroups && child.pid ? startOrphanGuard("", descendants?.marker) : undefined
   if (child.pid) guard?.watch([-child.pid])
+  /** Everything has ended, so no more signals are sent. */
   let isOver = false
+  /** A SIGTERM has begun a graceful shutdown, and no `kill` has cut it short. */
   let isStopping = false
   let isGroupGone = false
   function signalGroup(name: NodeJS.Signals): void {

@@ -36,6 +36,7 @@ export function readTls(settings: ClientSettings): TlsSettings {
 /** Without a setting, Node's own list of authorities applies. */
 function readTrustStore(settings: ClientSettings): SecureContextOptions {
   const name = settings.firstOf(...keys.trusted)
+  // In librdkafka, `probe` means the system's certificates.
   if (name === undefined || settings.get(name) === "probe") return {}
   const { certificates } = readStore(name, settings)
   if (certificates.length === 0) throw settings.errorAt(name, "expected a certificate, found none")

@@ -13,8 +13,10 @@ function isSame(a: Address, b: Address): boolean {
 }
 
 /**
- * Finds each broker among the addresses that the user gave. Brokers in containers advertise names that only their own network
- * knows, so a single broker is at the given address, and one of several is at the given address with its port.
+ * Finds each broker among the addresses that the user gave. Brokers in containers advertise names that only their own
+ * network knows, so a single broker is at the given address, and one of several is at the given address with its port.
+ * With `allowAdvertised`, a broker that is not among the given addresses keeps its advertised one instead. `missing`
+ * lists the brokers for which no address was found.
  */
 export function resolveAddresses(
   brokers: readonly Advertised[],

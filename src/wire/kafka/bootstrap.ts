@@ -15,7 +15,10 @@ interface BootstrapOptions extends KafkaConnectOptions {
   readonly listsTopics: boolean
 }
 
-/** The first contact with a cluster. A broker that needs SASL responds to ApiVersions, so only this can tell. Throws `ConnectionError`. */
+/**
+ * Connects to one address, and fetches the cluster's metadata. A broker that needs SASL responds to ApiVersions and
+ * closes the connection at the next request, so a missing login shows only here. Throws `ConnectionError`.
+ */
 export async function bootstrap(
   address: Address,
   options: BootstrapOptions,

@@ -97,5 +97,6 @@ function receive(sent: InFlightRequest[], message: Buffer): void {
   if (next !== request)
     throw new ConnectionError("outOfOrder", `the server responded to ${request.name} before the earlier ${next.name}`)
   request.receive(isBare ? message : message.subarray(4))
+  // This also removes the earlier requests that expect no response, because none can come for them now.
   sent.splice(0, sent.indexOf(request) + 1)
 }

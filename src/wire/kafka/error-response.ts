@@ -41,8 +41,14 @@ export function buildErrorResponse(
   const present = (fields: WireFields) => Object.entries(fields).filter(([, field]) => field.isIn(version))
   const hasError = (fields: WireFields): boolean =>
     present(fields).some(([name, field]) => holdsError.test(name) || hasError(itemFields(field)))
+  /** How many error fields have been set so far. */
   let places = 0
 
+  /**
+   * Builds one level of the response (`fields`) from the same level of the request (`asked`). Its list gets an entry
+   * for each entry of the request's list, and identifying fields are copied. The error goes into the innermost level
+   * that has an error field, and into outer levels only if `isTopLevelError`.
+   */
   function mirror(fields: WireFields, askedFields: WireFields, asked: MessageStruct): MessageStruct {
     const response: Record<string, unknown> = {}
     const [askedName = "", askedList] = present(askedFields).find(([, { type }]) => type.kind === "array") ?? []

@@ -11,6 +11,7 @@ export interface ZooKeeperEndpoint {
 }
 
 export interface ZooKeeperClientOptions {
+  /** Whether to use `create2` and `getChildren2`, which some servers lack. */
   readonly forms: OpcodeVariants
   /** The fields of responses that the history does not get. */
   readonly hidden: readonly string[]
@@ -46,6 +47,7 @@ export class ZooKeeperClient {
   async connect(server: ZooKeeperEndpoint): Promise<void> {
     this.#server = server
     if (!this.#isEnded) await this.#connect(server)
+    // `end` may have been called while the connection was being opened.
     if (this.#isEnded) this.drop()
   }
 
@@ -78,6 +80,7 @@ export class ZooKeeperClient {
   run(operation: ZooKeeperWireOperation): Promise<RecordedOutcome<SessionCallSuccess>> {
     const { f, ...request } = operation
     this.#requests += 1
+    // `op` ties the response to its request in the history, because several can be in flight.
     const op = this.#requests
     return this.#history.record(this.#process, f, { op, ...request }, async () => {
       const response = this.#omitHidden((await this.#session?.call(operation)) ?? { error: "ConnectionLoss" })

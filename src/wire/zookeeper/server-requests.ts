@@ -55,7 +55,7 @@ const partReaders = {
   check: onPath("check", version),
 }
 
-/** Its last two lists came with persistent watches. */
+/** `once` has the one-time watches. Only setWatches2 has the two `lasting` lists: persistent and recursive watches. */
 const setWatches = (from: JuteReader) => ({
   op: "setWatches" as const,
   lastZxid: from.long(),

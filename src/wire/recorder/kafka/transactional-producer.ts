@@ -1,3 +1,6 @@
+// The "first protocol" is the transaction protocol before KIP-890, which a client selects by using older API versions.
+// A request goes through the client's `record` if the history must show it, and otherwise through `send`.
+
 import { setTimeout as sleep } from "node:timers/promises"
 import { firstProtocol } from "../../kafka/apis/transactions.ts"
 import type { CallOptions } from "../../kafka/connection.ts"

@@ -22,7 +22,7 @@ export function metadata(topics: readonly string[], allowAutoTopicCreation = fal
     f: "metadata",
     seen: { topics },
     api: "Metadata",
-    // The first phase tests each version. librdkafka's mock cluster garbles the newest, which adds nothing that we need.
+    // librdkafka's mock cluster garbles the newest version, which adds nothing that a history needs.
     maxVersion: 12,
     request: { topics: topics.map((name) => ({ name })), allowAutoTopicCreation },
     read: (response) => ({

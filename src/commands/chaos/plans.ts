@@ -23,6 +23,10 @@ const defaultRequests = (faults: ChaosOptions["faults"] = []): readonly string[]
   ]),
 ]
 
+/**
+ * One random fault, with the event that it waits for (`at`) and the occurrence of that event (`count`). `record` is a
+ * finished record. A fault type's `trigger` says which class of events suits it.
+ */
 function arbitraryFault(kinds: readonly FaultKind[], requests: readonly string[]): fc.Arbitrary<PlannedFault> {
   const point = (weight: number, names: readonly string[], max: number) =>
     names.length === 0
@@ -76,6 +80,8 @@ export function faultPlans(
   })
   const kinds = resolveFaultKinds(faults).filter((kind) => findUnmetPrecondition(kind, requests) === undefined)
   if (kinds.length === 0) return fc.constant([])
+  // The family `clean` has the graceful shutdown and the second instance. `on request` has the faults that are off by
+  // default.
   const inFamily = (...families: string[]): readonly FaultKind[] =>
     kinds.filter((kind) => families.includes(kafkaFaults[kind].family))
   const some = (among: readonly FaultKind[], maxLength: number): fc.Arbitrary<FaultPlan> =>

@@ -49,7 +49,9 @@ interface Unconfirmed<Run extends FinishedRun> {
 /** A failure is either confirmed or undecided. */
 type Confirmation<Run extends FinishedRun> = { readonly failure: FailureOf<Run> } | Unconfirmed<Run>
 
-/** One confirmation in progress. */
+/**
+ * One confirmation in progress. `found` is the run that has failed, and `fired` has the faults that took effect in it.
+ */
 interface Trial<Setup, Run extends FinishedRun> extends ConfirmationPlan<Setup, Run> {
   /** The reruns that have finished so far, of all candidate plans. */
   readonly finishedReruns: Run[]
@@ -180,6 +182,7 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
   const { found, buildFailure } = trial
   const { fired, violation } = found
   const facts = { shrunkFrom: found.plan.length, foundAfter: runner.seconds, reruns: 0 }
+  // `setup.plan` is set if the user replays a given plan, which is not shrunk.
   const replayed = fired.length > 0 ? setup.plan : undefined
   // A replay is a rerun already, so a loss needs only its control.
   if (replayed && !violation.mustRepeat) {

@@ -90,6 +90,9 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     ]
   }
 
+  /**
+   * The next job, or undefined if the plans or the time have run out. `seconds` is the time that the check has used.
+   */
   next(seconds: number): FaultPlanJob<Setup, Run> | undefined {
     const again = this.#again.shift()
     if (again) return { ...again, plan: this.#withoutFailures(again.plan) }
@@ -145,6 +148,7 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     return this.#begun + this.#queue.length + this.#randomLeft
   }
 
+  /** Whether no further plan may begin, by `--runs`, by `--budget`, or else by the default time limit. */
   #isSpent(seconds: number): boolean {
     const { plan, runs, budget, parallel = 1 } = this.#setup
     if (this.#begun === runs) return true
@@ -170,6 +174,7 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     return this.#withoutFailures(plan.filter(({ kind }) => this.#source.kinds.includes(kind)))
   }
 
+  /** If a plan has all fault types of a known failure, this drops the type that came last in that failure. */
   #withoutFailures(plan: FaultPlanOf<Run>): FaultPlanOf<Run> {
     let rest = plan
     for (const failure of this.#failures) {

@@ -113,6 +113,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     return []
   }
 
+  /**
+   * Searches on the model. With `--real`, each failure must then repeat on real servers, and a given plan runs only
+   * there.
+   */
   async run(backend: RealBackend<Setup, Run>): Promise<ReportOf<Run>> {
     const { setup, runs } = this.calibration
     if (!setup.real) await this.#search()
@@ -195,6 +199,10 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     if (result.undecided) this.undecidedReasons.set(result.undecided.message, result)
   }
 
+  /**
+   * Runs plans until one fails or raises an early alarm. An alarm has `final`, the promise of its run's real result,
+   * and is counted only when that is known. Jobs that the failure has cut short go back into the schedule.
+   */
   async #nextFailure(): Promise<FailedChaosRun<Run> | undefined> {
     const { setup } = this.calibration
     const open = new Set<FaultPlanJob<Setup, Run>>()
@@ -261,6 +269,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     return !propertyTraits[violation.property].dependsOnWait
   }
 
+  /** Has a failing run confirmed. That ends as a withdrawn early alarm, as a confirmed failure, or as a doubt. */
   async #examine(found: FailedChaosRun<Run>): Promise<void> {
     this.#examined.add(found.violation.property)
     const { setup, runs } = this.calibration
@@ -294,6 +303,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     this.undecidedReasons.set(undecided, control)
   }
 
+  /** Why a fault type has never taken effect. */
   #causeOf(kind: FaultKindOf<Run>): string {
     const ended =
       this.#failures.length + this.#unconfirmed.length + this.undecidedReasons.size > 0 ||

@@ -58,6 +58,7 @@ export abstract class Supervisor<Instance extends SupervisedInstance> {
     if (!this.isReady(instance) && setup.ready?.test(line)) journal.add("ready", { instance: instance.name })
   }
 
+  /** Starts a new instance in a slot. Undefined if the supervisor was closed during the delay. */
   async start(delayMs = 0, slot = 1): Promise<Instance | undefined> {
     const { clock, journal } = this.#context
     this.pendingStarts += 1
@@ -119,6 +120,7 @@ export abstract class Supervisor<Instance extends SupervisedInstance> {
     await Promise.all(this.living.map((one) => this.kill(one)))
   }
 
+  /** The exit event of an instance. An exit is requested if Quorate has stopped or killed the instance. */
   protected exitOf({ name, status }: Instance, error: string | undefined): LifecycleEventData["exit"] {
     const { setup } = this.#context
     const isRequested = status === "stopping"

@@ -19,6 +19,7 @@ import { compactionMarker } from "./names.ts"
 /** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
 const unreplicatedSeconds = 0.25
 
+/** What a fault does to its broker: it returns soon, never returns in this run, or returns with an empty disk. */
 type BrokerImpact = "brief" | "stays down" | "loses data"
 
 const brokersOf = ({ cluster }: KafkaRunContext): readonly number[] => cluster.brokers.map((_, index) => index + 1)
@@ -134,6 +135,7 @@ function requireModel({ cluster }: KafkaRunContext): NonNullable<ChaosCluster["m
   return cluster.model
 }
 
+/** Forces an unclean election: crashes all other brokers, elects the one that has fallen behind, and restarts them. */
 function electAlone(context: KafkaFaultContext): void {
   const { cluster, broker } = context
   const others = brokersOf(context).filter((one) => one !== broker && cluster.brokerState(one) !== "down")

@@ -18,6 +18,10 @@ const onInstance =
     return { message: `${instance.name} ${message}`, lanes: [instance.name], act: () => act(context, instance) }
   }
 
+/**
+ * Ends an instance, and replaces it if it is the main one, in slot 1. On real brokers, the replacement starts only
+ * after the old instance's sessions and transactions have timed out, unless `keepsTimeouts` is set.
+ */
 async function restart(context: KafkaFaultContext, instance: ApplicationInstance, how: "kill" | "stop"): Promise<void> {
   await context.supervisor[how](instance)
   await context.members.waitForExpiry(instance)
@@ -37,6 +41,10 @@ const kill: KafkaFaultEffect = (context) => {
   })(context)
 }
 
+/**
+ * Lets all running timeouts of a kind expire. The fault stays active for `seconds` after that, so that clients notice
+ * it. A timeout of over five minutes expires only if the user has named the fault.
+ */
 const expire =
   (kind: "session" | "transaction", message: string, seconds: number): KafkaFaultEffect =>
   ({ cluster, clock, supervisor, setup, fault }) => {
@@ -59,6 +67,7 @@ const expire =
     }
   }
 
+/** `attempt` starts the instance, and returns the cause if it does not join the group. `act` stops it again. */
 const secondInstance: KafkaFaultEffect = (context) => {
   const { supervisor, journal, clock } = context
   const [first, other] = supervisor.living

@@ -18,6 +18,7 @@ export function valueIn({ output, ids }: MatchedOutput, field: string): string |
   return values?.length === 1 ? values[0] : values?.toSorted().join()
 }
 
+/** The values of these fields as one text. Two outputs count as equal if their signatures are. */
 export const signatureOf = (one: MatchedOutput, fields: readonly string[]): string =>
   JSON.stringify(fields.map((field) => valueIn(one, field)))
 
@@ -76,6 +77,10 @@ function isSerial(outputs: readonly MatchedOutput[], field: string): boolean {
 /** An aggregate often keeps the latest time of its inputs. That looks like an id, until an input is delivered again. */
 const isTime = (field: string): boolean => /([tT]ime(stamp)?|[dD]ate|At|_at|\bts)$/.test(field)
 
+/**
+ * Whether a sink is traced: in each run one unambiguous link identifies the inputs, and all runs name the same ones.
+ * `rivals` are two links that disagree, and `isGuess` marks a link that could match by chance.
+ */
 function isTracedIn(sink: string, ledgers: readonly RecordLedger[], runs: Runs, hasCache: boolean): boolean {
   const isMatched = ledgers.every(({ matches, missing }) => {
     const { links = [], rivals, isGuess } = matches.get(sink) ?? {}
@@ -86,6 +91,11 @@ function isTracedIn(sink: string, ledgers: readonly RecordLedger[], runs: Runs, 
 
 type ComparedFields = Pick<SinkBaseline, "fields" | "lastFields" | "totals" | "isTable" | "hasCounts">
 
+/**
+ * Chooses what later runs must match. `fields`: all runs have the same set of outputs in them. `lastFields`: each key
+ * ends with the same value. `totals`: they reach the same maximum. `isTable`: updates of a key may be merged.
+ * `hasCounts`: each output also appears equally often.
+ */
 function chooseComparedFields(
   wanted: readonly string[],
   runs: Runs,
@@ -144,6 +154,7 @@ function learnSinkBaseline(sink: string, ledgers: readonly RecordLedger[], spec:
   )
   const amounts = findAmountFields(wanted, outputs).filter((field) => findMaximum(outputs, field) < amountMax)
   const isUpdated = !compared.hasCounts || ledgers.some(({ history }) => history.filter(isOwn).length > outputs.length)
+  // Outputs replace each other, and none of their amounts can be compared, as with a counter that nobody resets.
   const isDrifting = isUpdated && amounts.length > 0 && amounts.every((field) => leftOut.includes(field))
   return { sink, outputs, isTraced, ...compared, leftOut, isDrifting }
 }

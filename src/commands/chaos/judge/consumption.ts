@@ -31,6 +31,7 @@ export function computeConsumerProgress(
   const committed = new Map(events.commit.map(({ partition, to }) => [partition, to]))
   const fetches = groupBy(events.fetch, ({ partition }) => partition)
   const living = findRunningInstances(events).map(({ instance }) => instance)
+  // The topics for which the application fetches or commits group offsets. They may include some that it writes itself.
   const inner = listUsed(events, "commits").filter((topic) => !isDeadLetter(spec, topic))
   const isCommitted = ({ place }: Pick<InputRecordEvent, "place">): boolean =>
     !place || place.offset < (committed.get(place.partition) ?? 0)
@@ -63,6 +64,8 @@ export function computeConsumerProgress(
   const [probe] = events.probe
   const isIdleAfterProbe =
     probe !== undefined && starts.size === 0 && events.atWork.some(({ number }) => number > probe.number)
+  // The inputs that compaction removed before they were committed. Below, an input is `offered` while its write or HTTP
+  // request has no outcome yet.
   const cleaned = new Set(events.cleaned.map(({ id }) => id))
   const isConsumed = (input: InputRecordEvent): boolean =>
     input.outcome !== "offered" && (isCommitted(input) || isSkipped(input) || isIdleAfterProbe || cleaned.has(input.id))

@@ -45,6 +45,11 @@ const idOf = ({ isTraced }: SinkBaseline, { ids }: MatchedOutput): string | unde
 const bySignature = (outputs: readonly MatchedOutput[], fields: readonly string[]) =>
   groupBy(outputs, (one) => signatureOf(one, fields))
 
+/**
+ * Compares one sink with its baseline. The runs without faults have the same set of outputs in `fields`, the same last
+ * value of each key in `lastFields`, and the same maximum in `totals`. With `hasCounts`, each output also appears
+ * equally often. A signature is an output's values in some fields.
+ */
 type Check = (expected: SinkBaseline, found: readonly MatchedOutput[]) => BaselineDifference | undefined
 
 const findLostInput: Check = (expected, found) => {
@@ -146,6 +151,7 @@ const findDifference: Check = (expected, found) =>
   findExtraOutput(expected, found) ??
   findLowTotal(expected, found)
 
+/** For `--allow-overcount`: after a redelivery, counts and sums may be higher than in the baseline, but not lower. */
 const findDifferenceExceptOvercount: Check = (expected, found) => {
   const numbers = findAmountFields([...new Set([...expected.fields, ...expected.lastFields])], expected.outputs)
   const fields = expected.fields.filter((field) => !numbers.includes(field))

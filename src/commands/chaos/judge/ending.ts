@@ -32,6 +32,7 @@ const producerIdleSeconds = 3
 /** A rebalance can redeliver a slow record, so only more attempts than this count as a loop. */
 const slowAttemptsMax = 3
 
+/** Whether an application without inputs has had enough acknowledgements since the last fault, or has gone idle. */
 function hasProducedEnough({ events }: KafkaRunState, quietSeconds: number): boolean {
   const faultsEnded = events.faultsEnded[0]?.number ?? 0
   if (events.report.filter(({ what, number }) => what === "acknowledged" && number > faultsEnded).length >= recordsMin)
@@ -93,6 +94,10 @@ export const awaitsReader = ({ events, spec }: KafkaRunState): boolean =>
   spec.input.length > 0 &&
   findRunningInstances(events).some(({ instance }) => !events.atWork.some((one) => one.instance === instance))
 
+/**
+ * The end of a run after its last input: `caught-up` if all expected outputs are there, `drained` if some are missing
+ * although the application has passed their inputs and is quiet, or undefined to keep waiting.
+ */
 function decideConsumerEnd(run: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
   const { events, spec, inputs, missing, exempt, isPassed } = run
   const isBaseline = spec.expect === "baseline"
@@ -127,6 +132,9 @@ function hasFatalCrash({ events, spec, stored }: KafkaRunState): boolean {
   return crashes.length > 1 && events.fault.length + stored.length === 0
 }
 
+/**
+ * Ends a run without progress: as `repeating` if it keeps retrying a slow record, or after a longer wait as `stalled`.
+ */
 function decideEndByTime({ events, spec }: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
   const slow = events.fault.filter(({ fault }) => fault.kind === "slow").length
   const attempts = events.work.filter(
@@ -158,6 +166,7 @@ export function decideEnd(run: KafkaRunState, now: number): RunEndReason | undef
     return "caught-up"
   const ending = events.inputEnded.length > 0 ? decideConsumerEnd(run, measureDrainTime(run, now)) : undefined
   if (ending || isGone) return ending ?? "exited"
+  // A stall is not the application's fault while a coordinator's timeout holds it up, or while its producer retries.
   const waitedUntil = findLastWait(run, ({ seconds }) => seconds <= timeoutSecondsMax)
   const since = Math.max(progressAt(run), waitedUntil)
   if (events.exit.filter(({ isRequested, at }) => !isRequested && at > since).length >= crashesMax) return "crash-loop"

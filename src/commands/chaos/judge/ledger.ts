@@ -37,6 +37,10 @@ export interface RecordLedger {
   readonly missing: readonly MissingInput[]
 }
 
+/**
+ * The sinks that an input still has to reach, or undefined if it is not missing. If no sink is required, any one will
+ * do. So will the application's own report that it has processed the input.
+ */
 function findMissingSinks(
   input: InputRecordEvent,
   { sinksOf, matches }: Pick<RecordLedger, "sinksOf" | "matches">,

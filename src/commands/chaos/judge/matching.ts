@@ -13,12 +13,14 @@ type Output = KafkaRunEvent<"output">
 /** The field that stands for the id of an input, and for the id that an output claims. */
 const ownId = "its id"
 
+/** `names` has the fields and values by which an output could refer to this input. */
 interface IdentifiedInput {
   readonly id: string
   readonly topic?: string | undefined
   readonly names: readonly IdCandidate[]
 }
 
+/** `from` is the input field, and `to` the output field. `ids` has the inputs that it gives each output. */
 interface Link {
   readonly name: string
   readonly from: string
@@ -83,6 +85,10 @@ function findMentionsInField(field: string, text: string, index: InputIdIndex): 
     .filter(([, word]) => index.has(word))
 }
 
+/**
+ * The fields of an output that hold a text from the index. `claims` is an id that the application or the option `match`
+ * has stated, so it needs no search.
+ */
 function findMentions(output: Output, index: InputIdIndex, lengths: readonly number[]): readonly IdCandidate[] {
   if (output.claims !== undefined) return [[ownId, output.claims]]
   const whole: IdCandidate = ["value", output.value ?? ""]
@@ -96,6 +102,7 @@ function findMentions(output: Output, index: InputIdIndex, lengths: readonly num
   ])
 }
 
+/** Drops the suffix, such as `#2`, that tells several ids within one field apart. */
 const fieldOf = (to: string): string => to.replace(/#\d+$/, "")
 
 function findLinks(outputs: readonly Output[], index: InputIdIndex): readonly Link[] {
@@ -120,6 +127,7 @@ function findLinks(outputs: readonly Output[], index: InputIdIndex): readonly Li
   return [...links.values()].flatMap((toField) => [...toField.values()])
 }
 
+/** Whether a link is unlikely to match by chance, as a small number in an unrelated field can. */
 const isReliable = (link: Link): boolean => !link.isNumeric || isIdField(link.to) || link.from === link.to
 
 /** The scores of a link. Links are compared by the first score, then by the second, and so on. Higher is better. */

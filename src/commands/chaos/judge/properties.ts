@@ -101,6 +101,10 @@ function checkOnlyWhatWasSent({ events, spec, inputs, stored, history }: KafkaRu
   return [traceable.length, output && { message: `${what}, which nobody sent` }]
 }
 
+/**
+ * A difference counts only if the application has passed all inputs, or has caught up. Otherwise it may only be late.
+ * Duplicates cannot explain a missing output (`isLoss`) or a value that is too old or too low (`isBehind`).
+ */
 function checkSameAsBaseline({
   comparisons,
   difference,
@@ -116,6 +120,10 @@ function checkSameAsBaseline({
   return [comparisons, { id: difference.id, message: `${difference.message}${repeats.length > 0 ? remark : ""}` }]
 }
 
+/**
+ * Violated if the run ended in a stall while inputs were open. `backlog` is a topic that the application both writes
+ * and consumes, and in which an input may be waiting.
+ */
 function checkCatchesUp(run: KafkaRunState): RecordCheckResult {
   const { events, spec, missing, inputs, difference } = run
   const stuck = explainStall(run)

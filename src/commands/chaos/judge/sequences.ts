@@ -30,6 +30,10 @@ function reportCounts({ report }: KafkaRunEvents): (what: KafkaRunEvent<"report"
   return (what, id) => groups.get(`${what} ${id}`)?.length ?? 0
 }
 
+/**
+ * Within one output partition or other sink, records with the same key must first appear in the order in which they
+ * were sent. A record that the application made itself counts only if it was sent once, and acknowledged.
+ */
 export function checkOrder({ events, inputs, stored }: KafkaRunState): RecordCheckResult {
   const count = reportCounts(events)
   const byId = new Map(inputs.map((input) => [input.id, input]))
@@ -64,6 +68,11 @@ interface EqualOutputs {
   readonly allowed: number
 }
 
+/**
+ * Groups the outputs of each sink by their input. With a baseline, it groups them by their values in the compared
+ * `fields`, and allows as many as the baseline has. `hasCounts` says that those numbers are stable, and `isTable` that
+ * only the last value of a key counts.
+ */
 function groupEqualOutputs({ events, spec, inputs, stored }: KafkaRunState): readonly EqualOutputs[] {
   if (spec.expect === "baseline")
     return (spec.profile?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
@@ -119,6 +128,9 @@ function findFirstFailure(events: KafkaRunEvents): number {
   return Math.min(...failures.flatMap((one) => one?.number ?? []))
 }
 
+/**
+ * Violated by a duplicate that appeared before the first real failure. It counts the faults before that as its checks.
+ */
 export function checkCleanRebalance(run: KafkaRunState): RecordCheckResult {
   if (run.inputs.length === 0) return [0]
   const end = findFirstFailure(run.events)

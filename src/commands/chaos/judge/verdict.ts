@@ -95,6 +95,7 @@ function explainPossibleDeadLetter(
   const lost = spec.expect === "baseline" ? [id] : findLostInputs(run).map(({ input }) => input.id)
   const consumed = listUsed(events, "commits")
   const aside = history.filter(({ output }) => isForFailures(spec, output.sink))
+  // For each input, a topic for failures that holds it, and that is neither checked nor consumed by the application.
   const homeOf = new Map(
     aside.flatMap(({ output: { sink }, ids }) =>
       consumed.includes(sink) || isCheckedSink(spec, sink) ? [] : ids.map((one) => [one, sink]),
@@ -187,6 +188,7 @@ export function decideVerdict(run: KafkaRunState): KafkaRunVerdict {
   if (flaw) return { checks: {}, undecided: flaw }
   const judged = run.spec.properties.map((property) => [property, ...propertyChecks[property](run)] as const)
   const checks = Object.fromEntries(judged.map(([property, count]) => [property, count]))
+  // If the application has exited for good, a slow machine cannot explain the stall, so it needs no rerun.
   const isFact = run.events.end[0]?.ending === "exited"
   const [violation] = judged
     .flatMap(([property, , finding]) =>

@@ -28,6 +28,7 @@ interface Waits {
   readonly stalled: number
 }
 
+/** `waits` is `briefly` in the reruns of a known failure, and `long` in the second attempt at an undecided run. */
 export function computeWaits({
   timeout,
   lossTimeout,
@@ -101,6 +102,7 @@ function findLastProgress({ events, spec, history, inputs }: KafkaRunState): num
 const progress = new WeakMap<KafkaRunState, number>()
 export const progressAt = (run: KafkaRunState): number => cached(progress, run, () => findLastProgress(run))
 
+/** When the application last made progress, or an instance connected, became ready or began to read. */
 export const quietSince = (run: KafkaRunState): number =>
   Math.max(progressAt(run), latestTime([...run.events.up, ...run.events.atWork, ...run.events.ready]))
 

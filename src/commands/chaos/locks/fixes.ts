@@ -59,6 +59,7 @@ function hasAdoptedNode({ instance, session }: LeadershipTerm, events: LockEvent
   return losses.some(isBetween) && ![...changes, ...filterOwn(events.report, instance)].some(isBetween)
 }
 
+/** The bug that explains why the instance of this term led during an overlap, which lasted from `from` to `to`. */
 function diagnoseLeader(
   term: LeadershipTerm,
   { from, to }: LeaderOverlap,
@@ -82,6 +83,10 @@ function diagnoseLeader(
   return hasWaiterLeft ? "no-second-look" : undefined
 }
 
+/**
+ * Whether a lost message has left an instance with a node that it does not know of. It then has two nodes in one queue,
+ * or its delete was lost, or it got NodeExists for its own node.
+ */
 function hasOrphanedNode(instance: string, owned: readonly LockEvent<"node">[], events: LockEvents): boolean {
   const losses = events.fault.filter(({ fault, lanes }) => fault.kind.startsWith("lose-") && lanes.includes(instance))
   if (!owned.some((node) => losses.some(({ number }) => node.number < number))) return false
@@ -94,6 +99,7 @@ function hasOrphanedNode(instance: string, owned: readonly LockEvent<"node">[], 
   )
 }
 
+/** The bug that explains why a running instance has not taken over, judged mostly by its last request. */
 function diagnoseSurvivor(instance: string, events: LockEvents): LockBugName | undefined {
   const owned = filterOwn(findRemainingNodes(events.node), instance)
   if (hasOrphanedNode(instance, owned, events)) return "orphaned-node"

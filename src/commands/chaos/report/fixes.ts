@@ -13,6 +13,11 @@ import { coversInput, endedAbruptly, findFaultOnRecord, listErrors, type RecordT
  * works.
  */
 interface FailureCause {
+  /**
+   * `trace` has the events about the record that shows the violation. `taken` is the last event by which an instance
+   * got it, `exit` the end of that instance, and `commit` the first commit beyond it. `partner` is its partner in a
+   * join, or the record that overtook it. `isSkipped`: a consumer skipped it by starting at the latest offset.
+   */
   fits(trace: RecordTrace): boolean
   readonly fix: string
 }
@@ -119,6 +124,7 @@ function continuesAfterAbort({ run: { events }, taken, commit, outputs }: Record
   return commitsInTransactions && aborts.some(({ number }) => taken.number < number && number < commit.number)
 }
 
+/** Whether an error has ended the application's processing loop, while its process kept running. */
 function hasDeadLoop(trace: RecordTrace): boolean {
   // Any other error after a rejected write means that the client library is still at work, and has told nobody.
   const [rejection, retry] = listErrors(trace, "Produce")

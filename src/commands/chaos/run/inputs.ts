@@ -74,6 +74,7 @@ export function generateInput(
   const id = idIn(topic)
   const pair = Math.floor(index / 2)
   const repeatsKeys = properties.includes("order")
+  // The lane chooses the partition. Two consecutive inputs share one.
   const lane = repeatsKeys ? pair % orderKeyCount : pair
   const key = repeatsKeys ? `key-${lane}` : idIn(input[0])
   return {
@@ -117,7 +118,8 @@ function placeRecords(
 /**
  * Reorders the inputs of a calibration run by partition. Faults change the order in which partitions are read, so the
  * baseline must not contain anything that depends on it. With `keepsTopics`, the order between topics stays, because a
- * table must be filled before a stream is joined with it.
+ * table must be filled before a stream is joined with it. `interleaving` is 0 for the usual order. An odd value sorts
+ * the partitions downwards, and an even one upwards.
  */
 function interleave(
   records: readonly PlacedRecord[],

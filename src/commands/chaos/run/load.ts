@@ -15,7 +15,10 @@ import { decodeBase64 } from "./topics.ts"
 /** Faults hold the command's requests back, so it then gets this multiple of its time limit. */
 const faultSlowdown = 10
 
-/** The records of all topics, in the order of the requests that wrote them. */
+/**
+ * Collects the records that are written to a cluster, in the order of their requests. Returns the function that reads
+ * them.
+ */
 function capture(cluster: ChaosCluster): () => readonly GivenRecord[] {
   const records: GivenRecord[] = []
   const ends = new Map<string, number[]>()

@@ -126,6 +126,7 @@ export class MemberTracker {
     }
   }
 
+  /** Since when a timeout may have held the application up, or undefined if it has not. */
   #findWaitStart(timeout: RunningTimeout, now: number): number | undefined {
     const { kind, key, id: group } = timeout
     const start = this.#starts.get(key)?.at ?? now

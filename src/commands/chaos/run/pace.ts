@@ -20,6 +20,7 @@ const longFault = { afterSeconds: 5, pauseSeconds: 2 }
 export class InputPacer {
   readonly #context: KafkaRunContext
   readonly #triggers: KafkaTriggers
+  /** The index of the generated input with which the last round of bursts begins, after the faults have ended. */
   #faultsEndedAt: number | undefined
 
   constructor(context: KafkaRunContext, triggers: KafkaTriggers) {
@@ -27,7 +28,11 @@ export class InputPacer {
     this.#triggers = triggers
   }
 
-  /** Waits until it is the turn of one of `total` inputs. Each fault gets a share, and more if it waits for work. */
+  /**
+   * Waits until it is the turn of one of `total` inputs. Each fault that begins releases an equal share of them
+   * (`shareBegun`). Single further ones follow while the next fault waits for a trigger that needs input
+   * (`awaitsWork`).
+   */
   async waitForTurn(index: number, total: number): Promise<void> {
     const { clock, journal } = this.#context
     if (index > 0 && index % burstSizeFor(total) === 0) await clock.sleep(burstMs)

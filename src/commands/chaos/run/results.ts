@@ -19,6 +19,9 @@ export class ResultsPoller {
    * The rows of the last query. The key is the row with the number of its occurrence, so that equal rows stay apart.
    */
   #rows: ReadonlyMap<string, string> = new Map()
+  /**
+   * The rows that were there before the first input, for as long as they stay. Undefined until `begin` has read them.
+   */
   #before: ReadonlyMap<string, string> | undefined
   #polling: Promise<void> | undefined
 
@@ -39,6 +42,8 @@ export class ResultsPoller {
     const { journal, setup } = this.#context
     await this.#polling
     if (this.#before === undefined || setup.shouldStop?.()) return stopApplication()
+    // `early` and `late` are the errors of the queries before and after the stop. One success is enough. The second
+    // query is left out if it needs the service's port, or if the first has succeeded in a run that had caught up.
     const early = await this.#read()
     await stopApplication()
     const isSettled = mentions(this.#command, "port") || (!early && journal.events.end[0]?.ending === "caught-up")

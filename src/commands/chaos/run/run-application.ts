@@ -74,6 +74,11 @@ async function createComponents(context: KafkaRunContext, plan: FaultPlan): Prom
   }
 }
 
+/**
+ * Takes each moment of a request: `received` before the broker handles it, `appended` before replication, and `done`
+ * when the response is ready. An instance has `holds` while it is cut off. Its messages then wait for those promises,
+ * and trigger no fault.
+ */
 function observeRequest(
   { supervisor, triggers, members, traffic, topics }: RunComponents,
   request: ObservedRequest,
@@ -87,6 +92,7 @@ function observeRequest(
     traffic.see(instance, request)
   }
   if (moment === "done" && /Produce$|EndTxn/.test(request.api)) topics.read(instance.name, request.broker)
+  // The outputs must be seen before they are deleted.
   if (moment === "received" && request.api === "DeleteRecords") topics.read()
   if (instance.holds.size === 0) triggers.seeRequest(instance, request, moment)
   if (moment !== "appended") instance.holds.forEach(request.hold)

@@ -55,7 +55,7 @@ export class TrafficObserver {
       journal.add("error", { instance: instance.name, broker, api, error })
   }
 
-  /** With several groups, the slowest one counts. */
+  /** Records each committed offset that has changed. If several groups consume a topic, the slowest one counts. */
   readCommits(): void {
     const { cluster, journal } = this.#context
     for (const [topic, groups] of this.#groups) {

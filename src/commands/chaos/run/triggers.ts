@@ -1,3 +1,9 @@
+// Decides when each fault of a plan on Kafka is injected. Two fields take part. A planned fault's `at` names the event
+// that it waits for: a Kafka API, a dependency, or "record", which here means that the application has finished a
+// record. The `trigger` in the fault table says which class of events suits a fault type. There, "record" marks the
+// types that hit a record while it is being processed (`slow`, `fail` and `poison`). Those ignore `at`, and count the
+// calls of `work`, or the Produce requests if the application has not called `work`.
+
 import type { Moment } from "../../../serve/index.ts"
 import type { ObservedRequest } from "../cluster/interface.ts"
 import { FaultInjector } from "../core/injector.ts"
@@ -20,6 +26,7 @@ const triggerSeconds = 6
  */
 const idleSlowdown = 10
 
+/** Whether a fault strikes before its request is handled (`received`), or when the response is ready (`done`). */
 const momentOf = ({ kind, beforeRequest }: PlannedFault): Moment =>
   beforeRequest ? "received" : kafkaFaults[kind].moment
 const triggerOf = (fault: PlannedFault | undefined): KafkaFault["trigger"] | undefined =>
@@ -35,6 +42,7 @@ export class KafkaTriggers {
   readonly #faultCount: number
   /** The records that a fault has hit in `work`. */
   readonly #victims = new Map<string, FaultKind>()
+  /** How long the next fault has waited for its trigger. Idle time counts less, by `idleSlowdown`. */
   #waitedSeconds = 0
   #callsWork = false
 
@@ -52,6 +60,8 @@ export class KafkaTriggers {
     const { journal, setup } = context
     const finished = new Set<string>()
     journal.on("end", () => this.#injector.close())
+    // A record is finished when its first output appears. An application without inputs only produces, so there a
+    // record is finished when the application reports its acknowledgement.
     journal.on("report", ({ what }) => {
       if (what === "acknowledged" && !hasInputSource(setup)) this.#reach("record")
     })
@@ -63,7 +73,10 @@ export class KafkaTriggers {
     })
   }
 
-  /** The share of the plan that has begun, if the time before the first fault counts like a fault. */
+  /**
+   * The share of the plan that has begun, if the time before the first fault counts like a fault. `pace.ts` releases
+   * the inputs in step with it.
+   */
   get shareBegun(): number {
     return (this.#injector.position + 1) / (this.#faultCount + 1)
   }
@@ -81,6 +94,7 @@ export class KafkaTriggers {
     const { isStarting, living } = this.#supervisor
     const phase = this.#context.cluster.faults.phase()
     if (phase === "injecting") return
+    // `awaitsAbsent`: real brokers are waiting for the session or transaction timeout of a dead or paused instance.
     const isIdle = isStarting || this.#awaitsInput || phase === "recovering" || this.#members.awaitsAbsent
     if (journal.events.up.length > 0 || journal.events.exit.length > 0)
       this.#waitedSeconds += isIdle ? seconds / idleSlowdown : seconds
@@ -90,10 +104,12 @@ export class KafkaTriggers {
       journal.add("faultsEnded", {})
   }
 
+  /** Takes each moment of each Kafka request of the application, and injects the next fault if that makes it due. */
   seeRequest(instance: ApplicationInstance, request: ObservedRequest, moment: Moment): void {
     const { next } = this.#injector
     if (next === undefined || moment !== momentOf(next)) return
-    // Heartbeats would use up the faults before any input is under way.
+    // A write before the first input is a record of the application's own, such as a periodic heartbeat record. If it
+    // counted, the faults would be used up before any input is under way.
     if (request.api === "Produce" && this.#awaitsInput) return
     if (triggerOf(next) !== "record") this.#reach(request.api, { instance, request })
     else if (request.api === "Produce" && !this.#callsWork && next.kind !== "poison" && this.#isDue(next))
@@ -144,12 +160,16 @@ export class KafkaTriggers {
     return hasInputSource(setup) && journal.events.input.length === 0
   }
 
+  /** The event `at` has happened. It counts only if the next fault waits for it. */
   #reach(at: string, occasion: FaultOccasion = {}): void {
     const { next } = this.#injector
     if (next?.at === at && triggerOf(next) !== "record" && this.#isDue(next)) this.#inject(occasion)
   }
 
-  /** Triggers count only once the previous fault is in place. */
+  /**
+   * Counts one occurrence of the trigger, and returns whether the fault's `count` is reached. Nothing counts while real
+   * brokers are still putting the previous fault in place.
+   */
   #isDue({ count }: PlannedFault): boolean {
     return this.#context.cluster.faults.phase() !== "injecting" && this.#injector.countTrigger() >= count
   }
@@ -161,6 +181,10 @@ export class KafkaTriggers {
     if (next?.kind === "kill") await waitUntil(this.#context, () => this.#injector.next !== next, triggerSeconds)
   }
 
+  /**
+   * Injects or skips the next fault. `prepare` returns the fault's message and action, or a string that says why it is
+   * not possible now. `occasion` is empty if no request or call has triggered the fault.
+   */
   #inject(occasion: FaultOccasion): void {
     const { instance: sender, request } = occasion
     const injector = this.#injector
@@ -179,12 +203,15 @@ export class KafkaTriggers {
       broker: request?.broker ?? 1 + (fault.count % this.#context.cluster.brokers.length),
       takeTime: (seconds) => this.#takeTime(seconds),
     })
-    // It may become possible when an earlier fault is over.
+    // A fault that is not possible now may become possible when an earlier one is over, so it keeps waiting.
     if (typeof prepared === "string" && injector.hasActiveFault) return
     this.#waitedSeconds = 0
     if (typeof prepared === "string") injector.skip(prepared)
     else if (request === undefined || hitsRecord || prepared.attempt) injector.inject(prepared)
     else {
+      // The timeline names the triggering request. The branch above leaves that out for a record fault, whose message
+      // names its write, and for a fault with an `attempt`. That is an asynchronous first step, such as the start of a
+      // second instance, so the fault is recorded only later.
       const cause = `${sender?.name} ${request.response ? "has sent" : "sends"} ${request.api}`
       injector.inject({ ...prepared, message: `${cause}: ${prepared.message}` })
     }

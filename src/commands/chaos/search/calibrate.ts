@@ -73,6 +73,9 @@ function examineFirstRun(first: FinishedKafkaRun): FinishedKafkaRun {
     : first
 }
 
+/**
+ * A setup whose generated ids begin at a random number. Undefined if the inputs are fixed, or it has such ids already.
+ */
 const withFreshIds = (setup: KafkaRunSetup): KafkaRunSetup | undefined =>
   setup.records || setup.load || setup.input.length === 0 || setup.expect === "baseline" || setup.idsAfter
     ? undefined

@@ -38,7 +38,11 @@ export function explainInapplicable(kind: FaultKind, { triggers, callsWork }: Ap
 const chooseTrigger = ({ triggers }: ApplicationUsage, ...names: string[]): string =>
   names.find((name) => triggers.includes(name)) ?? "record"
 
-/** A fault at a trigger that comes whenever the application works. */
+/**
+ * A fault at a trigger that comes whenever the application works. In the fault table, `trigger` is the class of events
+ * that suits the fault type, and `firstAt` overrides this choice. In the plan, `at` is the event itself, such as
+ * `Produce`, or `record` for a finished record.
+ */
 export function planReliableFault(kind: FaultKind, usage: ApplicationUsage, count: number): PlannedFault {
   const { trigger, firstAt } = kafkaFaults[kind]
   const triggers = {

@@ -67,6 +67,11 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
       this.#outputs.set(output.sink, (this.#outputs.get(output.sink) ?? 0) + 1)
   }
 
+  /**
+   * How to shrink and rerun a failure. `mustRepeat` marks a stall, which a slow machine could explain. Its runs get no
+   * probe, because that restart would end the stall, and its control must pass. The control of any other failure
+   * objects only if it shows missing or unexplained outputs without faults too.
+   */
   protected planConfirmation(
     found: FailedChaosRun<FinishedKafkaRun>,
   ): ConfirmationPlan<KafkaRunSetup, FinishedKafkaRun> {

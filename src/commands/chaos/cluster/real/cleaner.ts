@@ -28,6 +28,7 @@ export class CleanerControl {
     this.#willCompact = willCompact
   }
 
+  /** Keeps the cleaner away from each new compacted topic, by an endless compaction lag. Called at each poll. */
   async holdNewTopics(): Promise<void> {
     for (const { topic, topicId, isCompacted } of this.#metadata.partitions) {
       if (!isCompacted || isCoordinatorTopic(topic) || this.#lags.has(topicId)) continue

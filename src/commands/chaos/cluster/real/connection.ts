@@ -21,8 +21,12 @@ export interface ProxiedRequest extends ObservedRequest {
 export interface ConnectionHost extends Pick<ObservedRequest, "listener" | "broker" | "topicName"> {
   /** Resolves when no fault holds this request or response back. */
   admit(request: ProxiedRequest): Promise<void>
-  /** Comes before a request or a response is announced. */
+  /** Lets the run read from the brokers what a request has changed or will delete, before watchers see it. */
   prepare(request: ProxiedRequest): Promise<unknown>
+  /**
+   * Shows a request to the watchers, which may inject a fault. A proxy cannot see the append itself, so `appended` here
+   * means that the request is being forwarded to the broker.
+   */
   announce(request: ProxiedRequest, moment: Moment): void
   /** Called once for each request. `fate` says why its client got no response. */
   conclude(request: ProxiedRequest, fate?: string): void
@@ -30,12 +34,15 @@ export interface ConnectionHost extends Pick<ObservedRequest, "listener" | "brok
   rewriteAddresses(bytes: Buffer): void
 }
 
+/** A request whose response is still due. `id` is its correlation id. */
 interface Exchange {
   readonly id: number
   request: ProxiedRequest
   /** What becomes of it if the connection closes now. */
   fate: string
+  /** The delays that watchers have added. The message is forwarded once they have resolved. */
   readonly holds: Promise<unknown>[]
+  /** Resolves the request's `outcome`. */
   settle(response?: MessageFields): void
 }
 
@@ -105,7 +112,8 @@ export class ProxiedConnection {
     const passed: Buffer[] = []
     for (const message of chunk) {
       const exchange = this.#begin(message, chunk)
-      // The response to the request before will end the connection.
+      // The client has left. The response to its earlier request would reset the connection, so the broker would never
+      // read this one.
       if (exchange && !exchange.request.isOpen() && this.#awaitsResponse(exchange)) {
         this.#conclude(exchange, exchange.fate)
         continue
@@ -159,6 +167,10 @@ export class ProxiedConnection {
     return exchange
   }
 
+  /**
+   * Announces a request or a response, and resolves when it may be forwarded. It calls `admit` twice, because a watcher
+   * may inject a fault that holds back this very message.
+   */
   async #show({ request, holds }: Exchange, moment: Moment): Promise<void> {
     await this.#host.prepare(request)
     await this.#host.admit(request)

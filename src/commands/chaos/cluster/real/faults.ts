@@ -23,7 +23,11 @@ export class RealFaults implements ClusterFaults {
   readonly #metadata: RealMetadata
   readonly #view: RealClusterView
   readonly #proxies: BrokerProxies
-  /** How many faults are at each stage. */
+  /**
+   * How many faults are at each stage. `injecting`: not in place yet. `changingBroker`: a broker is stopping or
+   * restarting. `recovering`: waiting until the brokers are in sync. The last two hold back fetches of followers, and
+   * writes.
+   */
   readonly #counts = { injecting: 0, changingBroker: 0, recovering: 0, holdingReplication: 0, holdingWrites: 0 }
   /** Resolves when the cluster has noticed the last crash. */
   #failover: Promise<unknown> = Promise.resolve()
@@ -122,7 +126,9 @@ export class RealFaults implements ClusterFaults {
   rejectWrite(request: ObservedRequest): Promise<unknown> {
     const { body, topicName, chunk, outcome } = request as ProxiedRequest
     const topics = (body.topicData as MessageFields[]).map(topicName)
-    // Other writes wait, and so does the response, which could cause a retry.
+    // The size limit is lowered for the whole topic, so the writes of other chunks wait until it is restored. This
+    // write's response waits too, because a retry would be rejected as well. A chunk is the requests that the proxy has
+    // read together.
     return this.#holdWrites(
       (other) => other.api === "Produce" && (other.chunk === chunk) === (other.response !== undefined),
       async () => {
@@ -200,7 +206,10 @@ export class RealFaults implements ClusterFaults {
     return this.#prepareRestart(broker, fenced, losesDisk)
   }
 
-  /** `ended` gives the function that lets clients connect again. */
+  /**
+   * Returns the undo of a crash or a shutdown, which restarts the broker. `ended` resolves when the broker is gone,
+   * with the function that lets clients connect again, or with undefined if that has failed.
+   */
   #prepareRestart(broker: number, ended: Promise<Undo | undefined>, losesDisk: boolean): Undo {
     const client = this.#client
     const { servers } = client
@@ -246,13 +255,14 @@ export class RealFaults implements ClusterFaults {
     return this.#during("holdingWrites", () => this.#during("injecting", inject)).finally(release)
   }
 
+  /** Holds back all of the application's traffic while `inject` runs, for at most `freezeMsMax`. */
   #freeze(inject: () => Promise<unknown>): Promise<unknown> {
     const release = this.#proxies.hold(() => true)
     this.#context.clock.after(freezeMsMax, release)
     return this.#during("injecting", inject).finally(release)
   }
 
-  /** Undefined if the work has failed, which is reported. */
+  /** Counts a fault as being at `stage` while `work` runs. Undefined if the work has failed, which is reported. */
   async #during<Result>(
     stage: "injecting" | "changingBroker" | "recovering" | "holdingWrites",
     work: () => Promise<Result>,

@@ -33,6 +33,7 @@ export class GroupMirror {
     this.#consumerSessionMs = Number(client.servers.plan.settings?.["group.consumer.session.timeout.ms"] ?? 45_000)
   }
 
+  /** Learns a group's protocol, its timeouts and its new members from a request that has passed the proxy. */
   see({ api, body, response }: ObservedRequest): void {
     if (api !== "JoinGroup" && api !== "ConsumerGroupHeartbeat") return
     const group = this.#groupOf(`${body.groupId}`)
@@ -71,6 +72,10 @@ export class GroupMirror {
     return (await Promise.all(reads)).every(Boolean)
   }
 
+  /**
+   * Reads a group's committed offsets, and returns whether the coordinator has told them. Reads can overlap, so the
+   * result of an older one is dropped.
+   */
   async readOffsets(groupId: string): Promise<boolean> {
     const group = this.#groupOf(groupId)
     const broker = this.#metadata.find(offsetsTopic)?.leader

@@ -37,8 +37,10 @@ export function checkOverlap(
     const mustRepeat = measureCertainSeconds(overlap, events) <= allowedSeconds
     return { violation: { property: "one-leader", message: `${message}, ${reason}`, mustRepeat, overlap } }
   }
+  // `isReleased`: the instance had already lost its node when the overlap began.
   const robbed = terms.find((term) => term.deletedBy && isReleased(term, from))
   if (robbed) return violate(`after ${robbed.deletedBy} has deleted the node of ${robbed.instance}`, lateOutputSeconds)
+  // A former leader that may not know yet that it has lost the lock gets `limits.overlap` seconds to step down.
   if (terms.some((term) => mayBeUnaware(term, from, events, limits)))
     return to - from > limits.overlap ? violate("and neither has stepped down", limits.overlap) : undefined
   const writes = (name: string): boolean =>

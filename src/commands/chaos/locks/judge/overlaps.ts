@@ -24,6 +24,9 @@ const secondsMin = 0.3
 /** After so long without interleaved reports, an overlap is over. */
 export const overlapEndSeconds = ({ session, gap }: LockTimeLimits): number => Math.max(session, 2 * gap)
 
+/**
+ * `work` has the reports in order, each with its term. The result includes brief overlaps, which `isReal` filters out.
+ */
 export function findOverlaps(work: readonly LeaderWork[], limits: LockTimeLimits): readonly LeaderOverlap[] {
   const latest = new Map<string, LeaderWork>()
   const open = new Map<string, LeaderOverlap>()

@@ -34,6 +34,8 @@ export function checkTokens(
   const latest = new Map<string, Fenced>()
   const highest = new Map<string, Fenced>()
   let checks = 0
+  // The reports before this index are old enough to have surely come first. `highest` has each instance's highest token
+  // among them.
   let settled = 0
   for (const report of reports) {
     const { instance, token, at } = report

@@ -34,6 +34,7 @@ export function decideLockVerdict(events: LockEvents, limits: LockTimeLimits, no
     harnessError && newUndecidedFinding("harnessError", harnessError.message),
     checkLeadsAgain(events, limits, now),
   ]
+  // A violation that needs no rerun takes precedence. One with `mustRepeat` could also come from a slow machine.
   const finding = findings.find((one) => one?.violation?.mustRepeat === false) ?? findings.find(Boolean)
   const uncertain = finding?.violation?.mustRepeat ? finding.violation.overlap : undefined
   return {

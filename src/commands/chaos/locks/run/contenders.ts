@@ -16,6 +16,7 @@ import type { LockRunContext } from "./context.ts"
 
 /** Reports of one instance that are closer together than this are dropped, because a tight loop prints millions. */
 const resolutionSeconds = 0.02
+/** Before any fault, `join` gives up on a slot after more than this many starts without a connection. */
 const attemptsMax = 3
 /** An elected instance counts as reporting at this interval. */
 const termSampleMs = 100
@@ -63,6 +64,7 @@ export class LockContenders extends Supervisor<SupervisedInstance> {
     return ready.length < this.living.length && ready.every((one) => targets.includes(one))
   }
 
+  /** Waits until some or all instances have matched `--ready`. If that takes too long, the run is undecided. */
   async untilReady(which: "some" | "every", isInterrupted: () => boolean): Promise<void> {
     const { setup, journal } = this.#context
     if (setup.ready === undefined) return

@@ -42,6 +42,7 @@ export class LockRunner {
   readonly #haveLed = new Set<string>()
   /** Since when a report may trigger the next fault. */
   #armedAt = Number.POSITIVE_INFINITY
+  /** Whether an overlap of two leaders is going on, or is to be expected, by the latest verdict. */
   #isOpen = false
   #isOver = false
 
@@ -77,12 +78,18 @@ export class LockRunner {
       this.#sessions.read()
       const verdict = this.#judge()
       this.#isOpen = verdict.isOpen
+      // An overlap that is still growing may become long enough to count without a rerun, so the run goes on.
       if (!hasPassed(verdict) && !verdict.isGrowing) end()
     }
     end()
     unwatch()
   }
 
+  /**
+   * Before each fault, and after the last, waits until the instances have recovered, and watches them. A fault with
+   * `at` fires at its request, in `#see`, even during these waits. Any other is armed here, and fires at a later
+   * report.
+   */
   async #followPlan(): Promise<void> {
     const { setup, journal, limits } = this.#context
     const injector = this.#injector
@@ -142,6 +149,9 @@ export class LockRunner {
     if (journal.now >= this.#armedAt + waitSeconds) this.#inject(this.#contenders.named(report.instance))
   }
 
+  /**
+   * Records a request, and injects the next fault if this is its trigger: the `count`th such request from slot `from`.
+   */
   #see(request: ZooKeeperRequest, moment: Moment): void {
     const { api, path, listener, response } = request
     const sender = this.#contenders.named(listener)

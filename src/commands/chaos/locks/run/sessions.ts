@@ -62,6 +62,9 @@ export class SessionObserver {
     )
   }
 
+  /**
+   * Records the ephemeral nodes of a session that `except` lacks, as created if `isOwned`, and otherwise as deleted.
+   */
   #addNodes(
     session: string,
     { listener: instance, ephemerals }: SessionStatus,

@@ -145,7 +145,10 @@ export function planLostClaim(before: LockPlan, at: LockTrigger): readonly LockP
   return [[...plan, handover], [...plan, { ...handover, on: "waiter" }], plan]
 }
 
-/** Lets the other instance act just before a step: the leader goes, or a rival overtakes. */
+/**
+ * Lets the other instance act just before a step: the leader goes, or a rival overtakes. `before` has the faults that
+ * lead up to the step. Instance 1 starts first and so leads, and `at.from` is the instance that sends the step.
+ */
 export function planRaces(before: LockPlan, at: LockTrigger): readonly LockPlan[] {
   if (before.some(({ on }) => on === 1)) return []
   if (at.from === 2) return [[...before, { ...handover, on: 1, at }]]

@@ -22,6 +22,10 @@ import {
 
 const defaultEffort = { randomCount: 8, seconds: 600, replays: 4 }
 
+/**
+ * The lost messages and races at each step of the instance `from`. A step is one request of the lock recipe, and
+ * `before` has the faults that lead up to it.
+ */
 function planSweep(
   { limits }: LockSetup,
   before: LockPlan,
@@ -42,7 +46,8 @@ function planLostClaims({ kinds }: LockSetup, before: LockPlan, steps: readonly 
 
 /**
  * Each fault on each role and on all instances, pairs of faults, a lost message at each step of the recipe, and then
- * random plans.
+ * random plans. `first` has the events of the run without faults. The slices put a few plans early. The schedule drops
+ * them when they come again.
  */
 export function createLockSchedule(setup: LockSetup, first: LockEvents): PlanSchedule<LockSetup, LockRun> {
   const kinds = setup.kinds.filter((kind) => !explainInapplicable(kind, setup))
@@ -70,7 +75,10 @@ export function createLockSchedule(setup: LockSetup, first: LockEvents): PlanSch
   })
 }
 
-/** The sweep over the requests that a discovery plan has shown. */
+/**
+ * The sweep over the requests that a discovery plan has shown. Such a plan has one fault, which makes the instances
+ * send requests that the run without faults (`first`) lacks, such as those of a reconnect.
+ */
 export function planFollowUps(
   setup: LockSetup,
   first: LockEvents,

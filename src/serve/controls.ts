@@ -23,6 +23,7 @@ type Controls = Omit<
 
 /** The methods with which a test injects faults into a cluster, and looks into it. */
 export function createControls(server: ClusterServer, ports: BrokerPorts): Controls {
+  /** Lets the model react to a fault, and closes the connections to brokers that clients can no longer reach. */
   function settle(): void {
     server.driver.settle()
     ports.dropUnreachable()
@@ -53,6 +54,11 @@ export function createControls(server: ClusterServer, ports: BrokerPorts): Contr
   }
 }
 
+/**
+ * Lets consumers close quickly at the end of a test. A client often cannot close while it waits for a Fetch, JoinGroup
+ * or SyncGroup response. So from now on an empty fetch waits only a moment, and the join and sync timeouts of
+ * rebalances expire at once. It removes no records, and lasts until the cluster stops.
+ */
 function drain(context: ClusterFaultContext): void {
   const { server } = context
   server.endsLongPolls = true

@@ -24,6 +24,7 @@ export class BrokerExchange {
   readonly #connection: Pick<CaughtRequest, "listener" | "lose">
   readonly #watchers: RequestWatchers<WatchedRequest>
   readonly #delays: Promise<unknown>[] = []
+  /** The error response that a watcher has chosen with `fail`. It replaces the handler's response. */
   #failure: HandlerResult | undefined
 
   constructor(
@@ -38,6 +39,7 @@ export class BrokerExchange {
     this.#watchers = watchers
   }
 
+  /** Returns the response, `silence` if there is none, as with acks=0, or `close` if the connection must close. */
   async run(handle: ServedApi["handle"]): Promise<HandlerResult> {
     const { api, request } = this.#received
     const {

@@ -24,6 +24,10 @@ const createTimer = (context: Coordinator, id: string, group: GroupMetadata, tim
   fire: () => context.server.driver.groups.timeOut(context.broker, id, timeout),
 })
 
+/**
+ * The running timeouts of all groups. `listTimers` derives most from a group's state. `timers` has those that the
+ * coordinator keeps beside that state, such as one from before the group changed its protocol.
+ */
 export function* groupTimers(server: ClusterServer): Iterable<ServerTimer> {
   for (const broker of server.driver.brokers)
     for (const [id, { group, timers = [] }] of server.driver.groups.at(broker)?.groups ?? []) {
@@ -33,7 +37,10 @@ export function* groupTimers(server: ClusterServer): Iterable<ServerTimer> {
     }
 }
 
-/** The join timer that outlives an upgrade has run since its join phase began. */
+/**
+ * A classic group can be upgraded to the KIP-848 protocol during a join phase, and its join timer keeps running. The
+ * timer has a new key then, so this copies its start time from the old key.
+ */
 function inheritStart(context: Coordinator, groupId: string, group: GroupMetadata, timer: KeptTimer): void {
   if (timer.phase === undefined) return
   const { timerStarts } = context.server

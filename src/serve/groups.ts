@@ -17,7 +17,10 @@ import { topicsAt } from "./topic-index.ts"
 /** `offsets.commit.timeout.ms`, which limits each write of the group coordinator. */
 export const groupWriteMs = 5000
 
-/** Hands a request to the group coordinator, and keeps the time for it. */
+/**
+ * Hands a request to the group coordinator, and restarts the member's timers that it renews. JoinGroup and SyncGroup
+ * wait for the other members, so only the other requests time out after `groupWriteMs`.
+ */
 export async function callGroupCoordinator(
   context: BrokerRequestContext,
   groupId: string,

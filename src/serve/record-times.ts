@@ -54,13 +54,19 @@ export function timeOfBatch(store: BatchStore, replica: Replica, producerId: big
   return offset < replica.logStart || isGap(replica.log[offset]) ? -1 : store.batchAt(replica, offset).maxTimestamp
 }
 
-/** Must be called before DeleteRecords deletes the records below `end`. Kafka keeps their segment. */
+/**
+ * Must be called before DeleteRecords deletes the records below `end`. Kafka keeps their segment, so ListOffsets can
+ * still find their largest timestamp.
+ */
 export function rememberTimes(store: BatchStore, replica: Replica, end: number): void {
   deletedOf(replica).latest = latestRecord(store, replica, end)
   rememberProducerTimes(store, replica, end)
 }
 
-/** Must be called before any record below `end` is removed. A marker can follow each batch. */
+/**
+ * Keeps the times of each producer's last batches, for `timeOfBatch`. Must be called before any record below `end` is
+ * removed. It keeps twice as many batches as a broker does, because a transaction marker can follow each.
+ */
 export function rememberProducerTimes(store: BatchStore, replica: Replica, end: number): void {
   const { lastBatches } = deletedOf(replica)
   for (const { bytes, first: offset, maxTimestamp: timestamp } of store.batchesOf(replica, end)) {

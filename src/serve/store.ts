@@ -22,6 +22,7 @@ const overhead = { batch: 600, record: 160 }
 export class BatchStore {
   readonly limit: number
   readonly #batches = new Map<number, BatchStoreEntry>()
+  /** Gives the numbers of the batches that the model still refers to. All others are garbage. */
   readonly #live: () => ReadonlySet<unknown>
   #number = 0
   #used = 0
@@ -55,6 +56,7 @@ export class BatchStore {
     return this.#number
   }
 
+  /** Stores the control batch of a commit or abort marker, and returns its number. */
   addMarker({ producerId, producerEpoch, result, coordinatorEpoch }: TxnMarker): number {
     const record = {
       timestamp: Date.now(),

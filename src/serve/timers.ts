@@ -78,7 +78,10 @@ function* lagTimers(server: ClusterServer): Iterable<ServerTimer> {
   }
 }
 
-/** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */
+/**
+ * Fires the chosen timers, and returns their number. A group's timer may end others of that group. So each pass fires
+ * at most one for each group, and then lists the timers again.
+ */
 export function fireTimers(server: ClusterServer, isDue: (timer: ServerTimer) => boolean): number {
   const fired = new Set<string>()
   for (let before = -1; before < fired.size; ) {

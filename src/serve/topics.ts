@@ -74,7 +74,7 @@ export function validateTopic(server: ClusterServer, { name, settings = new Map(
   return validateTopicName(name) ?? (problem === undefined ? checkSettingsLimit(server) : ["INVALID_CONFIG", problem])
 }
 
-/** Checks the form of a request, and lets the controller decide. */
+/** Validates a new topic, places its replicas, and has the controller create it. Returns the error, or null. */
 export function addTopic(server: ClusterServer, wanted: TopicToCreate, validateOnly = false): ApiError | null {
   const { driver, plan } = server
   const { kraft, metadata, nextTopicId: topicId } = driver

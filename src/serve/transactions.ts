@@ -22,7 +22,10 @@ interface ProducerFields {
   readonly producerEpoch: number
 }
 
-/** The fields of each request of a transactional producer. No producer of the model has the number 0. */
+/**
+ * The sender of a transactional request, in the model's form. The model numbers its own simulated producers from 1, so
+ * `producer: 0` stands for a real client.
+ */
 export const senderOf = ({
   transactionalId,
   producerId,
@@ -42,7 +45,10 @@ export const identityFields = ({
   producerEpoch,
 })
 
-/** The version of a request says which protocol its producer follows. */
+/**
+ * The version of a request says which protocol its producer follows. `firstProtocol` has the last version of each API
+ * before KIP-890.
+ */
 export const protocolAt = (
   { version }: BrokerRequestContext,
   api: "Produce" | "TxnOffsetCommit" | "EndTxn",
@@ -64,7 +70,10 @@ export async function callTransactionCoordinator(
     : result
 }
 
-/** Hands records or offsets to the leader of their partition. */
+/**
+ * Hands records or offsets to the leader of their partition. `isUnverified` marks an error from the leader's check with
+ * the coordinator that the partition is in the transaction.
+ */
 export async function writeInTransaction(
   context: BrokerRequestContext,
   api: "Produce" | "TxnOffsetCommit",

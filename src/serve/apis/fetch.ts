@@ -20,7 +20,10 @@ import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
 import { reportedEnd } from "../transactions.ts"
 
-/** After `drain`, an empty fetch returns quickly, but not at once, or consumers would spin. */
+/**
+ * The wait of an empty fetch after a test has called `drain`, to let its consumers close quickly. Without any wait,
+ * they would spin.
+ */
 const drainingWaitMs = 20
 /** A waiting fetch wakes up at this interval, to notice that its connection has closed. */
 const connectionCheckMs = 1000
@@ -39,6 +42,7 @@ export const serveFetch = defineApi("Fetch", [4, 18], async (request, context) =
     (one) => one.partition,
   )
   const start = performance.now()
+  // A long poll: the response is built again whenever one of its partitions changes, until it is worth sending.
   for (;;) {
     const read: FetchProgress = {
       kafka: viewAtIsolation(context, request.isolationLevel),
@@ -77,7 +81,9 @@ const fetchBytesMax = 55 * 2 ** 20
 
 /** A response while it is put together. */
 interface FetchProgress {
+  /** The model's configuration at the request's isolation level. It has `transactions` for `read_committed`. */
   readonly kafka: Kafka
+  /** The byte limit of the whole response. */
   readonly room: number
   readonly partitions: Set<PartitionName>
   bytes: number

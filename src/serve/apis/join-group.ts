@@ -14,10 +14,13 @@ export const serveJoinGroup = defineApi("JoinGroup", [0, 9], async (request, con
     rebalanceMs: apiVersion === 0 ? sessionMs : request.rebalanceTimeoutMs,
   }
   const before = groupAtBroker(context, groupId)
+  // A classic member is joining a group of the KIP-848 protocol.
   const isMixed = before?.type === "consumer" && before.members.length > 0
   const ownId = memberId || (isMixed ? newConsumerId() : `${(instanceId ?? clientId).slice(0, 1000)}-${randomUUID()}`)
   const input = { kind: "JoinGroup", apiVersion, memberId, instanceId, protocolType, protocols, profile } as const
   const asked = callGroupCoordinator(context, groupId, input, { newMemberId: ownId })
+  // The group is read again before the wait, so that `refusedId` can tell whether this request has changed it, and
+  // whether it then had this member.
   const group = groupAtBroker(context, groupId)
   const { error, generation = -1, leader, members = [], ...rest } = await asked
 

@@ -92,6 +92,9 @@ function findOffset(
     : search(context, replica, time, end.latest)
 }
 
+/**
+ * The record with the largest timestamp, or the first one at or after `time`. It is empty unless that lies below `end`.
+ */
 function search(
   { server: { store } }: BrokerRequestContext,
   replica: Replica,

@@ -68,6 +68,7 @@ function validateRequest({ topicData, transactionalId }: Produce): ServedErrorNa
 
 interface Failure extends Omit<BatchRejection, "error"> {
   readonly error: ServedErrorName
+  /** Set if the transaction coordinator has not confirmed that the partition is in the producer's transaction. */
   readonly isUnverified?: boolean | undefined
 }
 
@@ -101,6 +102,8 @@ async function write(
   const appended = (isInTransaction ? appendInTransaction : appendPlain)(context, request, partition, batch, value)
   const result = await clock.within<number | Failure>(request.timeoutMs, appended, { error: "REQUEST_TIMED_OUT" })
   if (typeof result === "number") {
+    // `times` is null with LogAppendTime. An offset below `end` means that the batch was a duplicate, whose response
+    // has the time of the original.
     const hasTime = constraints.times === null || result < end
     const logAppendTimeMs = hasTime ? timeOfBatch(store, replica, batch.producer.id, result) : -1
     return { index, baseOffset: result, logAppendTimeMs, logStartOffset: replica.logStart }

@@ -1,3 +1,7 @@
+// Commits offsets within a transaction. They are written to `__consumer_offsets` as one transactional record, which
+// takes effect when the transaction commits. `commitWith` parses the request and builds the response, and `given` has
+// the offsets that passed its checks. A group is created by a plain commit without offsets.
+
 import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
 import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
 import { offsetsLog, type TxnLogRecord } from "../../model/transactions/entries.ts"

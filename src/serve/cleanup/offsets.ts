@@ -35,6 +35,7 @@ export function expireOffsets(server: ClusterServer, now = Date.now()): void {
       .filter(([partition, { time }]) => (since ?? time) <= oldest && mayExpire(consumerCodec, group, partition))
       .filter(([partition]) => !pending.some((one) => one.partition === partition))
     for (const [partition] of expired) groups.timeOut(broker, id, { kind: "OffsetExpired", partition })
+    // `pending` has the offsets of open transactions. The coordinator ignores the deletion if the group has members.
     if (expired.length === storedIn({ offsets, pending }).length) groups.timeOut(broker, id, { kind: "DeleteGroups" })
   }
 }

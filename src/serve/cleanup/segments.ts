@@ -9,6 +9,7 @@ import type { LogCleanupPolicy } from "./policy.ts"
 
 /** Kafka cleans and deletes whole segments. Each begins where the one before it ends. */
 export interface ServedLogSegment {
+  /** `active` takes new batches. `dirty` has rolled, and `clean` has also been compacted. */
   state: "active" | "dirty" | "clean"
   end: number
   /** The leader epoch at its last offset, which shows whether it was truncated. */
@@ -18,6 +19,7 @@ export interface ServedLogSegment {
   largestTime: number
 }
 
+/** The segments that were last computed, by a replica's log directory. */
 const known = new WeakMap<object, ServedLogSegment[]>()
 
 export const sumBytes = (segments: readonly ServedLogSegment[]): number =>

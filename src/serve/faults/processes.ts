@@ -27,7 +27,8 @@ export function shutDown(context: ClusterFaultContext, broker: number): ActiveFa
   const { server, driver } = context
   driver.checkpoint(broker)
   const fault = halt(context, "stop", driver.isServing(broker) ? "ShutDownBroker" : "CrashBroker", broker)
-  // It waits until all others know, or are fenced.
+  // A controlled shutdown waits until each other broker has learnt of it, or is fenced. So if the broker is still up,
+  // the sessions of unreachable brokers expire now.
   if (driver.isUp(broker) && fireTimers(server, ({ kind }) => kind === "broker") > 0) context.settle()
   return fault
 }

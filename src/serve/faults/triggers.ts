@@ -19,7 +19,11 @@ export class FaultTriggers<Request extends TriggerRequest> {
     return this.#armed.map(({ status }) => status)
   }
 
-  /** Lets `act` run once, at a request. `onError` gets what it throws. */
+  /**
+   * Lets `act` run once, at a request. `onError` gets what it throws. The request is the `count`th one of `api` from
+   * now on, at `moment`. With `error`, it also fails with that error, and only requests whose response can carry it are
+   * counted.
+   */
   arm(
     { api, count = 1, error, moment = error === undefined ? "done" : "received" }: Trigger,
     act: ((request: Request) => void) | undefined,

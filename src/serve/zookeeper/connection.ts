@@ -50,7 +50,9 @@ export class EnsembleConnection implements ServedZkClient, RequestReader {
   readonly #link: ClientSocketLink
   /** The session that it has, or has asked to resume. */
   #session: string | undefined
+  /** Whether the handshake has succeeded. */
   #isAttached = false
+  /** Resolves when the latest request has been served. */
   #exchange: Promise<void> | undefined
   #workedMs = 0
 
@@ -96,7 +98,10 @@ export class EnsembleConnection implements ServedZkClient, RequestReader {
     this.socket.destroy()
   }
 
-  /** Passes on what the model has done to this connection. */
+  /**
+   * Called after each change of the ensemble. Sends the watch events that the model has queued for this client, and
+   * closes the socket if the model has dropped the connection, or its server is down.
+   */
   deliver(): void {
     const { driver } = this.ensemble
     for (const message of driver.state.zkChannels[channelTo(this)]?.splice(0) ?? [])
@@ -109,6 +114,7 @@ export class EnsembleConnection implements ServedZkClient, RequestReader {
   async handle(message: Buffer): Promise<void> {
     if (this.#link.isClosed) return
     const request = this.#isAttached ? this.#callIn(message) : this.#handshakeIn(message)
+    // During the fault `silence`, the request waits here.
     await this.#link.arrival()
     if (this.#link.isClosed || this.socket.destroyed) return
     this.#exchange = this.#serve(request)
@@ -143,6 +149,8 @@ export class EnsembleConnection implements ServedZkClient, RequestReader {
     this.#workedMs += performance.now() - start
     if (result === undefined) return this.close()
     const [response, message] = result
+    // The response is queued now, so that later watch events stay behind it. It leaves only after the watchers have had
+    // their chance to delay or lose it.
     await this.#link.holding(() => {
       this.#send(message)
       return this.#announce(request, "done", { error: response.error, path: response.path })

@@ -145,6 +145,10 @@ function addWatches(known: Caller["known"], mode: number, paths: readonly string
   return {}
 }
 
+/**
+ * Restores a client's watches after a reconnect. `once` has the ordinary watches, which fire now if their node has
+ * changed since `lastZxid`. `lasting` has the persistent and the recursive ones.
+ */
 function setWatches(
   { once, lasting, lastZxid }: CallOf<"setWatches">,
   { from, known }: Caller,

@@ -36,7 +36,10 @@ export class SessionTracker {
     this.#settings = settings
   }
 
-  /** Opens or resumes a session. Undefined if the server refuses the client without a word. */
+  /**
+   * Opens or resumes a session. Undefined if the server closes the connection without a response, because it has no
+   * leader, or is behind the client. A wrong password counts as an expired session.
+   */
   open(owner: EnsembleConnection, asked: WireConnectRequest): SessionLease | "expired" | undefined {
     const driver = this.#driver
     const isNew = asked.id === 0n

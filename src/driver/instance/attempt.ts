@@ -47,6 +47,8 @@ export function prepareAttempts(
   const sent = request && sendRequest(instance, tracker.driverState, request, shown)
   const asked = { ...tracker.driverState, state: sent?.state ?? tracker.driverState.state, trail: null }
   const begun = round.server ? applyServerEvent(instance, asked, round.server, context) : asked
+  // `begun` is undefined if the server event cannot happen in the model. Then, or if the round has changed nothing,
+  // there is nothing to settle.
   const isIdle = begun === undefined || begun.state === tracker.driverState.state
   return (schedule) => {
     const rest = isIdle ? asked : settleWithSchedule(instance, begun, schedule)

@@ -17,6 +17,9 @@ export function follow(tracker: TopicTracker, context: RecordedRoundContext): Fo
   const attempt = prepareAttempts(tracker, context)
   const { winner, round } = context
   const free = attempt({ winner })
+  // The brokers that real Kafka has locked out, and this topic's model has not. Another topic may be the cause, so
+  // `held` below has schedules that keep them out. In a schedule, `late` steps wait until nothing else can happen, and
+  // `never` steps are not taken. `winner` is the next controller with ZooKeeper.
   const byOthers = round.lockedOut?.filter((broker) => !free.locksOut.includes(broker)) ?? []
   const delays = byOthers.length === 0 && free.mismatch === undefined ? [] : listDelays(free.trail)
   // A race can decide whether this topic locks a broker out.

@@ -52,7 +52,10 @@ export function withPartition(driverState: DriverState, cut: ActiveCut): DriverS
   })
 }
 
-/** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
+/**
+ * Restores all links and budgets to those of the initial state (`atRest`), and then cuts off each paused process, whose
+ * messages wait. The KRaft controller is cut off too while it has no majority.
+ */
 function withPauses(
   { atRest, mode }: TopicModel,
   driverState: DriverState,

@@ -50,6 +50,7 @@ function followRounds(start: TopicTracker, contexts: readonly RecordedRoundConte
   return contexts.map((context): TopicRoundResult => {
     if (tracker === undefined) return { topic, context, followed: undefined }
     const { driverState, ...followed } = follow(tracker, context)
+    // How far Kafka's leader epochs are ahead of the model's. Carrying that over reports each extra epoch only once.
     const leads = context.round.topics
       ? computeEpochLeads(observeTopic(context.round, topic), followed.model)
       : tracker.leads

@@ -35,7 +35,10 @@ export class ControlPlaneDriver {
   readonly #afterStep: () => void
   #mayElect = true
 
-  /** `afterStep` is called after each step that may have begun or ended a leadership. */
+  /**
+   * With `fencesAtOnce`, the controller fences a silent broker without waiting for a timer. `afterStep` is called after
+   * each step that may have begun or ended a leadership.
+   */
   constructor(cluster: ServedModel, fencesAtOnce: boolean, afterStep: () => void) {
     this.#cluster = cluster
     this.#brokerSteps = fencesAtOnce ? ["ExpireLostSession", ...brokerSteps] : brokerSteps
@@ -59,6 +62,7 @@ export class ControlPlaneDriver {
     this.#mayElect = true
   }
 
+  /** Takes a step if it is possible, and returns whether it was. */
   take<Name extends keyof ServedSteps>(name: Name, choice: ServedSteps[Name]): boolean {
     if (!tryStep(this.#cluster, name, choice)) return false
     this.#seal()
@@ -88,6 +92,7 @@ export class ControlPlaneDriver {
     )
   }
 
+  /** Takes the possible steps between the controller and each broker, and returns whether there were any. */
   #brokerRound(): boolean {
     const { brokers, partitions } = this.#cluster.kraft.kafka
     let hasMoved = false
@@ -102,8 +107,8 @@ export class ControlPlaneDriver {
   }
 
   /**
-   * Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss
-   * their leader.
+   * Replicates the metadata log, holds elections after a fault, and returns whether it took a step. Each controller
+   * gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader.
    */
   #quorumRound(): boolean {
     const { voters, state } = this.#cluster

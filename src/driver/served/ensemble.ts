@@ -121,6 +121,7 @@ export class EnsembleDriver {
     if (leader !== null) this.#tree = takeSnapshots(state, leader)
   }
 
+  /** The leader, which must exist: a server without a quorum has closed its connections, so no write can arrive. */
   #writer(): number {
     const { leader } = this
     invariant(leader !== null, "a server without a quorum has kept a client")

@@ -52,13 +52,15 @@ export class ReplicationDriver {
   }
 
   /**
-   * After an append, only messages need to move. After any other change, brokers may also have to send a request again.
+   * Replicates one partition until no step is left. After an append, only messages need to move. `isDisturbed` marks
+   * any other change, after which brokers may also have to send a request again.
    */
   settle(partition: PartitionName, isDisturbed: boolean): SettleOutcome {
     const { state, kraft, fetches } = this.#cluster
     const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])
     const longest = replicas.reduce((most, one) => Math.max(most, one ? one.log.length - one.logStart : 0), 0)
     const common = state.fetchChannels
+    // The model's steps read `fetchChannels`, so this partition's own channels take that place meanwhile.
     state.fetchChannels = fetches.get(partition) ?? common
     try {
       return runRounds(

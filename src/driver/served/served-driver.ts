@@ -80,6 +80,8 @@ export class ServedDriver extends ServedClusterView {
     const kind = `${sizes.brokers} ${sizes.controllers} ${host.fencesAtOnce}`
     const hooks: Parameters<typeof start>[2] = {
       checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<ServedOffsetCommit>),
+      // Called when a transactional write or a marker is appended. Returns the number of its batch in the server's
+      // store, or 0 for a record of a coordinator, which has no bytes.
       appending: (partition, first) => {
         this.#appended(partition)
         if (first.kind === "record") return first.value
@@ -231,6 +233,7 @@ export class ServedDriver extends ServedClusterView {
     else this.#leaderless.delete(partition)
   }
 
+  /** Settles the control plane, and marks the partitions that its changes may affect. */
   #settleControl(): void {
     // A rejected ISR change leaves the metadata as it is, but it also unblocks the leader.
     for (const { partition } of Object.values(this.#cluster.state.controllerChannels).flat())

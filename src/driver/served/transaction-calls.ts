@@ -93,7 +93,10 @@ export class TransactionRequestDriver {
     return hasMoved
   }
 
-  /** Hands out the responses, once no step is possible. */
+  /**
+   * Hands out the responses in the model's `outbox`, once no step is possible. A call is a request in flight.
+   * `rejectAtRest` gives the error for one that can make no more progress, and the others keep their id busy.
+   */
   collect(): void {
     if (this.#busy.size === 0) return
     const { state } = this.#cluster

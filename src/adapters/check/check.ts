@@ -142,7 +142,10 @@ export class AdapterCheck {
     }
   }
 
-  /** Makes the runs below `end` that are not counted yet, and returns the first that fails. */
+  /**
+   * Makes the runs below the number `end` that are not counted yet, one at a time on each connection, and returns the
+   * first that fails. Runs finish in any order, so each waits in `uncounted` until all earlier ones are counted.
+   */
   async #search(
     connections: readonly AdapterConnection[],
     end: number,
@@ -210,7 +213,10 @@ export class AdapterCheck {
     return failed
   }
 
-  /** If a program ends or hangs, all its runs fail. Its clusters may also share state by mistake. */
+  /**
+   * Repeats the uncounted runs on a single cluster, after one failed beside others in the same program. That run may be
+   * innocent: if a program ends or hangs, all its runs fail, and its clusters may also share state by mistake.
+   */
   async #confirmAlone({ failure }: FinishedAdapterRun, end: number): Promise<FinishedAdapterRun | undefined> {
     const again = await this.#search(this.#connections.slice(0, 1), end)
     if (again === undefined) this.#leaveUndecided(`${notes.notAlone}\n${failure?.message}`)
@@ -281,7 +287,10 @@ export class AdapterCheck {
     return again
   }
 
-  /** A failure that shrinking could not improve is still the run of the search, which may have forgotten its steps. */
+  /**
+   * Checks that the shrunk failure is deterministic, by comparing the steps of two runs. A failure that shrinking could
+   * not improve may have forgotten its steps, and then needs one more run to get them.
+   */
   async #repeatFailure(failed: FinishedAdapterRun): Promise<void> {
     const [connection] = this.#connections
     const withSteps = failed.listSteps ? failed : await this.#makeRun(connection, failed.run).catch(() => undefined)
@@ -317,6 +326,7 @@ export class AdapterCheck {
     return this.#listOperations().includes(event.op) && !has(event.op)
   }
 
+  /** A replay without a failure is undecided if its rule was not checked, or if no run had all the saved events. */
   #judgeReplay(tally: ReplayTally): void {
     for (const note of tally.listNotes()) this.#notes.add(note)
     const { violated = "" } = this.#plan
@@ -362,7 +372,10 @@ export class AdapterCheck {
     return again !== undefined && hangs(again) ? again : failed
   }
 
-  /** Says where the adapter or a setting is a likelier cause than the library. */
+  /**
+   * Makes a run without any fault. If that violates the same rule, a note says that the adapter or a setting is a
+   * likelier cause than the library.
+   */
   async #adviseOn(run: NodeRun, { rule }: RuleViolation): Promise<void> {
     if (rule === "no-flood") return
     const [connection] = this.#connections

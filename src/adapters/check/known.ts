@@ -31,7 +31,10 @@ function listFolder(path: string): readonly string[] | undefined {
   return names.toSorted().map((name) => join(path, name))
 }
 
-/** The events that lead into code of their own. Elections, writes and network faults are in nearly every run, so they tell nothing. */
+/**
+ * By event: the trigger that it stands for. A failure matches a known one only if its run has all the triggers of the
+ * known run. Elections, writes and network faults are in nearly every run, so they tell nothing.
+ */
 const triggers: Readonly<Record<string, readonly string[]>> = {
   crash: ["a crash"],
   powerLoss: ["a crash", "a power loss"],
@@ -66,7 +69,10 @@ interface KnownEntry {
   cutShort: number
 }
 
-/** Many bugs can lose a write in the same way, so the events count too. Only a node's own message says enough. */
+/**
+ * A node's own assertion or panic identifies its bug, so the symptom is enough. For other rules the triggers must match
+ * too, because many bugs can lose a write in the same way.
+ */
 const isNodeFailure = ({ failure }: FinishedAdapterRun): boolean =>
   failure instanceof RuleViolation && failure.rule === "no-node-fails"
 
@@ -115,7 +121,7 @@ export class KnownFailures {
     this.#entries.push({ file, replayed, runs: 0, cutShort: 0 })
   }
 
-  /** The files that have the failure of this run. If several fit, those that need the least. */
+  /** The known files that have the failure of this run. If several fit, those with the fewest triggers. */
   async match(finished: FinishedAdapterRun, makeRun: MakeRun): Promise<readonly string[]> {
     const alike = this.#listAlike(finished)
     if (isNodeFailure(finished)) return alike.map(({ file }) => file)

@@ -76,6 +76,7 @@ export function planAdapterRuns(
   function runAt(number: number): AdapterRun | RandomNodeRun {
     const takesTurns = subject === "nodes" || options.budget !== undefined
     const nodes = sizes[takesTurns ? number % sizes.length : Math.floor(number / runsOfSize)] as number
+    // Its position among the runs of its cluster size in all shards, which decides its seed.
     const place = (takesTurns ? Math.floor(number / sizes.length) : number % runsOfSize) * count + index - 1
     const setup = { nodes, seed: seeds[place] ?? mixHash(seeds[0] as number, place) >>> 1 }
     if (subject === "nodes") return { subject, ...setup, events: [], randomEvents: depth }

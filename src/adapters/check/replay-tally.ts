@@ -1,4 +1,7 @@
 // Whether the runs of a passing replay have had the events of their file. A replay shows something only in those that have.
+//
+// A skipped event is excused if the nodes behave differently than when the run was saved, as they do after a fix. Only
+// the events of single nodes have an `id`, and only those can be excused.
 
 import { formatCount, formatList } from "../../support/text.ts"
 import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"

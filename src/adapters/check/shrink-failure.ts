@@ -43,6 +43,7 @@ const isLoss = ({ failure }: FinishedAdapterRun): boolean =>
   failure instanceof RuleViolation && ["acknowledged-writes-survive", "committed-logs-agree"].includes(failure.rule)
 
 export async function shrinkFailure(failed: FinishedAdapterRun, context: ShrinkContext): Promise<FinishedAdapterRun> {
+  // Only a stall has loss probes: the same run with other endings, in which a lost write would show.
   if (failed.listLossProbes === undefined) return shrinkAmongRuns(failed, context)
   const budget = new RunBudget(context, context.runsMax, context.stepsMax)
   const stall = await shrinkStall(failed, budget)
@@ -56,6 +57,9 @@ export async function shrinkFailure(failed: FinishedAdapterRun, context: ShrinkC
   return shrinkAmongRuns(loss, context)
 }
 
+/**
+ * Shrinks a failure that is no stall. While the result is long, it also shrinks other random runs with that symptom.
+ */
 async function shrinkAmongRuns(failed: FinishedAdapterRun, context: ShrinkContext): Promise<FinishedAdapterRun> {
   const { runsMax } = context
   const budget = new RunBudget(

@@ -18,6 +18,7 @@ export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: Shrin
   const tried = new Set<string>()
   const withEvents = (events: AdapterEvents): AdapterRun => ({ ...best.run, events }) as AdapterRun
 
+  /** Returns whether the run fails with the same symptom. It then becomes `best` if it is shorter, or `isSimpler`. */
   async function attempt(run: AdapterRun, isSimpler = false): Promise<boolean> {
     const key = JSON.stringify(run)
     if (tried.has(key) || budget.isSpent()) return false
@@ -28,7 +29,10 @@ export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: Shrin
     return true
   }
 
-  /** The last event shows the failure, so it stays. */
+  /**
+   * Removes chunks of events, but not the last, which shows the failure. A spelling is one way to write the events:
+   * with node numbers, or with "leader" for the node that led. A failure may survive a removal in only one of them.
+   */
   async function dropEvents(spelling: number): Promise<void> {
     const listEvents = (): AdapterEvents => best.listSpellings()[spelling] ?? []
     for (const { kept } of dropChunks(listEvents, { keepsLast: true })) await attempt(withEvents(kept))
@@ -43,7 +47,7 @@ export async function shrinkAdapterRun(failed: FinishedAdapterRun, budget: Shrin
     }
   }
 
-  /** Such as a crash and its restart, of which neither can go alone. */
+  /** Removes one pair of events of which neither can go alone, such as a crash and its restart. */
   async function dropPair(): Promise<void> {
     for (const events of best.listSpellings())
       for (const [at, first] of events.entries())

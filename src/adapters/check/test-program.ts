@@ -1,3 +1,6 @@
+// Checks an adapter that is a separate program. It starts a copy for each worker, asks each what it offers
+// (`describe`), and gives the check one connection for each cluster that a copy can host.
+
 import * as z from "zod"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { listCheckedOperations } from "../cluster/events.ts"
@@ -68,7 +71,7 @@ async function describe(
   }
 }
 
-/** With `manyClusters`. */
+/** How many clusters run at once in a program that declares `manyClusters`. */
 const clustersInProgram = 96
 
 interface ProgramOptions {

@@ -5,7 +5,10 @@ import { type AdapterConnection, AdapterError, callAdapter, parseResult } from "
 import type { ImplementationRun, LeadershipClaim, ReadResult, WriteResult } from "../protocol/types.ts"
 import { describeAdapterEvent, formatOperation, getEventArguments, type ResolvedEvent } from "./events.ts"
 
-/** No length of `settle` is enough for every random election. A run that passes seldom pays for these calls. */
+/**
+ * How often `settle` is repeated for a cluster that is not ready, because no fixed wait is enough for every random
+ * election. A run that passes seldom needs these calls.
+ */
 export const furtherSettlesMax = 20
 
 const resultSchemas = {
@@ -61,7 +64,10 @@ export class AdapterCalls {
     return false
   }
 
-  /** Returns the results of the event's writes. With `retriesFailure`, only an acknowledgement is followed by `settle`. */
+  /**
+   * Calls the event's operation and then `settle`, and returns the results of its writes. `value` is the first value to
+   * write. `retriesFailure` says that a failed write will go to another node at once, so no `settle` follows a failure.
+   */
   async perform(event: ResolvedEvent, value: number, retriesFailure = false): Promise<readonly WriteResult[]> {
     const fields = getEventArguments(event, value)
     const call = formatOperation(event.op, fields)

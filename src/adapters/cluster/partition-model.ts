@@ -1,3 +1,6 @@
+// Quorate's Kafka model as one partition, to which the events of an adapter are applied. It keeps no state of a run:
+// each method takes a settled partition and returns the next, so that the oracle can try several outcomes of one event.
+
 import * as z from "zod"
 import { applyEvent } from "../../driver/apply.ts"
 import type { DriverState } from "../../driver/driver.ts"
@@ -35,8 +38,11 @@ export const referenceDefaults = { nodes: 3, minInsyncReplicas: 2, kafka: "3.9" 
 
 /** The model's partition once the cluster has settled. */
 export interface SettledPartition {
+  /** The model's whole state, from which the next event starts. */
   readonly situation: DriverState
+  /** What a client can see of it, such as the leader and the ISR. */
   readonly view: PartitionView
+  /** The network partition that is in effect, if any. */
   readonly cut: ActiveCut
   /** Kafka's response to the last event: the name of an error, or `NONE`. */
   readonly response: string
@@ -148,7 +154,7 @@ export class PartitionModel {
     return { situation, view, cut, response }
   }
 
-  /** All variants have the same states, so each event can use another one. */
+  /** The model that makes this choice. All variants have the same states, so each event can use another one. */
   #variant({ favourite, rule }: ProtocolChoice): TopicModel {
     return cached(this.#variants, `${favourite} ${rule}`, () => {
       const set = rule === undefined ? [] : [rule]

@@ -42,6 +42,7 @@ const outcomesMax = 1000
 /** An event that the model has followed, and the alternatives that it has not tried yet. */
 interface FollowedEvent {
   readonly observed: ObservedEvent
+  /** The keys of the fitting outcomes that were tried already. */
   readonly visited: Set<string>
   untried: Iterator<SettledPartition>
   outcome?: SettledPartition
@@ -107,6 +108,7 @@ export class PartitionOracle implements SubjectOracle {
     const leader = await this.#awaitLeader(event, result)
     const replication = leader !== null && { isr: await calls.readIsr(), committed: await calls.readCommitted() }
     const observed = { event, value: this.#writeCount, seen: { result, leader, ...replication } }
+    // A copy for the timeline, because a search that fails overwrites the outcomes of earlier events.
     const path = this.#followed.map((one) => ({ ...one }))
     this.#followed.push({ observed, visited: new Set(), untried: listOutcomes(this.#model, this.#current, observed) })
     const outcome = this.#findNext(this.#followed.length - 1)
@@ -114,6 +116,7 @@ export class PartitionOracle implements SubjectOracle {
       this.#current = outcome
       return undefined
     }
+    // No sequence of outcomes fits. The outcome that agrees most with the observation names the violated rule.
     const closest = [...listOutcomes(this.#model, this.#current, observed)].reduce((best, one) =>
       countAgreements(one, observed.seen) > countAgreements(best, observed.seen) ? one : best,
     )

@@ -1,3 +1,7 @@
+// Lists the states in which a correct partition may be after an event, and compares each with what the implementation
+// showed. An implementation may differ from Kafka where that is safe: in which ISR member leads, in when a cut-off
+// follower leaves the ISR, and in whether a failed write was stored.
+
 import { separatesBrokers } from "../../driver/instance/cuts.ts"
 import { sameData } from "../../engine/data.ts"
 import { committedVersion } from "../../model/kraft/metadata-log.ts"
@@ -33,6 +37,7 @@ export function* listOutcomes(
   observed: ObservedEvent,
 ): IterableIterator<SettledPartition> {
   const { leader } = observed.seen
+  // The nodes that may win an election: the observed leader, or any node if the adapter does not show its leader.
   const favourites = model.nodes.filter((node) => leader === undefined || leader === node)
   for (const outcome of listDirectOutcomes(model, from, observed, favourites)) {
     yield outcome
@@ -43,6 +48,7 @@ export function* listOutcomes(
   }
 }
 
+/** The outcomes of the event itself, without a later change of the leader. `value` is the record that a write sends. */
 function* listDirectOutcomes(
   model: PartitionModel,
   from: SettledPartition,

@@ -78,6 +78,7 @@ export class QuorumOracle implements SubjectOracle {
   async #writePatiently(node: number, isRetry: boolean): Promise<AdapterRule | undefined> {
     const violated = await this.#writeToMajority(node, isRetry)
     if (violated !== "majority-acknowledges-writes" || !this.#calls.has("settle")) return violated
+    // The condition never holds, so this waits for as long as is allowed.
     await this.#calls.settleUntil(async () => false)
     const leader = this.#findLeaderOfMajority(await this.#calls.readLeaders())
     const again = await this.#writeToMajority(leader ?? node, true)
@@ -99,7 +100,10 @@ export class QuorumOracle implements SubjectOracle {
     return "majority-acknowledges-writes"
   }
 
-  /** In some protocols, followers learn of a commit only with the next write. */
+  /**
+   * The event `catchUp`: each node of the majority must commit all acknowledged writes. If one lags, the client writes
+   * once more, because in some protocols followers learn of a commit only with the next write.
+   */
   async #awaitCatchUp(): Promise<AdapterRule | undefined> {
     const due = [...this.#history.acknowledged]
     const hasCaughtUp = async (): Promise<boolean> => {

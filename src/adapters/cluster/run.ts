@@ -24,6 +24,7 @@ interface PerformedEvent {
 }
 
 const shortSettleNote = "The cluster was sometimes ready only after further calls of settle. Let settle wait longer."
+/** The liveness rules, for which an oracle repeats `settle` before it reports a violation. */
 const awaitedRules: readonly AdapterRule[] = [
   "partition-has-a-leader",
   "majority-acknowledges-writes",

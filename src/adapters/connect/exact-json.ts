@@ -24,7 +24,11 @@ export class MessageText {
 /** Makes the message that stands for a text. It may throw, to refuse it. */
 export type KeepMessage = (text: string, label: unknown) => MessageText
 
-/** A message that is no small whole number, a key with an escaped letter, or a number that may be rounded. One pattern for all is slower. */
+/**
+ * A line that matches none of these can be used as `JSON.parse` has read it. They find a message that is no small whole
+ * number, an escaped letter that may hide the key "message", and a number that may be rounded. One pattern for all is
+ * slower.
+ */
 const needsCare = [/"message"\s*:(?!\s*(?:0|[1-9]\d{0,14})\s*[,}])/, /\\u00[67]/, /[\d.]{16}/, /\d[eE]/]
 
 /** A message is in the response, its result, a step's output, the list `sent`, and one of its entries. */

@@ -106,6 +106,7 @@ export class QuorumHistory {
     return undefined
   }
 
+  /** Finds a write in the log that is not preceded by every write which was acknowledged before it began. */
   #explainOvertaking(log: readonly number[]): string | undefined {
     const earlier = new Set<number | undefined>()
     let presentCount = 0

@@ -130,6 +130,7 @@ export class RaftInvariants {
     for (const leader of this.nodes.values()) if (leader.status.role === "leader") this.#checkLeader(leader, node)
   }
 
+  /** Checks that a node has kept the epoch and the vote that another node relies on. */
   #checkPromise(node: RaftNode): void {
     const { id, promise, status, raft } = node
     if (promise === undefined || status.epoch > promise.epoch) return
@@ -153,7 +154,11 @@ export class RaftInvariants {
     this.#violate("votes-and-epochs-are-kept", `Node ${id} goes back from epoch ${epoch} to ${status.epoch}.`)
   }
 
-  /** A candidate's vote for itself matters to no other node until it has won. */
+  /**
+   * Notes what the node must keep from now on. A vote is announced once the node sends anything to its candidate, and
+   * binds once the node's queues are empty too. A candidate's vote for itself matters to no other node until it has
+   * won.
+   */
   #notePromise(node: RaftNode, { sent, isIdle }: ObservedStep): void {
     const { epoch, role } = node.status
     const candidate = node.raft.votedFor ?? undefined
@@ -225,7 +230,10 @@ export class RaftInvariants {
     }
   }
 
-  /** Only what the step of `changed` can have broken. */
+  /**
+   * Checks the leader's match indexes, and that it has the committed entries. Of the match indexes, it checks only
+   * those that the step of the node `changed` can have affected.
+   */
   #checkLeader(leader: RaftNode, changed: RaftNode): void {
     if (leader !== changed) this.#checkMatch(leader, changed)
     else for (const follower of this.nodes.values()) if (follower !== leader) this.#checkMatch(leader, follower)
@@ -241,7 +249,10 @@ export class RaftInvariants {
     )
   }
 
-  /** A leader does not count a learner, so that need not sync. Kafka's observers do not. */
+  /**
+   * Checks that a follower has stored the entry at its leader's `matchIndex`. A follower that has seen a newer epoch
+   * may have replaced it. A learner need not sync, because a leader does not count it. Kafka's observers do not.
+   */
   #checkMatch(leader: RaftNode, follower: RaftNode): void {
     const { epoch, voters } = leader.status
     const index = leader.raft.matchIndex?.[follower.id] ?? 0

@@ -20,10 +20,10 @@ import { type EventDraw, type FollowUps, type LastEvent, scripts } from "./scrip
 import { SeenSituations } from "./situations.ts"
 import { Suspicions } from "./suspicions.ts"
 
-/** What a run may multiply a weight by. */
+/** Each run multiplies the weight of each event type by one of these. An essential type never gets 0. */
 const factors = { essential: [1, 1, 2, 2], other: [0, 0, 1, 3] } as const
 
-/** What else a run picks for itself. */
+/** What else a run picks for itself: one entry of each list, so a repeated entry is likelier. */
 const styles = {
   /** How many draws compete for each event. */
   candidates: [1, 8, 8],
@@ -86,6 +86,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   let id = 0
 
   for (let at = 0; at < Math.max(1, count - 1); at += 1) {
+    // A node that is down is only left out of the events, which its peers cannot tell from a crash.
     const context = at < down.until ? { ...allUp, down: down.node } : allUp
     const [followUp, ...later] = followUps
     const draw = followUp
@@ -95,6 +96,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
     const event = resolveDraw(context, draw, id)
     const before = simulation.history.committed
     yield event
+    // The caller has now performed the event. It has no record if it was skipped.
     const { committed } = simulation.history
     const record = simulation.records.findLast((one) => one.event === event)
     if (record !== undefined) focus.follow(record)
@@ -129,6 +131,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
     id += 1
     yield { id, op: "snapshot", node: event.node, peers: event.peers }
   }
+  // The ending: perhaps a recovery of only a majority, and then always one of all nodes.
   const { preVote, checkQuorum } = simulation.settings
   if (count > 1 && (preVote || checkQuorum) && pick(styles.lastCut)) {
     const reach = pick(["majority", "outsiders", "outsiders"] as const)
@@ -142,6 +145,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   yield { ...newRecovery(id + 3, simulation.nodes.length), idle: true, count: pick(styles.stay), ...finishes }
 }
 
+/** Whether the event asked for a voter change, and no message reached any node but the leader and the target. */
 const isUnheardVoterChange = ({ event, asked, deliveries }: EventRecord): boolean =>
   event?.op !== "recover" &&
   asked.some(({ op }) => op !== "addLearner" && op !== "transferLeadership") &&

@@ -18,7 +18,10 @@ export function pickBareMajority(simulation: Simulation, pick: Picker, down: num
 
 type Link = NonNullable<NodeEvent["cut"]>[number]
 
-/** Each gets a link with an end outside the majority, and the member of the majority that is singled out. */
+/**
+ * The shapes of a partial network partition. Each returns whether a link is cut. It gets a link with an end outside the
+ * majority, a test for being in the majority, and the member of the majority that is singled out.
+ */
 const cutShapes: Readonly<Record<string, (link: Link, isInside: (id: number) => boolean, one: number) => boolean>> = {
   "the others only send": ([, to], isInside) => !isInside(to),
   "the others only receive": ([from], isInside) => !isInside(from),
@@ -31,6 +34,10 @@ const cutShapes: Readonly<Record<string, (link: Link, isInside: (id: number) => 
 /** In so many election timeouts, a node without pre-vote raises its epoch twice. */
 const preVoteTimeouts = 2
 
+/**
+ * The links that stay cut while `group` recovers, and for how many election timeouts its leader must then stay. There
+ * are none without a claim, because plain Raft need not make progress then.
+ */
 export function pickCut(
   simulation: Simulation,
   group: readonly number[],
@@ -53,6 +60,7 @@ export function pickCut(
 /** One in so many recoveries finishes a request. Those that the run has made may have left something behind, so they are likelier. */
 const finishOdds = { used: [true, false], unused: [true, ...new Array<boolean>(11).fill(false)] } as const
 
+/** The requests that a recovery must finish. Only a recovery of all nodes may change the members. */
 export function pickFinishes(
   { has, records, settings }: Simulation,
   hasAllNodes: boolean,

@@ -1,4 +1,8 @@
 // Turns a draw, which has roles such as "the former leader", into an event at the nodes that have those roles now.
+//
+// `locateDraw` chooses only the event's type and node. The generator also calls it on its own, to compare candidate
+// draws. `resolveDraw` then adds the peers and the timing. Both depend only on the draw's seed and the state of the
+// run, so they agree. A field that a script or a suspicion has set on the draw takes the place of the random choice.
 
 import { hashName, mixHash } from "../../../engine/index.ts"
 import type { NodeEvent } from "../../protocol/node-types.ts"
@@ -24,7 +28,10 @@ import {
 import type { EventDraw } from "./scripts.ts"
 import type { SeenSituations } from "./situations.ts"
 
-/** Undefined lets the messages run their course. The others leave a request, a vote or a commit half done. */
+/**
+ * The choices for an event's `hops`. Undefined lets the messages run their course, and a number leaves a request or a
+ * commit half done. For `elect`, the hops count from the win.
+ */
 const hopLimits = {
   elect: [0, 0, 0, 1, 3, undefined, undefined],
   members: [1, 1, 2, 2, 3, 4, undefined, undefined, undefined],
@@ -42,7 +49,12 @@ const deliveryTries = 4
 
 export interface DrawContext {
   readonly simulation: Simulation
+  /** What this run has tried already, so that `deliver` can prefer old messages that make a new situation. */
   readonly seen: SeenSituations
+  /**
+   * Its `involved` lists the nodes of a recent event in the run's focus, or with a new feature in their status. Events
+   * prefer those nodes, so that several faults hit the same ones.
+   */
   readonly focus: Focus
   readonly runSeed: number
   /** Whether the messages of rare types are late in most events. */
@@ -54,7 +66,11 @@ export interface DrawContext {
 /** More held queues would stop most of a run. */
 const heldQueuesMax = 2
 
-/** What happens, and where. */
+/**
+ * The type of the event and its node. The type can differ from the draw's, so that the draw is not wasted: an event
+ * that needs a leader becomes `elect` if there is none, `release` becomes `hold` if no queue is held, and `hold`
+ * becomes `release` if too many are.
+ */
 export function locateDraw(context: DrawContext, draw: EventDraw): Pick<NodeEvent, "op" | "node" | "name" | "queue"> {
   const { simulation, focus, down } = context
   const { nodes, queues, settings } = simulation
@@ -86,6 +102,10 @@ export function locateDraw(context: DrawContext, draw: EventDraw): Pick<NodeEven
   }
 }
 
+/**
+ * The complete event. A draw with `isCalm` is meant to succeed: it gets no random hop limit, a `wait` lasts a whole
+ * election timeout, and a new voter gets time to catch up.
+ */
 export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): NodeEvent {
   const { simulation, focus, runSeed, delaysRareTypes, down } = context
   const { seed } = draw
@@ -105,9 +125,11 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
   const isCrash = op === "crash" || op === "powerLoss"
   const hasTiming = !isCrash && op !== "snapshot" && op !== "disconnect" && op !== "hold"
   const messages = op === "deliver" ? chooseOldMessages(context, draw, node, pick) : undefined
-  // Until the first commit, the common types are not known.
+  // Exact peers come from a suspicion, and a calm wait lets a voter change settle. Both need all their messages.
   const mayBeSlow = hasTiming && draw.peers === undefined && !(draw.isCalm && op === "wait")
+  // A slow event delivers only the common message types. Until the first commit, those are not known.
   const isSlow = delaysRareTypes && mayBeSlow && simulation.history.committed.length > 0
+  // If the event reaches only one peer, that is an involved node where possible.
   const partner =
     reach === "one" && draw.peers === undefined
       ? pick(focus.involved.filter((one) => one !== node && one !== down))
@@ -130,7 +152,11 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
   }
 }
 
-/** Once the voters may have changed, a group that was drawn by its size is seldom a sure majority. */
+/**
+ * Chooses the group of a recovery, the links that stay cut, and the requests to finish. A run skips a partial recovery
+ * whose group is no sure majority. After a voter change the drawn group seldom is one, so a bare majority usually
+ * replaces it.
+ */
 function resolveRecovery(
   { simulation, down }: DrawContext,
   drawn: NodeEvent,
@@ -153,6 +179,11 @@ function resolveRecovery(
   }
 }
 
+/**
+ * The earlier messages that a `deliver` event brings to `node`. A script sets the role `awaiting` for the node with the
+ * most slow messages, which then all arrive. It sets `repeats` to deliver what the node was sent in the latest earlier
+ * event of the same type as the last one. Otherwise the messages are random.
+ */
 function chooseOldMessages(
   { simulation, seen }: DrawContext,
   draw: EventDraw,
@@ -167,6 +198,7 @@ function chooseOldMessages(
   }
 }
 
+/** The other nodes that an event is about: the members to add or remove, the new leader, or a custom step's target. */
 function drawTargets(
   { simulation, focus }: DrawContext,
   { op, node, name = "" }: Pick<NodeEvent, "op" | "node" | "name">,
@@ -185,6 +217,10 @@ function drawTargets(
   return { target: pick(pick([others, involved.length > 0 ? involved : others])) }
 }
 
+/**
+ * The `count` of an event: the ticks of `wait`, the queue items that `release` lets through, the writes of `write`, or
+ * the rounds of messages of `elect` and `timeout`.
+ */
 function drawCount(op: NodeEvent["op"], electionTicks: number, pick: Picker): number | undefined {
   if (op === "wait") return Math.ceil(electionTicks * pick([0.2, 0.5, 1]))
   if (op === "release") return pick([undefined, 1, 1, 2])

@@ -84,12 +84,17 @@ export function findNode(
   }
 }
 
+/**
+ * All nodes, beginning with those whose newest received message is oldest, so that probably lag most. The newest leader
+ * is last.
+ */
 function listOutsidersFirst(simulation: Simulation): readonly number[] {
   const [leader] = simulation.listLeaders()
   const others = simulation.nodes.filter((node) => node !== leader).sort((a, b) => a.newestReceived - b.newestReceived)
   return [...others, ...(leader ? [leader] : [])].map(({ id }) => id)
 }
 
+/** The peers of an event at `node`. `down` is the node that the run currently leaves out of its events. */
 export function findPeers(
   simulation: Simulation,
   node: number,
@@ -150,7 +155,10 @@ export function listSlowMessages(simulation: Simulation, node: number): readonly
     .slice(-burstMax)
 }
 
-/** All that was sent to a node in one earlier event, in order. `choose` gets those like the last event, if there are any. */
+/**
+ * The messages that were sent to a node in one earlier event, in order. `choose` selects that event, among those of the
+ * same type as the last event if there are any.
+ */
 export function pickExchange(
   { network, records }: Simulation,
   node: number,
@@ -181,6 +189,7 @@ function pickSingleMessages({ network }: Simulation, node: number, pick: Picker)
   return Array.from({ length: pick([1, 2, 4, 8]) }, () => pick(pick(types).slice(-pick([2, 6, 40]))))
 }
 
+/** A function that returns a random item of a list, or undefined for an empty list. The seed decides all its picks. */
 export function newPicker(seed: number): Picker {
   let state = seed
   return (items) => {

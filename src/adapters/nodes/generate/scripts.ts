@@ -36,6 +36,7 @@ export interface LastEvent {
   readonly op: NodeEvent["op"]
   readonly hasCommitted: boolean
   readonly hasWon: boolean
+  /** Whether its node and its peers together were at most half of all nodes. */
   readonly isMinority: boolean
   /** Whether it has asked for other voters, and no peer has heard of that. */
   readonly isUnheardVoterChange: boolean
@@ -55,6 +56,7 @@ interface Script {
 
 const varying = [0, 1, 2, 4] as const
 
+/** Whether an ordinary script may start: none is under way, and there is no commit, which other scripts examine. */
 const isFree = ({ hasCommitted, isInScript }: LastEvent): boolean => !hasCommitted && !isInScript
 
 /** A leader among the other nodes shows whether a commit came too early. */
@@ -82,7 +84,10 @@ const deliverOldMessages = ({ settings }: Simulation): FollowUps => [
   settings.orderedLinks ? { op: "flush", role: "same", reach: "one" } : { op: "deliver", role: "same", reach: "none" },
 ]
 
-/** The first script that follows an event, and takes its chance, replaces the one under way. */
+/**
+ * The key of a script says what it tries to provoke. After each event, the first script whose `follows` holds, and that
+ * takes its chance, replaces the one under way. Its `events` are then the next draws.
+ */
 export const scripts: Readonly<Record<string, Script>> = {
   "a commit or a win without a fresh majority is the likeliest to be wrong": {
     rates: [4],

@@ -57,7 +57,10 @@ export class PartialPartition {
     return this.#cut.some((link) => link[0] === from && link[1] === to)
   }
 
-  /** An outsider stops for good once it has a role that no claim covers. */
+  /**
+   * The outsiders that still get steps. A leader runs only if the adapter claims `checkQuorum`, and any other node only
+   * with `preVote`. An outsider stops for good once its role is not covered.
+   */
   listRunning(): readonly number[] {
     const { preVote, checkQuorum } = this.#simulation.settings
     this.#outsiders = this.#outsiders.filter(({ status }) => (status.role === "leader" ? checkQuorum : preVote))
@@ -79,6 +82,7 @@ export class PartialPartition {
     this.#stale = { ids: stale.map((one) => one.id), write: id, epoch: status.epoch, next: deliveries.length }
   }
 
+  /** Runs after each tick. Throws if a node that cannot win an election has raised its epoch in spite of pre-vote. */
   checkEpochs(record: EventRecord): void {
     this.#checkStaleFollowers(record)
     for (const [{ id, status }, epochs] of this.#epochs) {

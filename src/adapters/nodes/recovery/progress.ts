@@ -13,6 +13,11 @@ const disagreementTimeoutsMax = 10
 /** Libraries check their quorum once in one or two election timeouts. */
 const stepDownTimeoutsMax = 10
 
+/**
+ * The goal of a recovery that the cluster works again. After each tick, `findOpenRule` returns the first liveness rule
+ * that is not met yet, or undefined once all are. An open rule becomes a violation when the patience ends, or at once
+ * if it `isFinal`. Its `violation` returns undefined where the state is legal however long it lasts.
+ */
 export class Progress implements Goal {
   readonly #recovery: Recovery
   readonly #electionTicks: number
@@ -33,11 +38,19 @@ export class Progress implements Goal {
     this.#stay = recovery.event.idle && !limits.skipRules?.includes("leader-stays") ? stay : undefined
   }
 
+  /**
+   * Whether a node gets no more steps. While a leader has to stay, non-voters stop, because Raft lets a removed node
+   * disturb it.
+   */
   stops(id: number): boolean {
     return this.#reign !== undefined && this.#voters?.includes(id) === false && id !== this.#recovery.findLeader()?.id
   }
 
-  /** Pre-vote may refuse a candidate only because its log is behind. So where links are cut, each leader gets a write. */
+  /**
+   * Whether the client writes now. Undefined leaves that to the recovery. It writes while a voter disagrees about the
+   * voters, to show that this voter keeps committing. While a leader has to stay, it writes only where links are cut,
+   * until that leader has acknowledged a write, because pre-vote may refuse a candidate only if its log is behind.
+   */
   wantsWrites(): boolean | undefined {
     const recovery = this.#recovery
     if (this.#reign === undefined) return this.#disagreement === undefined ? undefined : true

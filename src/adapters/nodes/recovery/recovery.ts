@@ -30,6 +30,10 @@ export interface Goal {
   act?(leader: SimulatedNode): Promise<void>
 }
 
+/**
+ * One `recover` event. `recover.ts` calls `advance` until the current goal is met or the patience ends. `partition`
+ * decides which nodes outside the group also run, which some do only if the event has cut links.
+ */
 export class Recovery {
   readonly simulation: Simulation
   readonly event: NodeEvent
@@ -79,6 +83,7 @@ export class Recovery {
     await simulation.tick(this.#running)
     await this.exchangeMessages()
     const writer = this.findLeader()
+    // The pause grows with each write, so that a long stall does not fill the logs.
     const pause = (this.writes.length * simulation.settings.electionTicks) / 2
     if (writer && this.ticks - this.#lastWriteAt >= pause && (goal.wantsWrites?.() ?? this.#needsWrite(writer))) {
       this.#lastWriteAt = this.ticks
@@ -113,7 +118,10 @@ export class Recovery {
     return this.writes.some((write) => write.result === "acknowledged" && write.status.epoch === status.epoch)
   }
 
-  /** A write can be lost with its leader, and a new leader may learn what is committed only from a write of its own. */
+  /**
+   * With `idle`, the client stops once the present leader's epoch has an acknowledged write. An older one is not
+   * enough, because a new leader may learn what is committed only from a write of its own.
+   */
   #needsWrite(leader: SimulatedNode): boolean {
     return !this.event.idle || this.simulation.settings.commitsWithNextWrite === true || !this.hasAcknowledgedIn(leader)
   }

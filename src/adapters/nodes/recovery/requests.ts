@@ -48,6 +48,7 @@ class Retries implements Goal {
     this.#request = request
   }
 
+  /** Whether a node gets no more steps. A removed voter is stopped, because Raft allows it to disturb the leader. */
   stops(id: number): boolean {
     const leader = this.#recovery.findLeader()
     if (leader === undefined || leader.id === id || leader.status.voters?.includes(id) !== false) return false
@@ -76,7 +77,7 @@ class Retries implements Goal {
   }
 }
 
-/** The first of them is the one that has to succeed. The others stand for further clients. */
+/** How many reads a node gets in one attempt. The first has to succeed, and the others stand for further clients. */
 const readsAtOnce = 3
 
 const hasValues = ({ result }: ClientRequest): boolean => typeof result === "object"
@@ -140,7 +141,7 @@ function handOver(recovery: Recovery, first: SimulatedNode): RetriedRequest | un
   }
 }
 
-/** Some libraries only promote learners. So each such attempt adds a new voter as a learner first. */
+/** Some libraries only promote learners. So one attempt in this many adds the new voter as a learner instead. */
 const attemptsWithoutLearners = 4
 
 function changeMembers({ simulation }: Recovery, request: MemberRequest): RetriedRequest {

@@ -196,7 +196,10 @@ const isServedByFollower = ({ result, status, lastStatus }: ClientRequest): bool
 
 const situationEntries = Object.entries(situations)
 
-/** Adds what one run has reached. */
+/**
+ * Adds what one run has reached to that run's `counts`. A situation counts once. A step counts each time that it had
+ * its effect, so a count of 0 means that it was tried in vain, and no count means that it was not tried.
+ */
 export function countCoverage(records: readonly EventRecord[], counts: Map<string, number>): void {
   for (const [at, record] of records.entries()) {
     const { event } = record

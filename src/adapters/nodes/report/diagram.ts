@@ -29,6 +29,10 @@ const summarise = (nodes: readonly NodeStatus[] = []): Summary =>
     ]),
   )
 
+/**
+ * A message that arrives in a later event than it was sent in. It is drawn as two arrows, joined by a track along which
+ * it waits. `slot` keeps the tracks to one node apart.
+ */
 interface LateDelivery {
   readonly message: DeliveredMessage
   readonly arrivesIn: number

@@ -8,6 +8,10 @@ import { listBareMajorities } from "../simulate/voters.ts"
 /** The last events with an acknowledgement, after each of which all nodes fail. */
 const acknowledgementsMax = 3
 
+/**
+ * First the run with its stalled recovery replaced by that of each bare majority, and of all nodes. Then the same
+ * endings after the run is cut off at an acknowledgement and all nodes have crashed.
+ */
 export function* listLossProbes(simulation: Simulation, run: NodeRun): Iterable<NodeRun> {
   const { events } = run
   const { records, nodes, history } = simulation

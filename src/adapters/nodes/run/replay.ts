@@ -40,12 +40,17 @@ export async function replayWrittenRun(
   return { ...finished, notes: [...finished.notes, ...checkMessageTypes(saved, finished.sentTypes)] }
 }
 
-/** In another file, only an event whose node has another role is excused, and what comes after it. */
+/**
+ * The skipped events that do not keep the replay from passing. If a check saved the file, those are all that the
+ * adapter supports. In a hand-written file they begin with the first event whose node had the wrong role, because an
+ * earlier skip may be a mistake in the file.
+ */
 function listExcused({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {
   const first = wasViolated ? 0 : skipped.findIndex(({ reason }) => reason === "role")
   return first < 0 ? [] : skipped.slice(first).flatMap(({ event, reason }) => (reason === "adapter" ? [] : event))
 }
 
+/** Replays the run, and repeats a passing one with each addition of `notes` that applies. */
 async function completeRun(
   connection: AdapterConnection,
   saved: NodeRun,

@@ -39,7 +39,10 @@ export interface FinishedNodeRun extends FinishedAdapterRun {
   readonly failedNode: number | undefined
 }
 
-/** Runs events on new nodes, until the first violation. */
+/**
+ * Runs events on new nodes, until the first violation. If a node fails in a random run, the result also has the detour,
+ * which the check takes if that failure is a known one.
+ */
 export async function runNodes(
   connection: AdapterConnection,
   planned: RandomNodeRun,

@@ -14,6 +14,7 @@ const commonShare = 0.04
 
 export class Network {
   readonly #all: SentMessage[] = []
+  /** The messages that hops deliver. A delayed one is only in `#all`, until an event asks for it. */
   readonly #moving = new MovingMessages()
   /** By node: the serial of the last message that it has sent. */
   readonly #lastSent = new Map<number, number>()

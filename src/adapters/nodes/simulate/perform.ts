@@ -115,7 +115,10 @@ async function releaseQueue(simulation: Simulation, queue: LocalQueue, count: nu
   for (const _ of queue.labels.slice(0, count)) await simulation.take([toDequeue(queue)])
 }
 
-/** Does what an operator does. The event's `peers` and `hops` decide only how far the change itself gets. */
+/**
+ * Adds a voter as an operator does: it lets the node catch up, and repeats a request that the leader ignores. The
+ * event's `peers` and `hops` decide only how far the change itself gets.
+ */
 async function addCaughtUpVoter(simulation: Simulation, event: NodeEvent, target: number): Promise<void> {
   const leader = simulation.node(event.node)
   const group = listGroup(simulation, event)
@@ -132,7 +135,10 @@ async function addCaughtUpVoter(simulation: Simulation, event: NodeEvent, target
   }
 }
 
-/** Returns false if the new node stays silent, because its library sends it the log only after the request. */
+/**
+ * Gives a new node time to fetch the log before it is added, as a KRaft observer does. Returns false if the node stays
+ * silent, because its library sends it the log only after the request.
+ */
 async function letCatchUp(simulation: Simulation, leaderId: number, id: number): Promise<boolean> {
   const { network, settings } = simulation
   const [leader, node] = [simulation.node(leaderId), simulation.node(id)]
@@ -166,7 +172,12 @@ async function runTimer(simulation: Simulation, id: number): Promise<void> {
   if (isCounted && !network.hasSentSince(id, sentCount)) addCount(simulation.counts.coverage, timerCounts.idle)
 }
 
-/** Ends at the step in which the node wins, so that a fault can come before its first message as the leader. */
+/**
+ * Performs `elect`: the node times out and asks its peers for votes, up to `campaignsMax` times. A voter has a lease
+ * while it still trusts its last leader, and then ignores candidates. So if an attempt fails in that way, the voters'
+ * clocks advance once by an election timeout. It ends at the hop in which a node wins, so that a fault can come before
+ * the new leader's first message arrives.
+ */
 async function campaign(simulation: Simulation, event: NodeEvent, { winners, deliveries }: EventRecord): Promise<void> {
   const node = simulation.node(event.node)
   const group = listGroup(simulation, event)
@@ -192,7 +203,7 @@ async function campaign(simulation: Simulation, event: NodeEvent, { winners, del
   }
 }
 
-/** A leader may hold a request back until its next heartbeat. */
+/** Sends a client's requests. A leader may hold one back until its next heartbeat, so it gets the time for one. */
 async function sendRequest(simulation: Simulation, op: "write" | "read", event: NodeEvent): Promise<void> {
   const { network } = simulation
   const { sentCount } = network
@@ -230,6 +241,11 @@ async function crash(
   ])
 }
 
+/**
+ * On ordered links: drops the messages under way between `node` and the group, and tells both ends that they have a new
+ * connection. `staysUp` is false for a crash, in which the node itself is not told, and also loses its messages to
+ * itself.
+ */
 async function breakConnections(
   simulation: Simulation,
   node: number,

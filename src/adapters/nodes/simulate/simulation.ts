@@ -110,7 +110,10 @@ export class Simulation {
   splitsBatches = false
   /** Set while a batch of several steps has no response. */
   isInBatch = false
-  /** The requests that a follower may have passed on since the last repeated message. */
+  /**
+   * The requests that a follower may have passed on since the last repeated message. Quorate cannot read messages, so
+   * any repeat may duplicate such a write, and the history must then allow its value twice.
+   */
   readonly #forwarded: number[] = []
   readonly #labels = new Map<string, ReturnType<typeof parseLabel>>()
   readonly #connection: AdapterConnection
@@ -256,6 +259,7 @@ export class Simulation {
     }
   }
 
+  /** An adapter may return null for a tick that has changed nothing. */
   #followIdleTick(step: NodeStep): void {
     this.node(step.node).firstOfLastStep = this.network.sentCount
     this.#log(step, undefined, undefined)
@@ -283,6 +287,9 @@ export class Simulation {
     for (const id of this.#forwarded.splice(0)) this.history.allowRepeat(id)
   }
 
+  /**
+   * Takes in the result of one step: its status, messages, queue items and responses. Then the safety rules check it.
+   */
   #follow(step: NodeStep, output: StepOutput, received: SentMessage | undefined): void {
     const { sent, enqueued, responses } = output
     const id = step.node

@@ -93,6 +93,8 @@ async function runEvents(
   const ofCleanup = connection.has("stop") ? await catchFailure(() => call("stop")) : undefined
   const failure = ofEvents ?? ofCleanup
   const run = { subject, nodes, seed, events }
+  // If a batch has failed as a whole, the failing step is unknown. So the run is made again, with the steps of its last
+  // event sent one by one. A timeout is left to the check, because repeating it takes as long again.
   if (
     simulation.isInBatch &&
     !splitsLastEvent &&

@@ -46,6 +46,7 @@ export function loadIncident(document: SpecDocument, options: LoadOptions): Inci
   function runWith(needs: PlanOptions["needs"]): { readonly plan: IncidentPlan; readonly run: IncidentRun } {
     const plan = planIncident(file, { ...options, needs })
     const { config } = plan.ample
+    // Some notices need a configuration that tracks more data.
     const watched = system.watched?.(config) ?? config
     const notices = system.properties(watched).filter(isNotice)
     const others =
@@ -54,9 +55,11 @@ export function loadIncident(document: SpecDocument, options: LoadOptions): Inci
       options.onEvent?.(done, plan.events.length)
       return false
     }
+    // Changed settings or rules may rule an event out. The rest of the incident still shows whether they help.
     const skipsImpossible = options.overrides.length > 0 || replacedRules(system).length > 0
     return { plan, run: runIncident(plan, { properties: [...others, ...notices], skipsImpossible, shouldStop }) }
   }
+  // An impossible event may name the settings with which it would be possible. The incident then runs again with them.
   const first = runWith(undefined)
   const { plan, run } = first.run.needs === undefined ? first : runWith(first.run.needs)
   return toTrace(plan, run, file.property ?? run.violations[0]?.property)

@@ -50,6 +50,11 @@ export function findSettingsLoss(
   return undefined
 }
 
+/**
+ * Up to three incidents for each partition. In `early`, the leader crashes right after a write with acks=1. In
+ * `single`, the leader alone acknowledges a record and then loses its disk. In `forgetful`, all replicas restart with
+ * empty disks. The first two are tried only if the scenario's budgets allow their fault.
+ */
 function listCandidates({ config, model }: Scenario, ephemeral: readonly number[]): readonly Candidate[] {
   const kafka = partAt(config, ["kafka"]) as KafkaConfig
   const allows = (budget: string): boolean => Number(partAt(config, ["budgets", budget])) > 0

@@ -137,6 +137,7 @@ function explainMissing(state: KafkaClusterState, action: string, choice: AdminC
 const isMoving = ({ replicas, target, adding = [] }: CommittedPartition): boolean =>
   adding.length > 0 || replicas.length !== target.length
 
+/** The replica list that a reassignment asks for, given the partition's present `target`. */
 function listWanted(action: string, choice: AdminChoice, target: readonly number[]): readonly number[] {
   if (action === "RemoveReplica") return target.filter((one) => one !== choice.broker)
   if (action === "ReverseReplicas") return target.toReversed()

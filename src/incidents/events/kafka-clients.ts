@@ -62,6 +62,7 @@ function createIfMissing(draft: KafkaDraft, { client = 1, partition }: WantedCho
   draft.waitUntil((state) => isLed(state) && findKnownLeader(draft, { client, partition }) != null, isReplication)
 }
 
+/** Produces one record, and runs the protocol until the producer is idle. Returns false if it could not be sent. */
 function send(draft: KafkaDraft, choice: WantedChoice): boolean {
   const leader = findKnownLeader(draft, choice)
   // The model would keep the request until that broker is back, but a real producer gets no connection.

@@ -30,6 +30,10 @@ type Condition = (state: KafkaClusterState) => boolean
 const controllerEpochOf = (state: KafkaClusterState): number =>
   isKraft(state) ? state.controller.epoch : storedMetadata(state).controllerEpoch
 
+/**
+ * Remembers an accepted request until `isCarriedOut` holds. One that is still open at the end of the incident is
+ * reported as a trouble. A later request with the same `subject` replaces it, and `name` is its name in the result.
+ */
 function expect(draft: KafkaDraft, subject: string, name: string, isCarriedOut: Condition): void {
   const epoch = controllerEpochOf(draft.state)
   function explain(state: KafkaClusterState): string {
@@ -79,6 +83,7 @@ function findReassigned(draft: KafkaDraft, word: string, replicas: readonly numb
   return findStoredPartition(draft, partition)
 }
 
+/** Refuses to cancel or replace a running reassignment in a release before 2.4 (`runningReassignment: final`). */
 function requireChangeable({ config }: KafkaDraft, stored: CommittedPartition | undefined, error: string): void {
   if (stored === undefined || sameData(stored.replicas, stored.target)) return
   if (partAt(config, ["kafka", "runningReassignment"]) !== "final") return
@@ -118,6 +123,7 @@ function reassignFreely(draft: KafkaDraft, partition: string, replicas: readonly
   throw new ImpossibleEvent(explainAdminRefusal(draft.state, "ReassignPartition", { partition, replicas }))
 }
 
+/** The event `move`: a reassignment makes the broker the first replica, and a preferred election then makes it lead. */
 function moveLeader(draft: KafkaDraft, partitionWord: string, brokerWord?: string): void {
   const named = brokerWord === undefined ? undefined : resolveBroker(draft, brokerWord)
   const stored = findReassigned(draft, partitionWord, [])

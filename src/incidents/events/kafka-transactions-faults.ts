@@ -70,7 +70,10 @@ function coordinatorWord(
   return { usage: `${name} [ID]`, about, actions, spends, apply, offer: offerFields(actions, "id") }
 }
 
-/** An event in which a record fails. It is the one in flight, or else a new one, if necessary in a new transaction. */
+/**
+ * An event in which a record fails. It is the one in flight, or else a new one, if necessary in a new transaction.
+ * `fail` takes the step `action` that makes it fail.
+ */
 function failedRecordWord(
   name: string,
   action: string,

@@ -48,6 +48,7 @@ const timeouts: Timeouts<KafkaClusterState> = {
   listDue: (draft) => [...listSlowFollowers(draft), ...listTransactionTimeouts(draft)],
 }
 
+/** The steps that remove each follower whose replication is paused from the ISR, as replica.lag.time.max.ms would. */
 const listSlowFollowers = ({ state, holds }: KafkaDraft): readonly Step[] =>
   holds.length === 0
     ? []
@@ -57,6 +58,11 @@ const listSlowFollowers = ({ state, holds }: KafkaDraft): readonly Step[] =>
           .map((follower) => ({ action: "ShrinkIsrOfSlowFollower", choice: { leader, follower, partition } })),
       )
 
+/**
+ * Applies an event that is written as a step, as in a trace. A write or a read also runs until its response. With
+ * ZooKeeper, an admin request that is impossible at the broker that it names is tried at any broker, because settling
+ * may have elected another controller than the trace had.
+ */
 function applyStep(draft: KafkaDraft, step: Step): void {
   const choice = step.choice as WantedChoice
   const { broker: _, ...request } = choice

@@ -1,4 +1,9 @@
 // What each event needs of the model. `actions.test.ts` checks that every event has an entry.
+//
+// `included` says when the model of a simulation, which gets its events one by one, supports an event: `always`, from
+// its first use (`onceUsed`), or rebuilt for each use because its arguments change the cluster's size (`byArguments`).
+// `grain` is the coarsest level of detail that has the event, and `settings` are other values that it needs. `fits`
+// says whether a cluster already has what the event is about, so that a full search may generate it.
 
 import { budgetMax } from "../../model/budgets.ts"
 import { votersMax } from "../../model/sizes.ts"

@@ -59,7 +59,8 @@ export interface StepEvent<S extends DrivenState> {
   readonly spends?: string
   readonly args?: readonly WordArgument<S>[]
   /**
-   * For a fault of a stopped process: ends the process of this choice if it runs. `action` is the first step of that.
+   * For a fault that needs a stopped process: `run` stops the process first, if the event's own step is not possible
+   * yet. `action` is the first step of that, so the event is also offered wherever that step is possible.
    */
   readonly first?: {
     readonly action: string

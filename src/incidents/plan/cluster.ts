@@ -20,8 +20,10 @@ import { listNamedTopics } from "./topics.ts"
 export type KafkaConfig = KraftClusterConfig["kafka"]
 
 /**
- * The file as a trace, with the keys that must be there before its settings are read: a default such as
- * `min.insync.replicas` applies to the topics that exist by then.
+ * Returns the file as a trace without steps, with the topics and the broker count that it only implies. They must be
+ * added before the settings are read, because a default such as `min.insync.replicas` applies only to the topics that
+ * exist by then. `infersTopics` says that the topics come from the names in the events. That holds for an incident file
+ * without `kafka.topics`, unless it names a baseline, a frozen copy of the defaults that supplies its missing keys.
  */
 export function completeCluster(
   file: IncidentFile,
@@ -31,10 +33,14 @@ export function completeCluster(
   const data = asTrace.data as { readonly config?: Readonly<Record<string, unknown>>; readonly baseline?: string }
   const config = withIdsAsKey(data.config ?? {})
   const shape = { properties: { config: shapeOf(system.config) } }
+  /** The section `kafka` with its short forms expanded, and with these Kafka setting names translated to model keys. */
   const readWith = (settings = system.knownSettings ?? []): unknown =>
     partAt(normaliseDocument({ ...asTrace, data: { config } }, shape, settings).data, ["config", "kafka"])
+  // The first reading translates no setting names. A default for all topics, such as `min.insync.replicas`, would be
+  // written into `topics`, and the file would then seem to list its topics.
   const infersTopics =
     listsEvents(file.document) && data.baseline === undefined && partAt(readWith([]), ["topics"]) === undefined
+  // The second reading translates them, because the broker count can be written as `broker.count` too.
   const { brokers, spareBrokers, brokerIds } = Object(readWith()) as Readonly<Record<string, unknown>>
   const count = Array.isArray(brokerIds) && brokers === undefined ? brokerIds.length - Number(spareBrokers ?? 0) : 0
   if (count > brokersMax)
@@ -58,7 +64,10 @@ function withIdsAsKey(config: Readonly<Record<string, unknown>>): Readonly<Recor
   return { ...rename(config, "kafka."), ...(isMap(config.kafka) && { kafka: rename(config.kafka, "") }) }
 }
 
-/** The spare brokers that `add-broker` starts. */
+/**
+ * The overrides that make each new id in an `add-broker` event a spare broker, which is absent until that event. There
+ * are none if the file sets `kafka.spareBrokers` itself.
+ */
 export function planSpareBrokers(
   { events, document }: IncidentFile,
   kafka: KafkaConfig,
@@ -81,7 +90,11 @@ export function planSpareBrokers(
   ]
 }
 
-/** The first replica of a new partition leads it. */
+/**
+ * The overrides for the file's key `leader`. They make that broker the first replica of the topic's partition 0. They
+ * also set `start` to `created`, in which the topics are new, so that each first replica leads. In the model's default
+ * start, the first broker has restarted and leads nothing.
+ */
 export function placeLeaders(leader: FirstLeader, kafka: KafkaConfig): readonly Override[] {
   const topics = Object.keys(kafka.topics)
   const { initial } = listBrokerIds(kafka)

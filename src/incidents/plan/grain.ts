@@ -22,7 +22,9 @@ export const hasKey = ({ config }: System, path: DataPath): boolean => shapesAt(
 
 /**
  * The coarsest level of detail in which all events can happen and the file's settings have an effect, unless the file
- * names one. `actions` are those of that level, if an event is written as a step.
+ * names one. Each level scores a point for each event written as a step whose action it has, and for each setting that
+ * has an effect in it. The coarsest level with the best score wins. `actions` are those of that level, if an event is
+ * written as a step.
  */
 export function chooseGrain(
   { system, events, vocabulary, laterWords = [] }: IncidentFile,

@@ -54,6 +54,10 @@ export interface IncidentPlan {
   withSpentBudgets(state: DrivenState): Trace
 }
 
+/**
+ * Reads the file's configuration, adds what its events need wherever the file has chosen nothing, and builds and
+ * settles the model. It throws if a setting or the argument of an event is invalid.
+ */
 export function planIncident(given: IncidentFile, options: PlanOptions): IncidentPlan {
   const { system, vocabulary } = given
   const { systems, overrides, root } = options
@@ -63,6 +67,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     : { document: given.asTrace, infersTopics: false }
   const data = document.data as Trace["data"]
   const read = (set: readonly Override[]) => readTraceConfig(document, data, system, { overrides: set, root })
+  // The needs of the events are planned against the file alone. `asSet` below is the same with `--set` applied.
   const inFile = read([])
   const { config, isChosen: isSet } = inFile
   const isChosen = (path: DataPath): boolean => isSet(path) || partAt(data.config, path) !== undefined
@@ -116,6 +121,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
   return { file, options, events, ample, isChosen, settings: asSet, start, withSpentBudgets }
 }
 
+/** Moves those optional words to the later words that fit the chosen level of detail and the configuration. */
 function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings): IncidentFile {
   const { laterWords = [], optionalWords = [], vocabulary } = file
   const { key, levels } = vocabulary.grain
@@ -126,6 +132,7 @@ function withOptionalWords(file: IncidentFile, config: unknown, chosen: Settings
   return { ...file, laterWords: [...new Set([...laterWords, ...fitting])], optionalWords: [] }
 }
 
+/** The settings that the events need. Of several numbers for one key, the largest counts. */
 function mergeNeeds({ events, laterWords = [], vocabulary }: IncidentFile, config: unknown): Settings {
   const uses = [
     ...events.filter((event) => event.step === undefined),
@@ -201,6 +208,10 @@ function listUnsupported({ system, model, overrides }: Trace): Readonly<Record<s
   )
 }
 
+/**
+ * The events without the protocol steps of a trace, which settling replaces. If such a step was the last of a list, the
+ * list ends with the event before it.
+ */
 function selectEvents({ document, events }: IncidentFile, model: Model<object>): readonly WrittenEvent[] {
   const names = model.actions.map(({ name }) => name)
   const { path, step } = events.find((one) => one.step !== undefined && !names.includes(one.step.action)) ?? {}

@@ -29,6 +29,10 @@ const builtIn = {
   shape: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 },
 }
 
+/**
+ * What each event says about topics. A name such as `logs-2` is a partition, unless it is among the `declared` topics.
+ * The argument `leader` mentions the default partition, because it means that partition's leader.
+ */
 function listMentions(events: readonly WrittenEvent[], declared: readonly string[]): readonly Mention[] {
   const ofPartition = (name: string): Omit<Mention, "event"> =>
     /.-\d+$/.test(name) && !declared.includes(name) ? { topic: topicOf(name), index: indexOf(name) } : { topic: name }

@@ -36,7 +36,10 @@ function findResponse(action: string, choice: AdminChoice, later: Later<KafkaClu
   return respondWithZooKeeper(action, choice, later as Later<ClusterState>)
 }
 
-/** The first response of a server, as long as it can respond. */
+/**
+ * The first response of a server in the later states, as long as it `canRespond`. `respond` returns false while the
+ * server waits, true for success, or the name of an error.
+ */
 function awaitResponse<S>(
   later: readonly S[],
   canRespond: (state: S) => boolean,

@@ -14,7 +14,10 @@ import { isKafkaState } from "./loss-watch.ts"
 import { countMissingWithKraft, countMissingWithZooKeeper } from "./missing-replicas.ts"
 import { listWorseTroubles, type Trouble } from "./trouble.ts"
 
-/** Only the troubles that are worse than those of the `modelled` partitions. */
+/**
+ * The troubles that the brokers which are down or not live cause. Where the placement is unknown, it lists only those
+ * that are worse than the troubles of the `modelled` partition, which are reported already.
+ */
 export function listInternalTopicTroubles(
   state: KafkaClusterState,
   config: unknown,

@@ -40,6 +40,10 @@ export interface Findings {
   readonly healingSteps: number
 }
 
+/**
+ * Call `see` for each step of a run, and `finish` at its end. Safety properties are checked at each step: `always` on
+ * the state, and `alwaysNext` on the step. Liveness properties have the kind `afterHealing`.
+ */
 export class RunJudge {
   readonly #properties: readonly Property<object>[]
   readonly #violated: (ViolatedProperty & { readonly length: number })[] = []
@@ -96,6 +100,10 @@ export class RunJudge {
     return { violations, checked, exempt, exemptFromLoss, exemptions, notices: this.#notices, healingSteps }
   }
 
+  /**
+   * A checker reports only its first violation. So it is rebuilt without that property and asked again, until it finds
+   * no more. Each property is thus reported once.
+   */
   #check(findViolated: () => ViolatedProperty | null): void {
     for (let violated = findViolated(); violated !== null; violated = findViolated()) {
       this.#violated.push({ ...violated, length: this.#length })
@@ -105,6 +113,10 @@ export class RunJudge {
     }
   }
 
+  /**
+   * Lets the model run on from the end without new faults, and checks the liveness properties where it stops. An
+   * `ending` is one way to do that, with the faults repaired or left in place, and has its own properties.
+   */
   #heal(
     end: Simulation,
     steps: readonly Step[],

@@ -57,16 +57,21 @@ export function countMissingWithKraft(layout: TopicLayout, away: readonly Broker
     const own = countIn(group, replicas)
     return own === group.length || groups.every((other) => countIn(other, replicas) <= own + lead)
   }
+  // Every set of replicas that a partition can get: one that is spread evenly over the racks.
   const lists = listSubsets(brokers).filter(
     (replicas) => replicas.length === replicationFactor && groups.every((group) => keepsUp(replicas, group, 1)),
   )
   const leastWhere = (fits: (replicas: readonly BrokerId[]) => boolean): number =>
     Math.min(...lists.filter(fits).map((replicas) => countIn(replicas, away)))
-  /** Each partition has another of these at least, until all have had their turn. */
+  /**
+   * `counts` has, for each rack or broker, the fewest replicas that a partition lacks on its turn. Each partition takes
+   * another turn, so even with the best turns first, some partition lacks this many.
+   */
   const afterTurns = (counts: readonly number[]): number =>
     counts.toSorted((a, b) => a - b)[Math.min(partitions, counts.length) - 1] ?? 0
   const byRack = groups.map((group) => leastWhere((replicas) => keepsUp(replicas, group, 0)))
   const byBroker = brokers.map((broker) => leastWhere((replicas) => replicas.includes(broker)))
+  // If the first round gives each broker a replica, the worst broker's count is certain.
   const round = Math.min(partitions, brokers.length)
   const turns = replicationFactor >= groups.length ? round : Math.floor(round / groups.length) * replicationFactor
   const usesEachBroker = groups.every(({ length }) => length <= turns)

@@ -45,6 +45,7 @@ export class CommittedTransactions {
     return [...new Set([...this.#committed.keys(), ...(last.history.zkFaults?.lost ?? [])])].flatMap(
       (zxid): Loss | [] => {
         const copies = this.#committed.get(zxid) ?? listCopies(last, zxid)
+        // Whether the server has since logged a different transaction under this zxid.
         const isReplacedAt = (server: number): boolean => {
           const latest = this.#logged.get(server)?.get(zxid)
           return latest !== undefined && copies.length > 0 && !copies.some((copy) => sameData(copy, latest))
@@ -52,6 +53,7 @@ export class CommittedTransactions {
         const isOnADisk = Object.entries(last.servers).some(
           ([one, server]) => holds(server, zxid) && !isReplacedAt(Number(one)),
         )
+        // Whether the leader lacks it. A stale leader of an older epoch need not have it.
         const isMissed =
           id !== null &&
           leader !== undefined &&

@@ -73,9 +73,13 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   delays: ClusterMemory<S>["delays"]
   delayed: ClusterMemory<S>["delayed"]
   requests: ClusterMemory<S>["requests"]
+  /**
+   * Whether a timing has cut the pause after this event short, or still delays a step. The next event is then early.
+   */
   isEarly = false
   /** Whether a race with `until` has reached its step, so that the protocol takes no further one. */
   isInterrupted = false
+  /** Whether the cluster was still busy at the limit on steps. */
   isUnsettled = false
   readonly #unsupported: SimulationSetup["unsupported"]
   readonly #isInList: boolean
@@ -118,7 +122,10 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.#until = { steps, nth }
   }
 
-  /** The protocol takes all its steps here. */
+  /**
+   * Every protocol step passes through here, so this is where a race with `until` stops the protocol, and where an
+   * endless election is noticed. Returns whether the step was taken.
+   */
   override takeIfChanging(step: EnabledStep<S>): boolean {
     if (this.#isHalted() || !super.takeIfChanging(step)) return false
     const until = this.#until
@@ -225,7 +232,11 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.#withoutCycles(() => deliverMessages(this, { ...scope, mayRun }))
   }
 
-  /** Runs what the rest of an event depends on, at any pace. Timeouts expire only if the messages are not enough. */
+  /**
+   * Runs the protocol until a condition holds that the rest of the event depends on, without the steps that `waits`
+   * selects. A timing's delays and a race with `until` are suspended meanwhile, so that they cannot make the event
+   * fail. Timeouts expire only if the messages are not enough.
+   */
   waitUntil(until: (state: S) => boolean, waits: (step: Step) => boolean): void {
     const [delays, interruption, isInterrupted] = [this.delays, this.#until, this.isInterrupted]
     this.delays = []

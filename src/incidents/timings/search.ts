@@ -83,6 +83,11 @@ const harmfulTimingsMax = 6
  */
 const dropping = { statesMax: 2_000, stepsMax: 500 } as const
 
+/**
+ * Runs the settled timing, and then random ones for as long as `goesOn` says. Each is compared with the settled run for
+ * harms, and examined for violations. `real` is the cluster of the file, and `fixed` is the same with the fixes of all
+ * known bugs that were found so far.
+ */
 export function searchTimings(settledTrace: IncidentTrace, options: TimingOptions): TimingResults {
   const { incident: settled } = settledTrace
   const { selectProperties, named, explain, shouldStop } = options
@@ -137,6 +142,7 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     }
   }
 
+  /** Shrinks a violation, records it with the known bugs that explain it, and adds their fixes to `fixed`. */
   function examine(cluster: Cluster, timing: Timing, property: string): void {
     const witness = minimise(cluster, timing, property)
     const { model, incident } = witness.trace
@@ -159,9 +165,11 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     const names = violations.map(({ property }) => property)
     return [...new Set([...names.slice(0, 1), ...names.filter(isVisible).slice(0, 1)])]
   }
+  /** Whether the property has a finding already that no known bug explains, so that it needs no further one. */
   const isNew = (property: string): boolean =>
     findings.some((one) => one.violation.property === property && one.causes.length === 0)
 
+  /** Examines the violations of a timing. It then runs the timing again with the fixes, until those stop growing. */
   function judge(timing: Timing, ran: IncidentRun): void {
     const main = listMain(ran)
     for (const property of main)
@@ -172,6 +180,7 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     }
   }
 
+  /** Counts the harms of a timing, and keeps the worst. A loss ranks first, and then a violation that clients see. */
   function compare(timing: Timing, ran: IncidentRun): void {
     const found = ran.isCutShort ? [] : listHarms(ran.ending, settled.ending)
     for (const harm of found) {

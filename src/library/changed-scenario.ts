@@ -75,6 +75,11 @@ function checkKeys(caller: string, scenario: Scenario): void {
     )
 }
 
+/**
+ * Puts the user's own properties into the scenario's `system`, where each replaces a built-in one of the same name. It
+ * also rewrites `propertyNames`, by which a search selects the properties of each cluster, to match the user's list.
+ * `unpromised` and `conditional` are further lists of built-in properties, so a replaced one leaves those too.
+ */
 function withProperties(caller: string, scenario: Scenario, added: readonly Property<object>[]): Scenario {
   const { system: base, config, asRead = scenario } = scenario
   const own = [...foreignProperties(scenario), ...added]

@@ -50,6 +50,7 @@ export function explore<S extends object, T extends Step = Step>(
 ): WithSteps<Doubted<RandomReport>, T> {
   checkOptionNames("explore", options, exploreOptions)
   checkProperties(properties)
+  // The runs are split among threads (`crew`) or shards, so this thread cannot tell what all of them have exercised.
   const isShared = options.crew ?? options.shard ?? options.tallies
   const named = isShared ? [] : selectNamed(model, properties).map(({ name }) => name)
   const report = engine.explore(model, engine.demandSituations(properties, named), options)

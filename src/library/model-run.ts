@@ -71,6 +71,10 @@ export function modelRun<S extends object>(
 const isScenario = <S extends object>(given: Model<S> | RunScenario<S>): given is RunScenario<S> =>
   typeof given === "object" && given !== null && "model" in given && !("actions" in given)
 
+/**
+ * With `probes`, it first makes trial runs, and throws if they never call a replaced rule or exercise a named property.
+ * `scenarioRuns` does without, because it calls this for each generated configuration.
+ */
 function runsOfScenario<S extends object>(
   caller: string,
   { model, properties }: RunScenario<S>,
@@ -109,7 +113,10 @@ function createRuns<S extends object>(
 /** A rule that so many runs have never called needs another scenario. */
 const probeRuns = 100
 
-/** What is known before the first run. An arbitrary never learns which run is the last. */
+/**
+ * The doubts that can be known before the first run. An arbitrary never learns which run is the last, so it cannot
+ * judge afterwards. Trial runs show instead whether each replaced rule is called at all.
+ */
 function findEarlyDoubts<S extends object>(model: Model<S>): readonly Doubt[] {
   const usage = originOf(model)?.system.extension?.usage ?? {}
   const isUncalled = (name: string): boolean => usage[name]?.calls === 0

@@ -166,6 +166,7 @@ function searchGiven(
   return { ...decisive, report: { ...decisive.report, setups, notes: [...searched, ...(decisive.report.notes ?? [])] } }
 }
 
+/** The size of a cluster, measured by its network links. */
 const countLinks = ({ model }: Scenario): number => Object.keys((model.initial as { links: object }).links).length
 
 function runSearch(caller: string, given: Scenario, options: SearchOptions): ScenarioReport {
@@ -177,7 +178,7 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
       "USAGE",
       `${caller}: isEndless needs the strategy mixed, and this search uses ${run.strategy}`,
     )
-  // An earlier search of this scenario must not vouch for a rule.
+  // These flags say which replaced rules have differed from their originals. An earlier search must not count here.
   scenario.system.extension?.differenceFlags.fill(0)
   const isInterrupted = (): boolean => options.shouldStop?.() === true
   const checked = check(
@@ -244,7 +245,10 @@ function singleClusterReport({ report, scenario, properties, changed = [], met =
   } as SearchReport
 }
 
-/** The doubts of `check`, and what a test needs beyond them: `check` has verdicts of its own for these. */
+/**
+ * The doubts of `check`, and further reasons for which an assertion must not pass, such as a goal of the user's that
+ * was never reached. `check` reports those with verdicts of its own.
+ */
 function listDoubts(scenario: Scenario, report: ScenarioReport, { properties = [] }: SearchOptions): readonly Doubt[] {
   if (report.steps === 0) return [{ kind: "noStep" }]
   if (scenario.properties.length + properties.length === 0) return [{ kind: "noProperty" }]

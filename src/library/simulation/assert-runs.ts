@@ -89,6 +89,7 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
   const numRuns = given.numRuns ?? given.runs ?? fc.readConfigureGlobal().numRuns
   const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
   const counts = new RunCounts(cover as Cover)
+  // Only a basic search has a twin: an arbitrary with the same events and with races.
   const twin = racingTwins.get(runs)
   const seed = runBatch(suite, runs, {
     parameters: { numRuns: numRuns ?? runCounts.usual, seed: given.seed, path },
@@ -161,6 +162,8 @@ function runBatch({ judge, evidence, traceDir }: Suite, runs: AnyArbitrary<Simul
   })
   const runsBefore = judge.runs
   const first = fc.check(holds, omitUndefined(parameters))
+  // Known bugs are named only after the batch. That can show that a run which passed had a new violation after all.
+  // That run is then generated again by its number, so that fast-check shrinks it.
   const doubted = first.failed ? undefined : judge.nameKnownBugs()
   if (!first.failed && doubted === undefined) return first.seed
   const skipped = Number.parseInt(parameters.path ?? "0", 10) + (doubted ?? 0) - runsBefore
@@ -189,8 +192,9 @@ function linkOfRun(value: unknown): ReturnType<typeof linkOf> {
 }
 
 /**
- * A rule can do harm in one order of messages only, so only runs with races count for it. A basic search gets them from its twin.
- * The user's own check sees none of the added runs.
+ * Adds runs until each changed rule has made a difference in enough of them, and returns a doubt for each that has not.
+ * A rule may do harm in only one order of messages, so only runs with races count. A basic search gets those from its
+ * twin. The user's own check sees none of the added runs.
  */
 function testChangedRules(
   suite: Suite,

@@ -26,7 +26,10 @@ type Arguments = Readonly<Record<string, () => readonly (string | number)[]>>
 /** Lists the texts with which the event of a name can happen in one cluster. */
 export type Offers = (name: string) => readonly string[]
 
-/** With `isBlind`, it also offers the usual events that need an earlier fault. */
+/**
+ * The events that are possible in the cluster `after`. With `isBlind`, it also offers those that need an earlier fault,
+ * such as a restart. That is for `clusterEvents`, which does not know the state that an event will meet.
+ */
 export function listOffers(after: AppliedEvent["after"], chance: Chance, isBlind = false): Offers {
   const { state, setup, delayed } = after
   const usual = isKafkaState(state)
@@ -54,6 +57,7 @@ export function drawEvent(offers: Offers, weights: Weights, chance: Chance): str
   return undefined
 }
 
+/** For an event without arguments: one empty text if it is possible, and none otherwise. */
 const when = (condition: unknown): readonly string[] => (condition ? [""] : [])
 
 interface Servers {

@@ -104,6 +104,7 @@ class RacingRun {
   readonly #start: RunStart
   readonly #chance: Chance
   readonly #kinds: readonly EventKind[]
+  /** The value that this run has picked from each list of `ranges`. */
   readonly #knobs: Readonly<Record<Exclude<keyof typeof ranges, "types" | "exponent">, number>>
   readonly #loads: readonly string[]
   readonly #topic: string | undefined
@@ -150,7 +151,11 @@ class RacingRun {
     return this.#cluster
   }
 
-  /** The type of the event comes first, and then its place. So a fault that is possible only for a moment interrupts the cluster there. */
+  /**
+   * Adds one event, and returns whether it happened. With `interrupts`, it comes at a place among the protocol steps of
+   * the previous event, which gets a race with `until` for that. The type of the event is drawn before its place, so a
+   * fault that is possible only for a moment always interrupts the cluster there.
+   */
   #addEvent(interrupts: boolean): boolean {
     const chance = this.#chance
     const atEnd = listOffers(endOf(this.#link()), chance)
@@ -167,6 +172,7 @@ class RacingRun {
     return false
   }
 
+  /** The event types in the random order in which they are tried. Sometimes a client's request comes first. */
   #drawOrder(offers: Offers): readonly { readonly name: string }[] {
     const { weights } = this.#start
     const possible = repairs.filter((name) => name in weights && offers(name).length > 0)
@@ -244,6 +250,7 @@ class RacingRun {
     return this.#chance.pick(places.filter((one) => one.step.action === action))
   }
 
+  /** Repeats the last event with a race that stops the protocol just before the step of this place. */
   #interruptAt({ step: { action, choice }, index }: Place): Simulation {
     const [field, value] = Object.entries(Object(choice)).find(([, one]) => typeof one !== "object") ?? []
     const isAlike = (other: Step): boolean => other.action === action && Object(other.choice)[field ?? ""] === value
@@ -251,6 +258,7 @@ class RacingRun {
     return this.#repeatWith({ kind: "until", steps: toPattern(action, field, value), nth })
   }
 
+  /** Repeats the last event with a race that holds back one of its steps, and others like it. */
   #delay(): void {
     const { action, key, value } = drawHold(this.#drawPlace(this.#listPlaces()).step, this.#chance)
     this.#cluster = this.#repeatWith({ kind: "delaying", steps: toPattern(action, key ?? undefined, value) })
@@ -263,7 +271,11 @@ class RacingRun {
     return isUseful(raced) ? raced : this.#cluster
   }
 
-  /** A later fault could end a stall, or exempt it. So the run ends as soon as a cluster without faults violates a property. */
+  /**
+   * Whether the cluster never settles, or violates a liveness property already. The run ends then, because a later
+   * fault could end the stall or exempt it. `ofResting` is a cheap test of the present state, which `judgeRun`
+   * confirms.
+   */
   #isStalled(): boolean {
     const link = this.#link()
     const end = endOf(link)
@@ -280,7 +292,10 @@ class RacingRun {
   }
 }
 
-/** Few types in a run let each happen several times. A type that needs something else first seldom gets a turn, so it takes no place. */
+/**
+ * The event types of one run. There are few, so that each happens several times. A type that is not possible at the
+ * start (`isReady`) seldom gets a turn, so it does not count towards their number.
+ */
 function drawKinds(
   all: readonly EventKind[],
   { wanted, isAboutQuorum }: RacingOptions,
@@ -318,7 +333,7 @@ function hidesStall(before: SimulationLink, after: SimulationLink): boolean {
   )
 }
 
-/** A cluster that a delay keeps busy shows nothing. */
+/** Whether the last event has happened, and no delay keeps the cluster busy forever, which would show nothing. */
 function isUseful(cluster: Simulation): boolean {
   if (cluster.result.outcome === "impossible") return false
   const { effect, isUnsettled, after } = linkOf(cluster, "step").applied[0] as AppliedEvent

@@ -85,6 +85,8 @@ function select(prepared: Prepared): Guarantees {
   const main = new Set(all.filter((one) => isNamed(one) || isVisible(one)).map(({ name }) => name))
   // Only a full search injects such faults unasked. Whoever asks for one wants to see what it costs.
   const exempted = withAllowedLosses(system, model, all, plan.allowedLosses)
+  // Only a full search injects faults that lose data by design without being asked. In any other simulation the user
+  // has asked for the fault and wants to see what it costs, so a main property gets no exemption.
   const properties = all.map((one, at) =>
     main.has(one.name) && !prepared.extras.isFull ? one : (exempted[at] as Property<object>),
   )

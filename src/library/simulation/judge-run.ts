@@ -22,7 +22,10 @@ interface Judged extends RunFindings {
   readonly events: number
 }
 
-/** `run` begins with the steps that settle the cluster before the first event. */
+/**
+ * `run` begins with the steps that settle the cluster before the first event. The first `known.events` entries were
+ * judged before, so only their findings are taken over.
+ */
 export function judgeEvents(
   properties: readonly Property<object>[],
   run: readonly AppliedEvent[],
@@ -60,7 +63,10 @@ export const listApplied = (link: SimulationLink): readonly AppliedEvent[] =>
 
 const findings = new WeakMap<SimulationLink, RunFindings>()
 
-/** It goes on from the last cluster that was judged at rest. That cluster's liveness says nothing about later ones. */
+/**
+ * The findings of a simulation up to this link. To save time, it continues from the last cluster that was judged at
+ * rest. It keeps only that cluster's safety violations, because its liveness says nothing about later clusters.
+ */
 export const judgeRun = (link: SimulationLink): RunFindings =>
   cached(findings, link, () => {
     const { properties } = guaranteesOf(link.prepared)

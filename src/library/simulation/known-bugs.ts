@@ -36,7 +36,11 @@ export interface Attribution {
   readonly knownBug?: KnownBug
 }
 
-/** With `wantsName`, `blame` decides also where the control would be enough. */
+/**
+ * Decides about the violations that the excuse covers. It first runs the control: the same events with the fixes of the
+ * excuse's bugs. If that violates nothing, `blame` replays the single steps to name the bug. That is skipped if the
+ * control is proof enough, unless the caller `wantsName`.
+ */
 export function attribute(link: SimulationLink, { bugs, covers }: Excuse, wantsName: boolean): Attribution {
   const found = judgeRun(link).violations.filter(({ property }) => covers(property))
   const [first] = found
@@ -53,6 +57,7 @@ export function attribute(link: SimulationLink, { bugs, covers }: Excuse, wantsN
   return knownBug === undefined ? itself : { knownBug }
 }
 
+/** Whether the violation disappears with the original rules, so that the user's changed rule has a part in it. */
 function needsChangedRule(link: SimulationLink, violation: Violation): boolean {
   const { system, chosenRules } = guaranteesOf(link.prepared).context.plan
   if (replacedRules(system).length === 0 && !chosenRules.some(({ isWrong }) => isWrong)) return false

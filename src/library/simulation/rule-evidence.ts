@@ -13,7 +13,10 @@ import { listApplied } from "./judge-run.ts"
 import { listLinks, type SimulationLink } from "./links.ts"
 import type { Prepared } from "./setup.ts"
 
-/** A fix of a known bug is how a suite gets past that bug, and no rule under test. Neither is a choice of the level of detail. */
+/**
+ * The user's rule choices that select a deliberately wrong or an older behaviour. Other choices, such as the fix of a
+ * known bug or a level of detail, are not under test.
+ */
 function listTestedChoices(prepared: Prepared): readonly ChangedRule[] {
   const { chosenRules, system } = guaranteesOf(prepared).context.plan
   const labelOf = ({ id, value }: ChangedRule) => ruleChoices(system).find((one) => one.id === id)?.labels?.[value]

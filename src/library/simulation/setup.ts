@@ -1,4 +1,6 @@
 // Builds the model of a simulation. Its events are not known yet, so it is built for all that leave its shape alone.
+//
+// An event that needs a larger model, such as `add-broker`, adds to the setup's `Extras`, and the model is built again.
 
 import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
 import type { ClusterSource } from "../../formats/spec/cluster-source.ts"
@@ -132,10 +134,12 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   const extended = systems.map((one) =>
     one.name === setup.model ? extendSystem(one, { rules, properties: own }) : one,
   )
+  // The model is planned as for an incident file, which needs at least one event. `heal` needs nothing of the model.
   const events = extras.shaping.length > 0 ? extras.shaping : ["heal"]
   const document = { ...createDocument({ ...toWrittenKeys(setup), events }, "simulate"), source: sourceOf(setup) }
   const file = readIncidentFile(document, extended)
   const { generated = [] } = extras
+  // Counting `crash-controller` as used selects a level of detail with separate controllers.
   const used = [...extras.words, ...(hasQuorumRule(setup) || countsControllers(setup) ? ["crash-controller"] : [])]
   const laterWords = file.vocabulary.words.filter((word) => {
     const [name, { included }] = [nameOfWord(word), needsOf(file.vocabulary, word)]

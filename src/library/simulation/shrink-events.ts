@@ -79,8 +79,8 @@ export function* listSimpler(items: Items, isGenerated: (name: string) => boolea
 const renamingsMax = 24
 
 /**
- * The events with `ids` in place of the brokers or servers that they name. The first renaming keeps those that it can. An event about
- * one without a new id is left out.
+ * Fits the events to a cluster that has the brokers or servers `ids`. Each candidate maps other old ids to those, and
+ * the first keeps the ids that it can. An event about a broker or server that gets no new id is left out.
  */
 export function* listRenamed(
   items: Items,

@@ -96,6 +96,7 @@ export const begin = (prepared: Prepared): Simulation =>
     atStart,
   )
 
+/** Creates the public simulation, and registers its link. The lists are computed on demand, so `step` copies none. */
 function publish(parts: Omit<SimulationLink, "cluster">, result: EventOutcome): Simulation {
   const lazily = (read: (links: readonly SimulationLink[]) => unknown): PropertyDescriptor => ({
     get: () => read(listLinks(link)),
@@ -165,6 +166,10 @@ export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
   return listLinks(link).reduce(replay, linkOf(begin(prepared), "step"))
 }
 
+/**
+ * Applies an event or a list. If an event is possible only with other settings, the model is rebuilt with them, once,
+ * and the item is tried again.
+ */
 function apply(link: SimulationLink, item: Item, events: readonly PlannedEvent[]): Simulation {
   const { prepared } = link
   const { usage = {} } = prepared.plan.ample.system.extension ?? {}

@@ -26,6 +26,7 @@ export class SuiteJudge {
   /** The runs that have passed. */
   runs = 0
   runsWithKnownBugs = 0
+  /** The runs that passed as hits of a known bug, and whose bug `nameKnownBugs` has yet to name. */
   readonly #unnamed: { readonly link: SimulationLink; readonly run: number }[] = []
   #namesAll = false
   /** By property: the runs in which a known bug has violated it. */
@@ -100,7 +101,10 @@ export class SuiteJudge {
     return typeof strict === "boolean" ? strict : strict.includes(sort) || strict.includes(name)
   }
 
-  /** As in `check`, a bug that a later release has fixed is no excuse where it matters to the user. */
+  /**
+   * Which known bugs excuse which properties. As in `check`, a main property is excused only by the bugs that the
+   * latest release still has (`openBugs`). Any other is excused by all bugs of the setup's release.
+   */
   #listExcuses({ prepared }: SimulationLink): readonly Excuse[] {
     const { isMain, openBugs, context } = guaranteesOf(prepared)
     const tolerated = (bugs: readonly KnownBug[]) => bugs.filter(({ id }) => !this.#failsOn("known-bugs", id))
@@ -114,7 +118,11 @@ export class SuiteJudge {
   }
 }
 
-/** The notices of a run, and the faults whose exemption it has needed. */
+/**
+ * The notices of a run, and the fault whose exemption it has needed. To find that fault, a run that passed is judged
+ * again without the exemptions, and then with that of one fault at a time. A key of `allowedLosses` usually names the
+ * fault's budget.
+ */
 function listAllowedLosses(link: SimulationLink): readonly AllowedLoss[] {
   const notices = judgeRun(link).notices.map(({ name, says }) => ({ name, says }))
   const { unexempted, context } = guaranteesOf(link.prepared)

@@ -30,7 +30,11 @@ const heightOf = (index: number): number => (index + 1) * slot - 4
 /** The space above the arrows of a step, as in the style of `.area`. */
 const padding = 4
 
-/** The upright parts of the late messages in a step. */
+/**
+ * The vertical lines of the late messages in a step. A late message is drawn in three parts: an arrow from its sender
+ * to a track beside the lanes, a line down that track while it is in flight, and an arrow to its receiver.
+ * `step.waiting` has the tracks that cross the whole step, and `late.slot` keeps several tracks apart.
+ */
 export function WaitingLines({ lanes, step }: { readonly lanes: readonly string[]; readonly step: DrawnStep }) {
   const line = (track: MessageTrack, top: number, bottom: number | string) => {
     const x = laneX(locateTrack(track, lanes), lanes.length)

@@ -10,6 +10,9 @@ export function HistoryView({ page }: { readonly page: HistoryPage }) {
   const { verdict, says, notes, source, impossible, place, timeline, matters } = page
   const { columns, rows } = layOutHistory(timeline)
   const hasRemarks = timeline.remarks.length > 0
+  // An operation is identified by `from`, the place of its request in the file. Back and Next visit the operations that
+  // contradict each other (`matters`), or all if there are none. `impossible` is the response that violates the
+  // history.
   const stops = matters.length > 0 ? matters : timeline.bars.map(({ from }) => from)
   const [selected, setSelected] = useState(0)
   const go = (number: number): void => setSelected(Math.min(Math.max(number, 0), stops.length))

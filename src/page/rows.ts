@@ -80,6 +80,10 @@ interface Moment {
   readonly remark?: string
 }
 
+/**
+ * One moment for each request, response and remark, ordered by `at`, its place in the file. At the same place, a
+ * response comes last. A bar's `to` is null if it has no response.
+ */
 function listMoments(bars: readonly OperationBar[], remarks: readonly TimelineRemark[]): readonly Moment[] {
   const moments = [
     ...bars.flatMap(({ from, to }): Moment[] => [

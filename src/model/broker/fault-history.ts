@@ -81,7 +81,10 @@ export function recordLostCopies(
   }
 }
 
-/** Records a failure of a KRaft broker. With ELR, only an unclean stop counts, because the broker stays eligible after any other. */
+/**
+ * Records a failure of a KRaft broker. With ELR, only an unclean stop counts, because the broker stays eligible after
+ * any other. `other` stands for a clean stop, a fencing, a removal from the ISR or a failed log directory.
+ */
 export function recordFailure(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, how: "unclean" | "other"): void {
   if (kafka.hasElr === undefined || kafka.isServed || !mayLoseData(draft) || (how === "other" && kafka.hasElr())) return
   const { history } = draft
@@ -136,7 +139,11 @@ export function recordDeletedReplica(draft: Draft<DataPlane>, broker: BrokerId, 
     recordAffected(draft, { topicId: replica.topicId, partition }, current(replica.log), won.cause, () => true)
 }
 
-/** A leader may not know that an unclean election or a second process has replaced it. What it appends from `start` on is affected too. */
+/**
+ * Call it after a leader has appended records from the offset `start` on. The leader may not know that an unclean
+ * election or a second process has replaced it, and then those records are affected too. `newestReplicas` exists only
+ * while the step runs on a view with an old process (`withProcess`).
+ */
 export function recordLateAppend(
   draft: Draft<DataPlane>,
   partition: PartitionName,

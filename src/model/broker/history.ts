@@ -1,7 +1,10 @@
 import type { ProcessName } from "../network/state.ts"
 import type { BrokerId, PartitionName, TopicName } from "./ids.ts"
 
-/** What tells records that were committed after a data loss from the lost ones. */
+/**
+ * After an in-sync replica has lost data, the records from that offset on are exempt from the durability properties
+ * (`atRisk`). A record that is committed after the loss is guaranteed again, and this field marks it.
+ */
 export interface CommitAfterLoss {
   /** The leader epoch of the committed record, or of a later one that was read from the same log. Absent unless an in-sync replica had lost data before. */
   readonly committedEpoch?: number

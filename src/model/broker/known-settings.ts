@@ -12,7 +12,18 @@ import { noteTopicElections } from "./topic-elections.ts"
 
 const switchValues = { true: "on", false: "off" } as const
 
-/** What people write for all brokers, or for clients. */
+/**
+ * The settings that a scenario can have under `kafka`, for all brokers or for clients. Each entry of this file is a
+ * `KnownSetting`:
+ * - `name` is Kafka's name, `in` the section where it is written, and `is` the path of the model's key.
+ * - `values` maps Kafka's values to the model's, and `#` stands for any whole number.
+ * - `says` is the hint for the user.
+ * - `takes` tells whether a value is meant for `is`, where the model has a key of the same name too.
+ * - `includedIn` names a value that includes another one, so that the two do not conflict.
+ * - `implies` gives further keys to set, and `combine` what follows from several settings together.
+ * - `assume` reports that the user gave no value and the model's default differs from Kafka's.
+ * - `unused` accepts a setting that the model ignores, and says whether that `matters` for a real cluster.
+ */
 const inKafka = [
   { name: "broker.count", is: "kafka.brokers", says: "the number of brokers is `brokers`" },
   {

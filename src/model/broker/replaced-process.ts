@@ -40,8 +40,9 @@ export const withProcess = <S extends BrokerProcesses>(state: S, old: ReplacedPr
 })
 
 /**
- * A new process takes the id of a running broker. It runs on another machine, so its disks are empty and its links work. The old
- * process keeps its logs and its clients.
+ * A new process takes the id of a running broker. It runs on another machine, so its disks are empty and its links
+ * work. The old process keeps its logs and its clients. `processes` has the mode's own functions that stop and start a
+ * broker.
  */
 export function replaceProcess<S extends DataPlane>(
   kafka: Kafka,
@@ -51,6 +52,8 @@ export function replaceProcess<S extends DataPlane>(
 ): void {
   const plane = draft as Draft<DataPlane>
   const old = snapshotProcess(kafka, plane, broker)
+  // Stopping a process drops the requests that are in flight to it. The old process keeps running, so they are put
+  // back.
   const requests = old.clients.map((client) => {
     const link = linkName(clientProcess(client), brokerProcess(broker))
     return [link, current(plane.clientChannels[link] ?? [])]

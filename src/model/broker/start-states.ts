@@ -31,6 +31,10 @@ export function withExpiredMetadata<S extends DataPlane>(state: S): S {
   })
 }
 
+/**
+ * Runs the protocol and the repairs until nothing changes. If a client's metadata then lacks a broker, it expires, and
+ * a second run lets the client refresh it.
+ */
 export function runUntilSettled<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S {
   // Not `heal`, because the shrinker limits that while it builds smaller clusters.
   const actions = model.actions.filter(isFairIn({}))
@@ -46,8 +50,10 @@ export function runUntilSettled<S extends DataPlane>(model: Model<S>, rules: Rul
 }
 
 /**
- * The state at which runs start, from a model that starts cold. A cluster at rest is not written down; it is reached by running
- * the model.
+ * The state at which runs start, from a model that starts cold. A cluster at rest is not written down; it is reached by
+ * running the model. For `returning` and `restarted`, the other brokers settle without the first one, which is then
+ * started. `returning` begins at that moment, and `restarted` after the cluster has settled again. `forgetBroker`
+ * removes what else the mode keeps of the absent broker, such as its ZooKeeper client.
  */
 export function computeStartState<S extends DataPlane>(
   start: ClusterStart,

@@ -22,10 +22,16 @@ export const statedReplicas = z
     "The brokers of each partition, such as [[1, 2, 3], [2, 3, 4]]. The first of each list is the preferred leader. This sets `partitions` and `replicationFactor`. Default: Kafka's assignment.",
   )
 
-/** The metadata of a key that `replicas` replaces. */
+/**
+ * Marks a key that `replicas` replaces. A topic with `replicas` then gets no shared default for that key, and keeps no
+ * earlier value of it.
+ */
 export const replacedByReplicas = { replacedBy: "replicas" } as const
 
-/** A count that follows from `replicas`. Its type is that after `withCounts`. */
+/**
+ * A count that follows from `replicas`. Its type is that after `withCounts`. The schema is optional, but is typed as if
+ * it had a default, because `withCounts` fills it in later.
+ */
 export const impliedCount = (key: keyof typeof defaults, most: number, description: string) =>
   z
     .int()
@@ -43,7 +49,10 @@ interface WrittenTopic {
   readonly replicaShift?: number | undefined
 }
 
-/** Traces are written in the order of these keys. */
+/**
+ * Fills in `partitions` and `replicationFactor`, from `replicas` or else from the defaults. Traces store the
+ * configuration with its keys in this order, so the order must stay.
+ */
 export function withCounts<Topic extends WrittenTopic>(topic: Topic): Topic {
   const { partitions, expandsTo, replicationFactor, ...rest } = topic
   return {

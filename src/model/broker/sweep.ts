@@ -10,6 +10,9 @@ interface SweptConfig {
  * How the sweep makes a cluster small enough for exhaustive searches: it keeps one partition and few records, and lets
  * only one group of messages be delayed in each search. For each search, `promptGroups` lists the other groups, whose
  * messages are delivered at once. Groups that are prompt in the scenario stay prompt.
+ *
+ * The sweep is the series of small exhaustive searches that `check` runs. In the result, `about` is a phrase for its
+ * report, `work` has the budgets for requests, and `settings` has the configuration overrides of each search.
  */
 export function planClusterSweep(
   { prompt, kafka, transactions }: SweptConfig,

@@ -32,7 +32,11 @@ export function epochsOfUnmentioned({ behaviour }: Kafka, known: CachedMetadata 
   )
 }
 
-/** A client failed if it kept a leader from an earlier response, and this response did not list that broker (KAFKA-9261). */
+/**
+ * A client failed if it kept a leader from an earlier response, and this response did not list that broker
+ * (KAFKA-9261). `merged` is the client's metadata after the update. Returns true, and stores the failure in the client,
+ * if the update is to be discarded.
+ */
 export function throwsForUnlistedLeader(
   kafka: Kafka,
   client: Draft<KafkaClientState>,

@@ -34,6 +34,7 @@ function deriveOlderFields({
   pipeline: { batches, requests },
   sending,
 }: KafkaClientState & Partial<DeprecatedClientFields>): DeprecatedClientFields {
+  // Only clients with several produce requests have `sending`, by partition. The others have their one `batch`.
   if (sending === undefined) return { batch: batches[0] ?? null }
   const entries = [...batches, ...requests].map(({ partition }) => {
     const isOwn = (one: { readonly partition: string }): boolean => one.partition === partition

@@ -13,9 +13,12 @@ import type { SentRecord } from "./state.ts"
 
 /**
  * Handles the result for a batch (Sender.completeBatch, TransactionManager.canRetry). An acknowledgement ends it, and
- * so does a producer epoch that is too old. After any other error it waits for its retry. If the oldest batch shows a gap
- * in the sequence numbers, the producer starts a new epoch. But if a later batch was acknowledged first, the leader
+ * so does a producer epoch that is too old. After any other error it waits for its retry. If the oldest batch shows a
+ * gap in the sequence numbers, the producer starts a new epoch. But if a later batch was acknowledged first, the leader
  * rejects every retry, and the batch expires.
+ *
+ * `isOvertaken` marks such a batch. `renumbered` marks one that has just got a new number: an error may still be about
+ * its old number, and must not start yet another epoch.
  */
 export function completeBatch(
   kafka: Kafka,

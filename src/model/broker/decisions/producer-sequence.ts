@@ -36,6 +36,7 @@ export function checkSequence(
   const expected = nextSequence(known, epoch)
   if (sequence > expected && acceptsGaps(behaviour)) return { append: true }
   if (sequence !== expected) return { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
+  // The producer has an open transaction in this partition, so it may not write outside of it.
   return known.isOpen ? { error: "INVALID_TXN_STATE" } : { append: true }
 }
 

@@ -37,12 +37,14 @@ interface Header {
   readonly producerId?: number
   readonly producerEpoch: number
   readonly sequence?: number
+  /** Set if the replica has expired the producer here, so that this entry and all earlier ones no longer count. */
   readonly isExpired?: boolean
 }
 
 export interface ProducersLog {
   readonly log: readonly (Pick<ReplicaLogEntry, "producer" | "content" | "offsetDelta"> | null)[]
   readonly deletedBatches?: readonly DeletedBatch[]
+  /** The log end at which the replica last loaded a producer snapshot, after a restart or a truncation. */
   readonly snapshotOffset?: number
 }
 
@@ -111,7 +113,11 @@ export function keepLastBatches(batches: readonly DeletedBatch[]): DeletedBatch[
     .reverse()
 }
 
-/** Whether `producerState` can read the batch that ends with an entry. Ask from the newest to the oldest, with the same `counts`. */
+/**
+ * Whether the batch that ends with this entry is part of the producer state: one of its producer's last five batches,
+ * or its last marker. A cleaner must keep such an entry. Call it from the newest batch to the oldest with the same
+ * `counts`, in which it counts the batches that it has seen.
+ */
 export function isProducerState(counts: Map<string, number>, { producer, content }: ReplicaLogEntry): boolean {
   if (producer) return incrementCount(counts, producer.id) <= batchesRetained
   if (!content) return false

@@ -23,8 +23,11 @@ export const alternateRacks = (racks: Racks, brokers: readonly BrokerId[]): read
   interleave(groupByRack(racks, brokers))
 
 /**
- * With ZooKeeper, the followers come from the alternating list. A broker is passed over while its rack has a replica and another
- * rack has none. Source: AdminUtils.assignReplicasToBrokersRackAware.
+ * With ZooKeeper, the followers come from the alternating list. A broker is passed over while its rack has a replica
+ * and another rack has none. Source: AdminUtils.assignReplicasToBrokersRackAware.
+ *
+ * Returns the replicas of each partition. `start` says which broker gets the first replica of partition 0, how far the
+ * followers are shifted from it, and which partition is the first to assign.
  */
 export function assignOverRacks(
   racks: Racks,

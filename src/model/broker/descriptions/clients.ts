@@ -9,7 +9,10 @@ import { formatBrokerIds, selectWhere } from "../../timeline-parts.ts"
 import type { DataPlane, KafkaClientState, PartitionName } from "../state.ts"
 import { formatRecord } from "./records.ts"
 
-/** What clients have read and learned of a partition. Metadata is minor, except for the client that the property is about. */
+/**
+ * What clients have read and learned of a partition. Metadata is minor, except for the client that the property is
+ * about. `shown` is that client, and `source` is the broker of the step, from which the metadata came.
+ */
 export function describeClients(
   before: DataPlane,
   after: DataPlane,
@@ -32,7 +35,10 @@ export function describeClients(
   })
 }
 
-/** The records that were acknowledged. That implies the commit, so the timeline omits it. */
+/**
+ * The records that were acknowledged in this step. An acknowledgement with acks=all implies the commit, so the timeline
+ * omits the leader's line about that.
+ */
 export function describeAcknowledgements(
   before: DataPlane,
   after: DataPlane,

@@ -41,6 +41,10 @@ export function describeFollower(
 
 export const describeDivergentRecords = (records: string): string => `has ${records}, which its leader lacks`
 
+/**
+ * A new follower is described with all records that its leader lacks. Later, the text has only two surprises: that it
+ * keeps them after its truncation, and that its high watermark passes them.
+ */
 function describeDivergence(was: Replica | null, is: Replica, source: Replica, response: string): readonly string[] {
   const foreign = (from: number, to: number): string =>
     formatRecords(

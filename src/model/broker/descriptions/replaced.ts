@@ -24,6 +24,8 @@ export const withReplacedProcesses = <S extends DataPlane>(timeline: Story<S>): 
     const { broker, client } = step.choice as Choice
     if (step.action === "LeaveReplacedBroker")
       return [{ who: `client ${client}`, does: `loses its connection to old broker ${broker}, and uses the new one` }]
+    // The new process has empty disks. The replicas are left out of the comparison, or they would be described as
+    // deleted.
     if (startsSecondProcess(step, broker) && isServing(before, broker) && !isServing(after, broker))
       return [
         ...timeline.happenings({ ...before, replicas: after.replicas }, after, step, where),

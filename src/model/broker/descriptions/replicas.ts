@@ -24,6 +24,7 @@ export function describeReplica(before: DataPlane, after: DataPlane, context: Re
   if (is === null) return wasUp ? [{ who, does: "deletes its replica" }] : []
   const response = describeLeaderResponse(before, after, context, is.leader)
   const records = describeLogChange(was, is, wasUp, response)
+  // If the step truncates records, the timeline omits the line that says that the leader lacks them.
   const cutOff = `${who} ${describeDivergentRecords(formatRecords(was?.log.slice(is.log.length) ?? []))}`
   const others = [...describeFollower(was, is, after, context, response), ...describeLeader(was, is, after, context)]
   const hasMoved = is.highWatermark !== (was?.highWatermark ?? 0)
@@ -40,7 +41,10 @@ export function describeReplica(before: DataPlane, after: DataPlane, context: Re
   ]
 }
 
-/** Whom a replica follows, or that it leads. A new epoch of the same leader matters if one was missed, or the log changed. */
+/**
+ * Whom a replica follows, or that it leads. A new epoch of the same leader matters if one was missed, or the log
+ * changed. `missed` means that the replica has skipped at least one leader epoch.
+ */
 function describeRole(was: Replica | null, is: Replica, isLogChanged: boolean): readonly string[] {
   const { leader, leaderEpoch: epoch } = is
   const isNewTopic = was !== null && was.topicId !== is.topicId

@@ -20,7 +20,11 @@ export const fillViolationTemplate = (places: ViolationTemplates, where: Where, 
 export const describeKafkaViolation = (where: Where, property: string): string | undefined =>
   fillViolationTemplate(violationTemplates, where, property)
 
-/** Fields that a sentence cannot use as they are. */
+/**
+ * Turns the fields of `where` that are not text into words. `read` and `now` are record values, and `answers` and
+ * `expected` are metadata responses. Fields such as `broker1` hold each broker's entry at one offset, and become
+ * `copies`. An empty list of `controllers` is removed, so that the template without that field is used.
+ */
 function deriveFields(where: Where): Where {
   const { read, now, answers, expected, before } = where
   const copies = Object.entries(where).flatMap(([name, entry]) => {

@@ -1,3 +1,7 @@
+/**
+ * The types of the functions in `known-settings.ts`, which run while a scenario is read. A user can give a value under
+ * Kafka's name (`enable.idempotence`) or under the model's own key (`kafka.producer`).
+ */
 /** What a setting can depend on. Paths are dotted, such as `kafka.producer`. */
 export interface SettingFacts {
   /** The value at a path of the complete configuration. */

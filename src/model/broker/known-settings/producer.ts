@@ -12,7 +12,11 @@ const reliablySince = "3.2.0"
 
 const listAcks = ({ at }: SettingFacts): readonly string[] => at("kafka.acks") as readonly string[]
 
-/** The model's own key `producer` outranks the defaults of the release. */
+/**
+ * Returns the value to `set` for `kafka.producer`, and `notes` for the user. `facts.written` is a value that the user
+ * gave under Kafka's name, and `facts.at` is a value of the complete configuration. If the user has set the model's own
+ * key `producer`, that outranks the defaults of the release.
+ */
 export function resolveProducer(facts: SettingFacts): SettingOutcome {
   const [idempotence, retries] = [facts.written("enable.idempotence"), facts.written("retries")]
   if (idempotence === "true") return { notes: describeConflicts(facts) }
@@ -39,9 +43,14 @@ function describeConflicts(facts: SettingFacts): readonly string[] {
   )
 }
 
+/** Whether there are clients, and their producer has the model's default because the user has chosen none. */
 const isOpen = (facts: SettingFacts): boolean =>
   facts.at("kafka.clients") !== 0 && !facts.isGiven("kafka", "producer") && facts.at("kafka.producer") === "givesUp"
 
+/**
+ * The `assume…` functions tell the user of a default that differs from Kafka's: they return the model's `value` and the
+ * one `inKafka`, or undefined if there is nothing to report.
+ */
 export const assumeRetries = (facts: SettingFacts): AssumedValue | undefined =>
   isOpen(facts) && !facts.isBefore(retriesSince) ? { value: 0, inKafka: 2 ** 31 - 1 } : undefined
 

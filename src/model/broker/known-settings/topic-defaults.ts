@@ -7,7 +7,11 @@ type TopicKey = "minInsyncReplicas" | "replicationFactor"
 
 const offsetsTopic = "transactions.offsetsTopic"
 
-/** The values of the topics for which the user gave none. */
+/**
+ * The values of the topics for which the user gave none. Such a value is called open. The `assume…` functions report
+ * open values that differ from Kafka's default, as the model's `value` and the one `inKafka`. `at` reads the complete
+ * configuration, and `written` a value that the user gave under Kafka's name.
+ */
 function listOpenValues({ at, isGiven }: SettingFacts, key: TopicKey): readonly number[] {
   const topics = Object.entries(at("kafka.topics") as Readonly<Record<string, Readonly<Record<TopicKey, number>>>>)
   const isStated = (topic: object): boolean => key === "replicationFactor" && "replicas" in topic
@@ -31,7 +35,10 @@ export function assumeMinInsyncReplicas(facts: SettingFacts): AssumedValue | und
   return compareWithOne([...listOpenValues(facts, "minInsyncReplicas"), ...(isOpen ? [Number(facts.at(path))] : [])])
 }
 
-/** Before Kafka 3.7, a topic with fewer replicas than its minimum takes no write (KAFKA-15583). */
+/**
+ * Before Kafka 3.7, a topic with fewer replicas than its minimum takes no write (KAFKA-15583). For such a release, this
+ * keeps the model from lowering the minimum of an internal topic to its number of replicas.
+ */
 const keepMinimum = ({ at }: SettingFacts, topic: string): SettingOutcome["set"] =>
   at("kafka.minInsyncReplicasLimit") === "asConfigured" ? { [`${topic}.minMayExceedReplicas`]: true } : {}
 

@@ -12,8 +12,11 @@ interface Deleted {
 }
 
 /**
- * Keeps the fetches of a deleted replica, and their responses, out of a later topic of the same name. They get the id of
- * the deleted topic, which leaders and followers compare with their own.
+ * Keeps the fetches of a deleted replica, and their responses, out of a later topic of the same name. They get the id
+ * of the deleted topic, which leaders and followers compare with their own.
+ *
+ * The rule choice says which fetches are marked: none (`applied`), all (`ignored`), or, as in Kafka, those whose
+ * fetcher thread ends with this replica. A thread that keeps running still receives its late response.
  */
 export function abandonFetches(kafka: Kafka, draft: Draft<DataPlane>, deleted: Deleted): void {
   const rule = kafka.behaviour.fetchAfterDeletion

@@ -38,6 +38,7 @@ export function completeWaitingProduces(
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership) return
+  // A shortcut: by Kafka's rule, no request at or above the high watermark is complete. A user's rule is always asked.
   if (!leadership.waiting.some(({ offset }) => replacedRules.acknowledge || offset < replica.highWatermark)) return
   const known = buildLeaderInput(kafka, draft, broker, partition)
   const waiting: WaitingProduce[] = []
@@ -116,6 +117,7 @@ function hasStored(
   // A leader cannot know of that loss. It has no reason to count the copy once the broker has left its ISR.
   if (hasLostCopy && isInSync) return true
   // The retry of a record from an earlier epoch is acknowledged without a new fetch.
+  // The last case is a replica that was deleted since. It counts if the leader knows that it had the record.
   const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
   return candidate?.topicId !== topicId && hasFetched
 }

@@ -18,9 +18,10 @@ import { requiredReplicas } from "./leader-input.ts"
 import { append, logEnd } from "./log.ts"
 
 /**
- * Appends a producer's batch at the leader, unless an idempotent producer has sent it before. With acks=all the ISR must
- * be large enough, and the request then waits for the high watermark. Returns its first offset, or the error if the leader rejects it
- * (Partition.appendRecordsToLeader).
+ * Appends a producer's batch at the leader, unless an idempotent producer has sent it before. With acks=all the ISR
+ * must be large enough, and the request then waits for the high watermark. Returns its first offset, or the error if
+ * the leader rejects it (Partition.appendRecordsToLeader). `value` is the batch's first record, `more` has the others,
+ * and `stamp` has an idempotent producer's id, epoch and sequence number.
  */
 export function appendAsLeader(
   kafka: Kafka,

@@ -33,6 +33,7 @@ export function applyFetchResult(
   replica.fetcher.awaiting = false
   if ("entry" in result) return applyRecord(behaviour, replica, result)
   if ("error" in result) return applyError(replica.fetcher, result.error, isOutdated)
+  // The response says that the logs diverge. The next two cases are old releases, which did not truncate at once.
   const empty = treatAsEmptyResponse(result)
   if (empty !== null) return applyRecord(behaviour, replica, empty)
   if (postponesTruncation(behaviour)) return postponeTruncation(behaviour, replica, result)
@@ -42,7 +43,9 @@ export function applyFetchResult(
 
 /**
  * Appends the batch, and takes the leader's high watermark and log start. A log rejects a start above its high
- * watermark, and then the fetcher fails (ReplicaFetcherThread.processPartitionData).
+ * watermark, and then the fetcher fails (ReplicaFetcherThread.processPartitionData). `entry` is the batch's first
+ * record and `more` has the rest. `gap` has placeholders for the offsets before it that compaction has freed. Returns
+ * false if the fetcher has failed.
  */
 function applyRecord(
   behaviour: BrokerBehaviour,
@@ -65,7 +68,10 @@ function fail({ fetcher }: Draft<Replica>): false {
   return false
 }
 
-/** Requests that other errors reject are sent again later, by `RetryFetch`. */
+/**
+ * Returns whether the follower sends its next request at once, which it does only to ask for the leader's log range.
+ * After other errors, `RetryFetch` sends the request again later, unless the follower is fenced.
+ */
 function applyError(fetcher: Draft<ReplicaFetcher>, error: FetchError, isOutdated: boolean): boolean {
   if (error === "FENCED_LEADER_EPOCH" && !isOutdated) fetcher.state = "fenced"
   if (error === "OFFSET_OUT_OF_RANGE") fetcher.state = "outOfRange"

@@ -34,7 +34,7 @@ export const postponesTruncation = ({ divergingResponse, lateTruncation }: Broke
 
 /**
  * In older versions a diverging response only stores where to truncate. Some also took the leader's high watermark at
- * once (KAFKA-14704).
+ * once (KAFKA-14704). It returns false, which tells `applyFetchResult` that the follower has no request to send yet.
  */
 export function postponeTruncation(
   behaviour: BrokerBehaviour,

@@ -21,7 +21,8 @@ import { truncateFollower } from "./truncation.ts"
 /**
  * Makes a replica a follower in a new leader epoch: it gives up leadership and fetches from its log end. The leader's
  * response says whether it must truncate. Only a log without epochs is truncated now, to its high watermark
- * (Partition.makeFollower, ReplicaManager.makeFollowers).
+ * (Partition.makeFollower, ReplicaManager.makeFollowers). `next` is the partition's new state from the controller, and
+ * `before` has the leader and the epoch that the replica knew until now.
  */
 export function becomeFollower(
   kafka: Kafka,
@@ -70,8 +71,10 @@ export function sendNextRequest(
     fetcher.state = "fetching"
     const lastFetchedEpoch = omitsLastEpoch(behaviour) ? null : lastEpoch
     request = { kind: "Fetch", partition, offset: logEnd(replica), leaderEpoch, lastFetchedEpoch }
+    // A fix that no release has needs the last epoch even in versions whose fetches do not carry it.
     if (lastFetchedEpoch === null && lastEpoch !== null && distrustsDeletedEpochs(behaviour))
       request.lastEpoch = lastEpoch
+    // The leader uses the follower's log start only to choose a replica for consumers.
     if (behaviour.consumerReplica === "follower" && replica.logStart > 0) request.logStart = replica.logStart
   }
   if (kafka.sendsTopicIds) request.topicId = replica.topicId

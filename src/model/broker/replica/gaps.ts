@@ -11,7 +11,10 @@ export const gapEntry = (epoch: number): ReplicaLogEntry => ({ epoch, value: noB
 export const isGap = (entry: object | null | undefined): boolean =>
   (entry as ReplicaLogEntry | undefined)?.value === noBatch
 
-/** Whether an entry says more than a follower can read from the bytes at its offset. */
+/**
+ * Whether compaction has removed or emptied this entry. The replica may still keep producer state or a marker in it,
+ * which a real follower could not read from the log, and so must not be replicated.
+ */
 export const isCleaned = (entry: ReplicaLogEntry | null): boolean => isGap(entry) || entry?.hasLostMarker === true
 
 /** The first offset from a given one on that is not in a gap. */
@@ -21,7 +24,10 @@ export function skipGap({ log, logStart }: Replica, offset: number): number {
   return at
 }
 
-/** What a follower gets from a cleaned part of a log: the next batch, and nothing of what its leader remembers of removed ones. */
+/**
+ * The response to a fetch from a cleaned part of a log: placeholders for the `gap`, and then the next batch, as its
+ * first `entry` and `more`. It has nothing of what the leader remembers of removed batches.
+ */
 export function fetchFromCleanedLog(
   leader: Replica,
   offset: number,

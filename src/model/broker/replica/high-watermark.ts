@@ -44,6 +44,8 @@ export function advanceHighWatermark(
     logEndOffsets: leadership.followers,
   }
   const original = (input: HighWatermarkInput) => nextHighWatermark(behaviour, input, () => input.minInsyncReplicas)
+  // Both branches apply the same rule unless a user has replaced it. The second reads less of the state, which makes
+  // searches faster.
   const next = replacedRules.highWatermark
     ? applyRule(replacedRules, "highWatermark", buildLeaderInput(kafka, draft, broker, partition), original)
     : nextHighWatermark(behaviour, positions, () => requiredReplicas(kafka, draft, broker, partition))

@@ -48,6 +48,7 @@ export function mayJoinIsr(
   if (leadership === null || leadership.isr.includes(follower) || fetchOffset === null) return false
   const isEligible = () => storedIsr.isEligible(state, leader, follower, leadership)
   const canChange = () => storedIsr.canChange(kafka, state, leader, partition, leadership)
+  // Without a user's rule, the same test runs without the full input, because a step that reads less is faster.
   if (!replacedRules.joinIsr) {
     const known = { fetchOffset, highWatermark: replica.highWatermark, leaderEpochStartOffset: leadership.startOffset }
     return isInSync(behaviour, known, isEligible) && canChange()
@@ -80,6 +81,7 @@ export function buildIsrChange(
   return { ...change, brokerEpochs: Object.fromEntries(epochs) }
 }
 
+/** Whether this change is the one that the leader still waits for, in the same leader epoch and partition epoch. */
 export const isPending = ({ leadership, leaderEpoch, partitionEpoch }: Replica, change: IsrChange): boolean =>
   leadership?.pending != null &&
   leaderEpoch === change.leaderEpoch &&
@@ -111,6 +113,7 @@ export function settleIsrChange(
   if (!leavesHighWatermark(kafka.behaviour)) advanceHighWatermark(kafka, draft, id, partition)
 }
 
+/** Whether a leader sends the same request again after this error. */
 export const isRetried = (error: AlterPartitionError): boolean =>
   error === "NOT_CONTROLLER" || error === "STALE_BROKER_EPOCH"
 

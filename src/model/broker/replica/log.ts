@@ -76,8 +76,10 @@ export function truncate(
 }
 
 /**
- * A replica reads its producer state from a snapshot at its log end. That costs a batch only in a log with several, and only a
- * producer that pipelines retries another batch than its last.
+ * After a restart or a truncation, a replica reads its producer state from a snapshot at its log end, which has only
+ * the last batch of each producer. `snapshotOffset` records that. It is left out where it cannot matter, to save
+ * states: in a log of at most one record, and unless an idempotent producer pipelines, since only that one retries an
+ * earlier batch than its last.
  */
 const loadSnapshot = (behaviour: SnapshotRules, replica: Pick<Replica, "log">): Pick<Replica, "snapshotOffset"> =>
   behaviour.pipelining && behaviour.producer === "idempotent" && logEnd(replica) > 1 && !snapshotsAllBatches(behaviour)
@@ -95,7 +97,10 @@ export function startLogAt(behaviour: BrokerBehaviour, replica: Draft<Replica>, 
   replica.epochs = epochsFrom(replica.epochs, offset)
 }
 
-/** A broker knows the last batches of a producer until the producer's id expires (ProducerStateManager). */
+/**
+ * A broker knows the last batches of a producer until the producer's id expires (ProducerStateManager). So before the
+ * records below `end` are deleted, the last record of each batch is noted in `deletedBatches`.
+ */
 function rememberProducers(replica: Draft<Replica>, end: number): void {
   const deleted = replica.log.slice(replica.logStart, end).flatMap((entry, at) => {
     const offset = replica.logStart + at

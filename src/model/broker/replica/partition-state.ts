@@ -10,9 +10,9 @@ import { emptyReplica, setHighWatermark } from "./log.ts"
 
 /**
  * Applies the state of one partition from a LeaderAndIsr request, if its leader epoch is newer than the replica's. If
- * the broker does not know that the leader is alive, it only takes the log into use. A replica that leads then continues
- * leading in its old epoch (ReplicaManager.becomeLeaderOrFollower, makeFollowers). A replica on a failed disk does
- * nothing.
+ * the broker does not know that the leader is alive, it only takes the log into use. A replica that leads then
+ * continues leading in its old epoch (ReplicaManager.becomeLeaderOrFollower, makeFollowers). A replica on a failed disk
+ * does nothing. `follow` makes the replica a follower. A fault passes a version of it that starts no fetcher.
  */
 export function applyPartitionState(
   kafka: Kafka,

@@ -56,6 +56,8 @@ export function serveFollowerFetch(
   if (fetch.offset < replica.logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE" }
   if (rejectsDeletedEpoch(behaviour, replica, fetch)) return { error: "OFFSET_OUT_OF_RANGE" }
   const fetched = { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
+  // A response has one whole batch: its first `entry`, and `more` if it has several records. After compaction, that is
+  // the next batch behind the gap.
   if (isCleaned(fetched.entry)) return { ...fetched, ...fetchFromCleanedLog(replica, fetch.offset) }
   let end = fetch.offset + 1
   while (replica.log[end]?.offsetDelta) end += 1

@@ -10,6 +10,10 @@ import { epochEnd, logEnd, truncate } from "./log.ts"
 
 export type FollowerId = Pick<TruncateInput, "follower" | "partition">
 
+/**
+ * Why a follower truncates: it starts to follow in a `newLeaderEpoch`, the leader has said where an epoch ends
+ * (`epochEnd`), or its fetch was `outOfRange` and the leader's log is shorter.
+ */
 type TruncationCause = Pick<TruncateInput, "reason"> &
   Partial<Pick<TruncateInput, "leaderEpochEnd" | "leaderLogEndOffset">>
 
@@ -52,6 +56,7 @@ export function truncateFollower(
     leaderEpochEnd: leaderEpochEnd && { ...leaderEpochEnd },
     leaderLogEndOffset,
   }
+  // A user's rule returns only an offset. Whether the follower must ask again always comes from Kafka's own rule.
   const usual = findTruncation(behaviour, input)
   const offset = applyRule(
     replacedRules,

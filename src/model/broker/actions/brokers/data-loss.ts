@@ -15,10 +15,13 @@ import type { CommittedPartition, StoredMetadata } from "../../stored-metadata.t
 
 /**
  * Damages the logs of a broker before it restarts, and records for the properties which records are lost. Kafka
- * guarantees nothing about records that a member of the ISR has lost (KIP-966). A broker counts as a member if the metadata
- * or any leader has it in the ISR. It also counts if a leader is about to add it while its earlier registration still
- * exists, because the controller cannot know of the restart yet. With KRaft, so does the only replica that can
- * still lead, in the ISR or not.
+ * guarantees nothing about records that a member of the ISR has lost (KIP-966). A broker counts as a member if the
+ * metadata or any leader has it in the ISR. It also counts if a leader is about to add it while its earlier
+ * registration still exists, because the controller cannot know of the restart yet. With KRaft, so does the only
+ * replica that can still lead, in the ISR or not.
+ *
+ * `damage` returns what is left of a replica, or null if all of it is lost. It may change the replica in place, so all
+ * that the history needs is read before.
  */
 export function loseData(
   kafka: Kafka,
@@ -41,6 +44,7 @@ export function loseData(
       isInKnownIsr(kafka, draft, broker, partition, isRegistered)
     // If retention has deleted the last record, only an upper bound of its epoch is known.
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
+    // A producer that retries without sequence numbers can send a lost record again, so the properties need its value.
     const values = kafka.behaviour.producer === "retries" && !kafka.isServed && replica.log.map((entry) => entry?.value)
     const { topicId } = replica
     const log = kafka.isServed ? [] : [...current(replica.log)]

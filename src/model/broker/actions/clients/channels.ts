@@ -29,7 +29,9 @@ export const handleRequest = <K extends ClientMessage["kind"]>(
     guard(state, { broker, client }) {
       const request = peekMessage(state.clientChannels, state.links, clientProcess(client), brokerProcess(broker))
       if (request?.kind !== kind || !isServing(state, broker)) return false
+      // A pipelined request waits until the broker has responded to the previous one on its connection.
       if (kind === "Produce" && isPipelined(kafka) && isMuted(kafka, state, clientProcess(client), broker)) return false
+      // In old releases a leader serves no client of a partition while it writes that partition's ISR to ZooKeeper.
       return !("partition" in request) || kafka.storedIsr.isWaiting?.(kafka, state, broker, request.partition) !== true
     },
     effect(draft, pair) {

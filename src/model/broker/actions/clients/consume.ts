@@ -39,6 +39,8 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
       if (state.replicas[replicaName(broker, partition)] == null) return false
       const { leaderEpoch } = metadata
       const offset = positionOf(consumer, partition)
+      // The guard previews the broker's response, and leaves out a fetch that would change nothing. A consumer that
+      // would find a truncation must validate its position first (`ValidatePosition`).
       const result = readRecord(kafka, state, broker, { partition, offset, leaderEpoch })
       if (result === null) return false
       if ("preferred" in result && result.preferred === consumer.preferred[partition]) return false
@@ -95,6 +97,8 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
         return
       consumer.outstanding.consumer = null
       if (result === null) return
+      // `preferred` is the follower that the leader names for reading. If the offset is out of range at that follower,
+      // the consumer returns to the leader instead of resetting its offset.
       if ("preferred" in result) consumer.preferred[partition] = result.preferred
       else if ("error" in result) {
         if (result.error !== "OFFSET_OUT_OF_RANGE") consumer.stale = true
@@ -103,6 +107,7 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
       } else {
         const { topicId, value, epoch } = result
         const reader = { client: clientProcess(client), broker, partition }
+        // The value 0 stands for a transaction marker or an aborted record, which the application never sees.
         if (value === 0) recordSkip(draft, reader, offset)
         else recordRead(draft, reader, { topicId, offset, value }, epoch)
         consumer.positions[partition] = offset + 1

@@ -8,7 +8,10 @@ import { offsetActions } from "./offsets.ts"
 import { produceActions } from "./produce.ts"
 import { timeoutActions } from "./timeouts.ts"
 
-/** What clients request from brokers, each as a producer and a consumer. */
+/**
+ * What clients request from brokers, each as a producer and a consumer. `keepOlderFields` makes each action also update
+ * the deprecated fields of a client, which users' programs may still read.
+ */
 export const clientActions = (kafka: Kafka): Action<DataPlane>[] =>
   [
     ...produceActions(kafka),

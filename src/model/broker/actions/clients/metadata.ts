@@ -27,6 +27,8 @@ export function metadataActions(kafka: Kafka): Action<DataPlane>[] {
     guard(state, { broker, client: id }) {
       const name = clientProcess(id)
       const client = state.clients[name]
+      // A client's one metadata request is kept in `outstanding.producer`. With `produceRequests: 1`, it also waits
+      // until no produce request is in flight.
       if (!client || client.outstanding.producer !== null) return false
       if (hasOneRequest(kafka) && client.pipeline.requests.length > 0) return false
       if (!canReach(state, name, broker) || !knowsBroker(kafka, client.metadata, broker)) return false

@@ -23,6 +23,7 @@ import { handleRequest, handleResponse } from "./channels.ts"
 export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
   const choices = clientsAndPartitions(kafka)
 
+  // The application asks for the end offset. `Consume` sends the same request when a consumer has no position.
   const lookUpLatestOffset = action<DataPlane, ClientAndPartition>("LookUpLatestOffset", {
     kind: "workload",
     spends: "offsetLookups",
@@ -65,6 +66,8 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
     },
   )
 
+  // After a leader change, a consumer asks where the epoch of its last record ends (KIP-320). The guard previews the
+  // response, so this step exists only if it would show a truncation.
   const validatePosition = action<DataPlane, ClientAndPartition>("ValidatePosition", {
     kind: "protocol",
     cites: ["kafka.consumer-validation"],

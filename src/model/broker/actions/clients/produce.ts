@@ -66,6 +66,8 @@ const handleProduce = (kafka: Kafka): Action<DataPlane> =>
       const result = appendAsLeader(kafka, draft, broker, clientProcess(client), request)
       const error = typeof result === "number" ? null : result
       const { partition, value, acks } = request
+      // With acks=all, the response is sent later, when the high watermark passes the record. An abandoned request gets
+      // none, because its producer has closed the connection.
       const waitsForReplicas = acks === "all" && error === null
       return acks === "0" || waitsForReplicas || request.isAbandoned
         ? null
@@ -109,6 +111,7 @@ function retryProduce(kafka: Kafka): Action<DataPlane> {
       const batch = producer && findNextRetry(producer.pipeline, partition)
       if (batch === undefined) return false
       const leader = findReadyLeader(kafka, state, name, batch.partition)
+      // A retry that the leader would reject again for its small ISR is left out, so that a run can come to rest.
       return leader !== null && canReach(state, name, leader) && wouldAccept(kafka, state, leader, batch)
     },
     effect(draft, { client, partition }) {

@@ -51,6 +51,8 @@ const requestTimesOut = (kafka: Kafka): Action<DataPlane> =>
       client.stale = true
       if (request.kind === "Fetch") delete client.preferred[request.partition]
       if (request.kind === "Produce") {
+        // A record that is kept as a batch will be sent again. Closing the connection drops a late response to this
+        // attempt.
         const isRetried = client.pipeline.batches.some(({ value }) => value === request.value)
         if (isRetried) closeConnection(draft, name, request.broker)
         endRequest(kafka, client.pipeline, request.value)
@@ -93,6 +95,7 @@ const connectionTimesOut = (kafka: Kafka): Action<DataPlane> =>
       for (const { value } of requestsTo(producer.pipeline, broker)) endRequest(kafka, producer.pipeline, value)
       producer.stale = true
       closeConnection(draft, name, broker)
+      // The broker may still append the records that are in flight, but it sends no response to an abandoned request.
       for (const message of draft.clientChannels[linkName(name, brokerProcess(broker))] ?? [])
         if (message.kind === "Produce") message.isAbandoned = true
     },

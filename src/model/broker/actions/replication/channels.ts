@@ -48,7 +48,11 @@ export const followersAndLeaders = ({ brokers, partitions }: Kafka): ReplicaPair
       .flatMap((leader) => partitions.map((partition) => ({ follower, leader, partition }))),
   )
 
-/** Tells the engine that the guard of an action is false without a message of this kind. Its choices must be `followersAndLeaders`. */
+/**
+ * Speeds up an action that handles messages of one kind, and changes no behaviour. The engine then calls the guard only
+ * for the partitions that have such a message. The choices must be `followersAndLeaders`, in which each pair of brokers
+ * has `size` consecutive choices, one for each partition.
+ */
 export function receiving(
   { partitions }: Kafka,
   kind: FetchMessage["kind"],

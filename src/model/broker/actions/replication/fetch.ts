@@ -89,7 +89,10 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
       const response = takeMessage(draft, leader, follower, "FetchResponse", partition)
       const replica = findAwaitingReplica(draft, { follower, leader, partition }, "fetching", response)
       if (replica === null) return
+      // The follower's log has changed since it sent this fetch, so the response no longer fits.
       if (response.offset !== logEnd(replica)) return
+      // The result says whether the follower has a request to send now. In old releases, a failure ends the fetcher
+      // thread, and with it all partitions of this leader (`failTogether`).
       if (applyFetchResult(kafka, replica, { follower, partition }, response))
         sendNextRequest(kafka, draft, follower, partition)
       else if (replica.fetcher.state === "failed") failTogether(kafka, draft, follower, leader)
@@ -120,12 +123,14 @@ export function retryFetchAction(kafka: Kafka): Action<DataPlane> {
       const { leader } = replica
       if (!connected(state.links, brokerProcess(follower), brokerProcess(leader)) || !isUp(state, leader)) return false
       if (!isUp(state, follower)) return false
+      // No request is outstanding, as after an error response. A retry that would get the same error is left out.
       if (!fetcher.awaiting) {
         const leaderReplica = state.replicas[replicaName(leader, partition)]
         if (!leaderReplica?.leadership || leaderReplica.leaderEpoch < replica.leaderEpoch) return false
         if (kafka.sendsTopicIds && leaderReplica.topicId !== replica.topicId) return false
         return leaderReplica.replicas.includes(follower) || servesRemovedReplicas(behaviour)
       }
+      // The follower awaits a response. If neither the request nor the response is in flight, one of them was lost.
       const hasMessage = (from: BrokerId, to: BrokerId) =>
         state.fetchChannels[linkName(brokerProcess(from), brokerProcess(to))]?.some(
           (message) => message.partition === partition,

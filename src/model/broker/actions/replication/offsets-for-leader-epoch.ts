@@ -61,6 +61,7 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
         if (result.error === "FENCED_LEADER_EPOCH") replica.fetcher.state = "fenced"
         return
       }
+      // If the truncation is not complete, the fetcher stays in `truncating`, and next asks about an earlier epoch.
       if (truncateFollower(kafka, replica, { follower, partition }, { reason: "epochEnd", leaderEpochEnd: result.end }))
         replica.fetcher.state = "fetching"
       sendNextRequest(kafka, draft, follower, partition)

@@ -27,6 +27,8 @@ export function postponedTruncationActions(kafka: Kafka): Action<DataPlane>[] {
     },
     effect(draft, { follower, partition }) {
       const replica = draft.replicas[replicaName(follower, partition)]
+      // Both fields hold the epoch end from the response. `fetcher.diverging` is lost when the replica's role changes.
+      // `truncatesTo` outlasts that, for the releases that truncated even then.
       const diverging = replica?.truncatesTo ?? replica?.fetcher?.diverging
       if (!replica || diverging === undefined) return
       truncateFollower(kafka, replica, { follower, partition }, { reason: "epochEnd", leaderEpochEnd: diverging })

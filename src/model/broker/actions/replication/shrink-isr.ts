@@ -96,7 +96,11 @@ export const removeLaggingFollowers = (kafka: Kafka): Action<DataPlane> =>
     effect: (draft, { followers, ...led }) => removeFromIsr(kafka, draft, led, followers),
   })
 
-/** `leaving` are the followers that the same change already removes. */
+/**
+ * Whether the leader removes a follower in the normal course of the protocol: because it cannot catch up, or because a
+ * user's rule says so. The lag time can run out without a fault only for a follower that cannot fetch. `leaving` are
+ * the followers that the same change already removes.
+ */
 function leavesWithoutFault(
   kafka: Kafka,
   state: Visible<DataPlane>,
@@ -109,6 +113,7 @@ function leavesWithoutFault(
   return applyLeaveIsr(kafka, state, pair, { isLagTimeExceeded: false, leaving })
 }
 
+/** Whether the leader would remove a follower that can catch up, if that follower were too slow. */
 function leavesIfSlow(kafka: Kafka, state: Visible<DataPlane>, pair: ReplicaPair): boolean {
   if (!isCandidate(kafka, state, pair) || cannotCatchUp(state, pair)) return false
   return !kafka.replacedRules.leaveIsr || applyLeaveIsr(kafka, state, pair, { isLagTimeExceeded: true })

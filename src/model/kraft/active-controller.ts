@@ -16,7 +16,10 @@ import type {
   VersionedMetadata,
 } from "./state.ts"
 
-/** What a new controller remembers: nothing but the brokers that are not fenced. */
+/**
+ * What a new controller remembers. It has a session for each broker that is not fenced, so that a dead one is fenced
+ * when its session expires. It knows of no controlled shutdown (`stopping`).
+ */
 export function newController(
   { brokers: all }: Pick<Kafka, "brokers">,
   rules: KraftBehaviour,
@@ -32,7 +35,9 @@ export const canRespond = (rules: KraftBehaviour, log: MetadataLog, offset: numb
 
 /**
  * Drops the responses about records that were not committed when the controller was replaced, even though the next
- * controller may still commit some of those records. `keeps` is the last offset that survives.
+ * controller may still commit some of those records. `keeps` is the last offset that survives. `committedAt` is the
+ * offset that an AlterPartition response waits for, and `registering` is the offset of a registration whose response
+ * the broker waits for.
  */
 export function dropResponses(draft: Draft<KraftCluster>, keeps: number): void {
   const { metadataLog, controllerChannels, followers } = draft

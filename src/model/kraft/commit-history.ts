@@ -46,7 +46,10 @@ function forgetLostPartitions(draft: Draft<KraftCluster>): void {
       delete reassigned[partition]
 }
 
-/** Once a broker has registered after a data loss, that loss explains nothing at its later restarts. */
+/**
+ * Once a broker has registered after a data loss, that loss explains nothing at its later restarts. `history.lossy`
+ * lists the brokers that have lost records, and a broker epoch is the offset of the registration.
+ */
 function recordRegistrations(draft: Draft<KraftCluster>, committed: number): void {
   const { history } = draft
   const waiting = history.lossy.filter(
@@ -55,7 +58,10 @@ function recordRegistrations(draft: Draft<KraftCluster>, committed: number): voi
   if (waiting.length < history.lossy.length) history.lossy = waiting
 }
 
-/** Forgets the reassignment requests that came before the one whose target is now committed. */
+/**
+ * Forgets the reassignment requests that came before the one whose target is now committed. `asked` lists a partition's
+ * requested targets, the oldest first. `isNewest` says that the whole log is committed.
+ */
 function recordReassignments({ history }: Draft<KraftCluster>, metadata: MetadataImage, isNewest: boolean): void {
   for (const [partition, registration] of Object.entries(metadata.partitions)) {
     const known = history.reassigned[partition]
@@ -69,8 +75,10 @@ function recordReassignments({ history }: Draft<KraftCluster>, metadata: Metadat
 }
 
 /**
- * If no replica is eligible, the controller falls back on the last leader, which was the last member of the ISR. Kafka guarantees
- * nothing about records that this broker has lost from its disk (KIP-966).
+ * If no replica is eligible, the controller falls back on the last leader, which was the last member of the ISR. Kafka
+ * guarantees nothing about records that this broker has lost from its disk (KIP-966). So `atRisk` exempts the records
+ * from that broker's log end on. `isRecovering` marks an unclean election, and `lostEpochs` has an entry only if the
+ * broker has lost records. There is no exemption if the controller has dropped an eligible replica without a reason.
  */
 function recordLastLeaders(
   { history, replicas }: Draft<KraftCluster>,

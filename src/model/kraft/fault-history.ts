@@ -11,7 +11,11 @@ import type { KraftCluster, MetadataImage } from "./state.ts"
 const isAvailable = (image: MetadataImage, broker: BrokerId, partition: PartitionName): boolean =>
   isActive(image, broker) && hasOnlineDirectory(image, broker, partition)
 
-/** Call it when the controller accepts a request for an unclean election. */
+/**
+ * Call it when the controller accepts a request for an unclean election. It records the election, so that the records
+ * which the winner lacks are exempt from the durability properties. It does not if the winner cannot lead, or was
+ * preferred to an available member of the ISR or ELR.
+ */
 export function recordRequestedElection(
   kafka: Kafka,
   draft: Draft<KraftCluster>,

@@ -6,7 +6,10 @@ import { type BrokerId, replicaName } from "../broker/index.ts"
 import { replaceFormerQuorumStep } from "./quorum/former-steps.ts"
 import type { KraftCluster } from "./state.ts"
 
-/** What stands for a step that the model refuses: nothing if it has happened already. Undefined if no version allowed it. */
+/**
+ * Called when an old trace is read, for a step that today's model refuses. Returns the steps to run in its place, which
+ * are none if its effect has happened already. Undefined if no version allowed the step.
+ */
 export function replaceFormerStep(state: KraftCluster, step: Step): readonly Step[] | undefined {
   const { broker, follower, partition } = (step.choice ?? {}) as ReplicaPair & { readonly broker: BrokerId }
   const hasShutDown = (one: BrokerId): boolean =>

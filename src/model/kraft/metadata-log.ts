@@ -41,7 +41,10 @@ export function append(draft: Draft<Log>, metadata: MetadataImage): number {
   return version.offset
 }
 
-/** The version that a leader appends to its log. */
+/**
+ * The version that a leader appends to its log. `voterRecord` marks only the batch that changes the voters, so it is
+ * not inherited. `readNext` carries on which voters this controller believes in.
+ */
 export function versionAfter(last: VersionedMetadata, changes: Partial<VersionedMetadata>): VersionedMetadata {
   const { voterRecord: _, ...kept } = last
   return readNext(last, { ...kept, offset: last.offset + 1, ...changes })
@@ -51,7 +54,11 @@ export function versionAfter(last: VersionedMetadata, changes: Partial<Versioned
 export const isChangingVoters = ({ metadataLog: { versions, committed } }: Log): boolean =>
   versions.some(({ offset, voterRecord }) => offset > committed && voterRecord === "change")
 
-/** Leaves out the versions that nobody will read again. */
+/**
+ * Leaves out the versions that nobody will read again. This keeps states small, and lets those that differ only in
+ * their past be equal. It keeps all versions from the lowest of these on: the committed offset, each broker's
+ * `position`, each controller's last flushed offset (`onDisk`), and the offsets of `findRereadStart`.
+ */
 export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" | "followers" | "quorum">>): void {
   const { versions, committed } = draft.metadataLog
   const voters = Object.values(draft.quorum)

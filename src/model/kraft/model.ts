@@ -140,6 +140,8 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     ),
     kraftSchedule,
   )
+  // The model is built in layers. `plain` starts cold and has the cluster's own actions, `cold` adds transactions and a
+  // user's changes, and the result has the configured start state and `prompt`. A sole voter leads from its start.
   const formatted = coldStart(config, kafka, voters)
   const started = voters.length === 0 ? formatted : applyEffect(formatted, (draft) => leadIfAlone(kraft, draft, 1))
   const plain: Model<KraftCluster> = {
@@ -177,8 +179,11 @@ const withNewTopics = ({ kafka, rules }: Kraft, state: KraftCluster): KraftClust
   })
 
 /**
- * How `check` searches the controllers alone. Single votes show races within an election. Elections in one step leave room for
- * several leaders in a row. Undefined where the quorum is one process.
+ * How `check` searches the controllers alone. Single votes show races within an election. Elections in one step leave
+ * room for several leaders in a row. Undefined where the quorum is one process.
+ *
+ * `actions` are the only ones that these searches take, `about` is a phrase for the report, `work` has their budgets,
+ * and `settings` has the configuration overrides of each search.
  */
 export function planQuorumSearch(config: KraftClusterConfig) {
   const voters = controllersOf(config)

@@ -92,6 +92,7 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
       const updates = draft.brokers[broker]?.isrUpdates
       const sent = updates?.[partition]?.inFlight
       if (!updates || !sent || sent.brokerEpoch !== brokerEpoch) return
+      // After a retriable error the request stays in `isrUpdates`, so that `RetryAlterPartition` sends it again.
       if ("error" in result && isRetried(result.error)) return
       delete updates[partition]
       settleIsrChange(kafka, draft, broker, partition, sent.change, result)

@@ -80,6 +80,16 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
   return [...registrationActions(kraft), readMetadataAction(kraft), heartbeat, shutDownBroker, stopWithoutController]
 }
 
+/**
+ * What a heartbeat does, besides giving the broker a session:
+ * - `renewsSession`: nothing else.
+ * - `unfences`: the broker has read its own registration, and is unfenced.
+ * - `mustReadOn`: in old releases, it stays fenced until it has read the committed offset, which `mustRead` stores.
+ * - `beginsToStop`: its leaderships move. `controller.stopping` stores the offset that the other brokers must read.
+ * - `waitsLonger`: in old releases, that offset moves to the end of the log.
+ * - `stops`: the controlled shutdown is complete, so the broker is fenced and its process ends.
+ * - `throws`: the controller hits a known bug, and nothing changes.
+ */
 type HeartbeatOutcome =
   | "renewsSession"
   | "unfences"

@@ -26,6 +26,8 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
     if (follower) follower.hasFailedDisk = true
   })
 
+  // The heartbeat that first reports the failed directory. It is possible while the registration's `offline` replicas
+  // differ from the broker's, unless that heartbeat would begin or end a shutdown, or make the controller throw.
   const report = action<KraftCluster, { readonly broker: BrokerId }>("ReportOfflineReplicas", {
     kind: "protocol",
     cites: [rule, "kraft.unfencing-report"],

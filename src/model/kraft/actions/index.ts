@@ -30,7 +30,11 @@ import { startSecondBroker } from "./second-broker.ts"
 import { sessionActions } from "./sessions.ts"
 import { createMissingTopic } from "./topic-creation.ts"
 
-/** An operator tells the controller that a broker is gone for good. Nothing may depend on it. */
+/**
+ * An operator tells the controller that a broker is gone for good. Nothing may depend on it. So it is workload, which
+ * healing never runs. It is impossible while a stale entry in the controller's ELR index would make the controller
+ * throw.
+ */
 const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, { readonly broker: BrokerId }>("UnregisterBroker", {
     kind: "workload",

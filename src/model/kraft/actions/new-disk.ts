@@ -9,7 +9,11 @@ import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
 
-/** A broker has created replicas, as new ones or on a new disk, and tells the controller where they are (AssignmentsManager). */
+/**
+ * A broker has created replicas, as new ones or on a new disk, and tells the controller where they are
+ * (AssignmentsManager). `listDueReports` has the replicas that the broker has yet to report, and all of them go into
+ * one batch. `unreported` lists those that it will not report, although the controller does not know their directory.
+ */
 export const assignReplicasToDirs = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, { readonly broker: BrokerId }>("AssignReplicasToDirs", {
     kind: "protocol",
@@ -22,6 +26,8 @@ export const assignReplicasToDirs = (kraft: Kraft): Action<KraftCluster> =>
     effect(draft, { broker }) {
       let { metadata } = newestVersion(draft)
       const follower = draft.followers[broker]
+      // Partition 0 comes last, because the changes of the other partitions read its replica count from before the
+      // request.
       for (const partition of firstPartitionsLast(listDueReports(draft, broker))) {
         metadata = withAssignedDirectory(kraft.rules, metadata, broker, partition)
         // The same change can end a reassignment that removes this replica. Then no version shows that it was reported.

@@ -29,6 +29,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
     effect(draft, { keeps }) {
       const { metadataLog } = draft
       metadataLog.versions = metadataLog.versions.filter(({ offset }) => offset <= keeps)
+      // Brokers get no response to requests whose records were not committed, and have to send them again.
       dropResponses(draft, keeps)
       const newest = newestVersion(draft)
       draft.controller = {

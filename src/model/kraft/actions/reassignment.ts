@@ -64,7 +64,10 @@ export const removeReplica = (kraft: Kraft): Action<KraftCluster> =>
       target.length > 1 && target.includes(broker) ? target.filter((other) => other !== broker) : undefined,
   )
 
-/** An administrator gives a partition any replicas, in any order. */
+/**
+ * An administrator gives a partition any replicas, in any order. The choices can be very many, so they are listed only
+ * on demand, and `isFreeTarget` checks a given one without the list.
+ */
 export const reassignPartition = (kraft: Kraft): Action<KraftCluster> =>
   reassignmentAction(
     kraft,
@@ -132,7 +135,10 @@ function targetIn({ partitions }: MetadataImage, { partition }: OnePartition): r
   return registration === undefined ? [] : targetReplicas(registration)
 }
 
-/** For the properties: records the requested target. */
+/**
+ * For the properties: records the requested target. `asked` lists the targets in the order of the requests, beginning
+ * with the replicas before the first one. `added` collects the brokers that the requests add.
+ */
 export function recordTarget(
   draft: Draft<KraftCluster>,
   choice: OnePartition,

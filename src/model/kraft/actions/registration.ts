@@ -16,7 +16,11 @@ interface Choice {
 
 const choicesOf = ({ kafka }: Kraft): readonly Choice[] => kafka.brokers.map((broker) => ({ broker }))
 
-/** A broker that has started registers, and waits for the response. */
+/**
+ * A broker that has started registers, and waits for the response. The controller rejects it while the previous process
+ * still has a session. `followers[broker].registering` is the offset of the registration record. Once that is
+ * committed, the broker gets the response, and the offset becomes its broker epoch.
+ */
 export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
   const { rules } = kraft
   const choices = choicesOf(kraft)
@@ -59,6 +63,10 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
   return [registerBroker, learnRegistration]
 }
 
+/**
+ * What a new process registers with. It has stopped cleanly if its clean shutdown file (`stoppedCleanly`) has the epoch
+ * of its last registration. `disk` stands for the ids of its log directories.
+ */
 function newIncarnation(state: Visible<KraftCluster>, broker: BrokerId): BrokerIncarnation {
   const { offset, metadata } = newestVersion(state)
   const follower = state.followers[broker]

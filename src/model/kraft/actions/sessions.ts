@@ -12,7 +12,11 @@ import { append, newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
 import type { KraftCluster } from "../state.ts"
 
-/** The controller fences a broker that it has not heard of for too long. */
+/**
+ * The controller fences a broker that it has not heard of for too long. The model has no clock. So a session expires as
+ * part of the protocol if no heartbeat can arrive (`ExpireLostSession`), and otherwise only as a fault
+ * (`ExpireSession`).
+ */
 export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
   const choices = kraft.kafka.brokers.map((broker) => ({ broker }))
   const cites = ["kraft.sessions", "kraft.fencing", "kraft.unclean-election-setting"]
@@ -46,7 +50,10 @@ function canHeartbeatArrive(state: Visible<KraftCluster>, broker: BrokerId): boo
   return epoch === (state.brokers[broker]?.brokerEpoch ?? state.followers[broker]?.registering)
 }
 
-/** The session of a broker ends. */
+/**
+ * The session of a broker ends, and the broker is fenced. In old releases, all other sessions without heartbeats end in
+ * the same decision (`fencesTogether`).
+ */
 function expire({ kafka, rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const { controller } = draft
   const isLost = (other: BrokerId): boolean => fencesTogether(rules) && !canHeartbeatArrive(draft, other)

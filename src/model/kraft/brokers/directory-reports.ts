@@ -19,7 +19,12 @@ function imagesBetween(log: MetadataLog, from: number, to = Number.POSITIVE_INFI
   return current(log.versions).flatMap(({ offset, metadata }) => (offset >= first && offset <= to ? [metadata] : []))
 }
 
-/** The partitions whose directory a broker has queued a report for, which the controller has not accepted yet. */
+/**
+ * The partitions whose directory a broker has queued a report for, which the controller has not accepted yet. The
+ * registration lists the replicas whose directory the controller does not know: those `onOldDisk`, which was replaced,
+ * and the `unassigned` ones. A report is due if the broker has created the replica, has read that it hosts it, and no
+ * version since its `position` has the directory.
+ */
 export function listDueReports(state: Visible<KraftCluster>, broker: BrokerId): readonly PartitionName[] {
   const { metadata } = newestVersion(state)
   const { onOldDisk, unassigned } = metadata.brokers[broker] ?? {}
@@ -40,8 +45,12 @@ export function listDueReports(state: Visible<KraftCluster>, broker: BrokerId): 
 }
 
 /**
- * Call it before a broker applies the metadata up to an offset. To see whether a replica's directory has changed, Kafka asks for
- * the previous one. That throws for a replica that a reassignment adds, and the exception is dropped (TopicDelta.localChanges).
+ * Updates `unreported`, the replicas whose directory the broker fails to report because of a Kafka bug. Call it before
+ * a broker applies the metadata up to an offset.
+ *
+ * To see whether a replica's directory has changed, Kafka asks for the previous one. That throws for a replica that a
+ * reassignment adds, and the exception is dropped (TopicDelta.localChanges). The replica stays unreported until a later
+ * change makes its directory look new.
  */
 export function noteUnreportedReplicas(
   rules: KraftBehaviour,

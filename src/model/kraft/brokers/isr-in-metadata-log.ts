@@ -9,7 +9,14 @@ import { versionAt } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
 import type { KraftCluster } from "../state.ts"
 
-/** The controller has the ISR in its log. Leaders ask it for a change, and know from the same log who may join. */
+/**
+ * The controller has the ISR in its log. Leaders ask it for a change, and know from the same log who may join. This is
+ * KRaft's implementation of what the shared broker needs:
+ * - `canChange`: a leader has one change at a time. `isrUpdates` holds its request until the response arrives.
+ * - `isEligible`: the follower is active in the metadata that the leader has read, and has not restarted since its last
+ *   fetch.
+ * - `change`: marks the new ISR as pending, and sends AlterPartition.
+ */
 export const isrInMetadataLog: StoredIsr = {
   canChange: (_, { brokers }, broker, partition, { pending }) =>
     pending === null && brokers[broker]?.isrUpdates[partition] === undefined,

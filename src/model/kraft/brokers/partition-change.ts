@@ -54,6 +54,7 @@ function updateLeadership(
   leadership.isr = [...isr]
   leadership.pending = null
   const known = keepFollowers(leadership, broker, replicas)
+  // `known` omits these two fields if they are empty, so the old values must go first.
   delete leadership.followerEpochs
   delete leadership.followerStarts
   Object.assign(leadership, known)

@@ -48,6 +48,7 @@ export function readMetadata(
   const reader = draft.brokers[broker]
   const follower = draft.followers[broker]
   if (!reader || !follower) return
+  // Only bugs of old releases make `metadata` differ from the log, or leave `deleted` partitions in the broker's cache.
   const metadata = withRevivedTopics(behaviour, draft, broker, offset)
   const { brokers, topics, partitions } = metadata
   const deleted = findDeletedButListed(behaviour, draft, broker, offset, source)
@@ -76,6 +77,7 @@ export function readMetadata(
   reader.checkpoints = true
   if (!kafka.isServed) noteUnreportedReplicas(behaviour, draft, broker, offset, source)
   if (brokers[broker]?.isFenced === false) delete reader.isStarting
+  // A broker that still lists a deleted topic also keeps its replica of it.
   const isListed = (partition: PartitionName): boolean =>
     deleted[partition] !== undefined &&
     deleted[partition].topicId === draft.replicas[replicaName(broker, partition)]?.topicId
@@ -98,9 +100,11 @@ export function readMetadata(
       if (!isOverlooked && !isKept) deleteReplica(draft, broker, partition)
     }
   }
+  // The partitions have changed, so the new settings take effect now.
   reader.minInsyncReplicas = minIsrs
   for (const [topic] of lowered) if (commitsAtLowerMinIsr(kafka.behaviour)) advanceTopic(kafka, draft, broker, topic)
   follower.position = offset
+  // The broker has loaded its logs, which deletes the clean shutdown file.
   follower.stoppedCleanly = null
   forgetOldVersions(draft)
 }

@@ -37,6 +37,9 @@ export function findDeletedButListed(
       : []),
   ]
   const isMerged = behaviour.snapshotLoad === "merges" && source === "snapshot"
+  // `was` and `is` are the ids under the topic's name before and after this read. A topic that the broker knew properly
+  // stays only if a snapshot is merged. Any other id is of a topic that the broker has wrongly kept, or has just seen
+  // come and go.
   const isKept = ([partition, { topicId }]: [PartitionName, CachedPartition]): boolean => {
     const [was, is] = [start, end].map(({ metadata }) => metadata.topics[topicOf(partition)]?.topicId)
     if (topicId === was || topicId === is) return topicId === was && is === undefined && isMerged
@@ -90,11 +93,13 @@ interface Stored {
 }
 
 /**
- * Before 3.7 (KAFKA-14616) a broker deleted stray replicas too late at its start, and before the release of 3.0 it deleted
- * the wrong ones (KAFKA-13127).
+ * Called for each partition when a broker first reads metadata after its start. A stray replica is a log that the
+ * metadata does not assign to this broker, or that has another topic id. Before 3.7 (KAFKA-14616) a broker deleted
+ * stray replicas too late, and before the release of 3.0 it deleted the wrong ones (KAFKA-13127).
  *
- * False if the replica gets the state of its partition like any other, which also replaces those of deleted
- * topics (LogManager.deleteStrayKRaftReplicas).
+ * Returns true if such a bug has dealt with the replica, so that the caller skips the partition. False if the replica
+ * gets the state of its partition like any other, which also replaces those of deleted topics
+ * (LogManager.deleteStrayKRaftReplicas).
  */
 export function mishandlesStrayReplica(
   { strayReplicas }: Pick<KraftBehaviour, "strayReplicas">,

@@ -21,7 +21,10 @@ const withBroker = (metadata: MetadataImage, broker: BrokerId, registration: Bro
   brokers: { ...metadata.brokers, [broker]: registration },
 })
 
-/** A broker leaves all ISRs, and other replicas lead in its place. */
+/**
+ * A broker leaves all ISRs, and other replicas lead in its place. `withChanges` applies the returned change to each
+ * partition and holds its election, in which the broker `without` cannot win.
+ */
 const withoutReplicasOf = (rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage =>
   withChanges(rules, metadata, ({ isr, leader }) =>
     isr.includes(broker) || leader === broker
@@ -70,6 +73,7 @@ export function applyRegistration(
   const registration = withUnknownDirectories(
     { epoch, isFenced: true, isStopping: false, ...(disk && { disk }) },
     {
+      // With a new disk, all replicas that the controller had in a directory are on the old one, and cannot lead.
       onOldDisk: disk === before?.disk ? before?.onOldDisk : assignedReplicas(metadata, broker),
       unassigned: waitsForReports(rules) ? before?.unassigned : undefined,
     },
@@ -86,7 +90,10 @@ export function applyRegistration(
 export const endsEligibility = (rules: ControllerRules, { hasStoppedCleanly }: BrokerIncarnation): boolean =>
   !hasStoppedCleanly && !overlooksUncleanStop(rules) && rules.eligibleLeaderReplicas === "on"
 
-/** A process that is registered registers again, and keeps its epoch and state (ClusterControlManager.registerBroker). */
+/**
+ * A process that is registered registers again, and keeps its epoch and state (ClusterControlManager.registerBroker).
+ * `epoch` is the offset of the new record. The broker must have read `amendedAt` before it can be unfenced.
+ */
 export function applyReregistration(
   rules: ControllerRules,
   metadata: MetadataImage,
@@ -128,8 +135,9 @@ export function beginControlledShutdown(
 }
 
 /**
- * The controller records a broker's failed log directories. The `unreported` replicas are in no directory. Where reports are steps,
- * the metadata says so already.
+ * The controller records a broker's replicas in failed log directories as `offline`. The broker has never told it the
+ * directory of the `unreported` replicas, so it cannot know that those have failed, and they are marked as
+ * `unassigned`. With `directoryAssignment: reported`, they have that mark already.
  */
 export function withOfflineDirectories(
   rules: ControllerRules,

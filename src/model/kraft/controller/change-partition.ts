@@ -165,7 +165,10 @@ function lastLeaderOf(
   return (isRemovedNow ? isr.find((one) => before.isr.includes(one) && isFenced(one)) : undefined) ?? last
 }
 
-/** Whoever was in the ISR while it was smaller than min.insync.replicas lacks no acknowledged record. */
+/**
+ * The ELR after a change. While the ISR is smaller than min.insync.replicas, the high watermark cannot advance. So a
+ * replica that leaves the ISR then has every committed record, and stays eligible unless it has stopped uncleanly.
+ */
 function computeElr(
   { isr: before, elr }: PartitionRegistration,
   { replicas, isr }: Pick<PartitionRegistration, "replicas" | "isr">,

@@ -63,7 +63,10 @@ export function withUnknownDirectories(
   }
 }
 
-/** Sets whether a broker's replica is without a log directory. In either case it is not on a replaced disk any more. */
+/**
+ * Sets whether a broker's replica is without a log directory. In either case it is not on a replaced disk any more.
+ * `settled` removes the replica from both lists, because its directory is known or because it no longer exists.
+ */
 export function withDirectory(
   metadata: MetadataImage,
   broker: BrokerId,

@@ -78,9 +78,11 @@ export function withChange(
     ...change,
   })
   if (after === null) return metadata
+  // With a fix that no release has, a second, empty change completes a reassignment that the election has made ready.
   const again = completesAfterElection(rules, before, after) ? changePartition(after, context, {}) : null
   const partitions = withValues(metadata.partitions, [[partition, again ?? after]])
   const changed = withDefaultDirectories(rules, { ...metadata, partitions }, partition, before.replicas)
+  // If brokers have left the ELR, a Kafka bug moves their stale entries in the ELR index to partition 0.
   return withZeroedEntries(changed, partition, before.elr)
 }
 

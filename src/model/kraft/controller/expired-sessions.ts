@@ -35,7 +35,10 @@ function fenceAllAtOnce(rules: ControllerRules, metadata: MetadataImage, brokers
   }
 }
 
-/** A record says only what has changed. So it can be applied to a partition that differs from the one that it was made for. */
+/**
+ * Applies the change from `before` to `after` to the partition as it is `now`. A PartitionChangeRecord has only the
+ * fields that have changed, so it can be applied to a partition that differs from the one that it was made for.
+ */
 function withRecord(
   now: PartitionRegistration,
   before: PartitionRegistration,

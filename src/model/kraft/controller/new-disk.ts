@@ -19,12 +19,15 @@ export function withAssignedDirectory(
   if (before === undefined) return metadata
   const changed = withChange(rulesOfReport(rules), metadata, partition, { election: "usual" })
   const after = changed.partitions[partition] ?? before
+  // The report is a record of its own, so it raises the partition epoch even if nothing else changes. Without a leader,
+  // the last known leader stays, also where `rulesOfReport` has turned the ELR off.
   const lastLeader = after.leader === null ? (after.lastLeader ?? before.lastLeader) : null
   const reported = { ...after, lastLeader, partitionEpoch: before.partitionEpoch + 1 }
   const partitions = { ...changed.partitions, [partition]: reported }
   const assigned = withDirectory({ ...changed, partitions }, broker, partition, "settled")
   if (hasOnlineDirectory(assigned, broker, partition)) return assigned
   const isr = before.isr.filter((member) => member !== broker)
+  // Kafka builds both records from the metadata before the request, and then applies one after the other.
   return withBothChanges(metadata, assigned, withChange(rules, metadata, partition, { isr, without: broker }))
 }
 

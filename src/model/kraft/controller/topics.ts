@@ -123,6 +123,7 @@ export function withoutTopic(metadata: MetadataImage, topic: TopicName): Control
   if (metadata.topics[topic] === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const topics = withValues(metadata.topics, [[topic, undefined]])
   const removed = partitionsOf(metadata, topic).map((partition) => [partition, undefined] as const)
+  // The ELR index can keep stale entries of the topic. The brokers' lists of replicas without a directory forget it.
   let rest = withOrphanedEntries(metadata, topic)
   for (const [partition] of removed)
     for (const broker of metadata.partitions[partition]?.replicas ?? [])

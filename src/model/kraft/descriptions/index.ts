@@ -33,6 +33,8 @@ export const createKraftTimeline = (hasVoters: boolean, rules: Rules = {}): Stor
       },
       kafkaStepDescriptions,
       hasVoters ? quorumTimeline : {},
+      // This part explains why nobody is elected. It counts majorities, so it is left out if a user has replaced those
+      // rules.
       hasVoters && !rules.kraftVote && !rules.kraftElectionQuorum ? electionTimeline : {},
       {
         happenings: (before, after, _step, where) => [

@@ -37,6 +37,9 @@ export function announcementActions(kraft: Kraft, ids: readonly VoterId[]): Acti
       return votersOf(state, from).includes(to) ? changesByAnnouncement(state, from, to) : looksFor(state, to, from)
     },
     effect(draft, { from, to }) {
+      // A receiver in a later epoch tells the leader of that epoch. A voter, or a controller in an earlier epoch,
+      // follows. What remains is a non-voter of the same epoch, whose fetch from a bootstrap server has reached the
+      // leader.
       const { epoch } = voterIn(draft, from)
       if (voterIn(draft, to).epoch > epoch) learnFromResponse(kraft, draft, from, to)
       else if (voterIn(draft, to).epoch < epoch || votersOf(draft, from).includes(to))
@@ -66,7 +69,10 @@ export function announcementActions(kraft: Kraft, ids: readonly VoterId[]): Acti
 const reaches = (state: KraftQuorumState, from: VoterId, to: VoterId): boolean =>
   voterIn(state, from).isUp && voterIn(state, to).isUp && carries(state.links, controllerName(from), controllerName(to))
 
-/** A voter ignores the announcement if it can already reach that leader (KafkaRaftClient.maybeTransition). */
+/**
+ * Whether BeginQuorumEpoch changes either controller. A voter ignores it if it can already reach that leader
+ * (KafkaRaftClient.maybeTransition). From a later epoch it rejects it, which matters only if the response arrives.
+ */
 function changesByAnnouncement(state: KraftQuorumState, from: VoterId, to: VoterId): boolean {
   const { epoch } = voterIn(state, from)
   const other = voterIn(state, to)
@@ -74,7 +80,11 @@ function changesByAnnouncement(state: KraftQuorumState, from: VoterId, to: Voter
   return other.epoch < epoch || other.leader === null || other.lacksLeaderEndpoint === true
 }
 
-/** Without a leader to fetch from, a controller fetches from its bootstrap servers. Such a fetch ends no leadership. */
+/**
+ * Whether a controller that is not among the leader's voters would find that leader now. Without a leader to fetch
+ * from, a controller fetches from its bootstrap servers. Such a fetch ends no leadership. `lacksLeaderEndpoint` means
+ * that it has restarted and knows the leader's id, but not its address.
+ */
 function looksFor(state: KraftQuorumState, id: VoterId, leader: VoterId): boolean {
   if (!areConnected(state, id, leader) || !listsVoter(state, id, leader)) return false
   const { role, epoch, lacksLeaderEndpoint, failure } = voterIn(state, id)

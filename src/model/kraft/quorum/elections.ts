@@ -15,7 +15,10 @@ import {
   voterIn,
 } from "./voters.ts"
 
-/** Voters elect a leader. A request and its response are one step. */
+/**
+ * Voters elect a leader. A request and its response are one step. The model has no clock: a voter without a leader
+ * stands when it is its turn, and `TimeOutEarly` lets one stand out of turn.
+ */
 export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const voters: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
   const cites = [
@@ -43,6 +46,8 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
     effect: (draft, { voter }) => startElection(kraft, draft, voter, true),
   })
 
+  // `from` still needs the response of `to`, and need not wait for a leader or another candidate (`isFirst`). If the
+  // link works in one direction only, the response is lost, so the step exists only if the request changes `to`.
   const requestVote = action<KraftCluster, Exchange>("RequestVote", {
     kind: "protocol",
     cites,

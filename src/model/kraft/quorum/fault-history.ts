@@ -28,7 +28,11 @@ export function wasOnMajority(state: KraftCluster, leader: VoterId, version: Ver
   return holders.length >= majorityOf(voters)
 }
 
-/** Call it when a candidate has won, while it still has its votes. */
+/**
+ * Call it when a candidate has won, while it still has its votes. It sets `hasQuorumForked`, which is an exemption for
+ * the properties, if a lost disk has let the winner lack committed metadata or win an epoch that is not new. Only
+ * `valid` votes count, which Raft would have granted too, so that a wrong voting rule earns no exemption.
+ */
 export function recordElection(draft: Draft<KraftCluster>, winner: VoterId): void {
   const { lostVoterDisks, hasQuorumForked } = draft.history
   if (lostVoterDisks === undefined || hasQuorumForked) return

@@ -4,7 +4,10 @@ import type { Step } from "../../../engine/index.ts"
 import type { KraftCluster } from "../state.ts"
 import { type Exchange, isCampaigning, type Voter, type VoterChoice } from "./voters.ts"
 
-/** What stands for a step that the model refuses: nothing if it has happened already. Undefined if no version allowed it. */
+/**
+ * Called when an old trace is read, for a step that today's model refuses. Returns the steps to run in its place, which
+ * are none if its effect has happened already. Undefined if no version allowed the step.
+ */
 export function replaceFormerQuorumStep({ quorum }: KraftCluster, step: Step): readonly Step[] | undefined {
   const { voter, from, to } = (step.choice ?? {}) as VoterChoice & Exchange
   const hasStood = (one?: Voter): boolean => one !== undefined && (isCampaigning(one) || one.role === "leader")
@@ -23,6 +26,8 @@ export function replaceFormerQuorumStep({ quorum }: KraftCluster, step: Step): r
       return quorum[to].role === "prospective" ? [{ action: "AbandonPreVote", choice: { voter: to } }] : []
     // A new voter must have had the whole log, and not just what is committed. The only voter commits first.
     case "AddVoter": {
+      // The first fetch gets the records, and the second shows the leader that the controller has them. A step before
+      // the last one is skipped if it is not possible.
       const fetch = { action: "FetchMetadataLog", choice: { voter, upTo: "newest" } }
       return [{ action: "CommitAlone", choice: {} }, fetch, fetch, step]
     }

@@ -1,3 +1,7 @@
+/**
+ * Faults that leave a KRaft controller without part of the committed metadata: a record that it fails to apply, and a
+ * deleted snapshot. `hasCommitted` says that its log has committed records, so that there is something to lose.
+ */
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
@@ -65,6 +69,10 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
   return [deleteSnapshot, failToLoad, restore]
 }
 
+/**
+ * Whether a controller knows what is committed, which is when it loads its snapshot. The leader does once a record of
+ * its own epoch is committed, and a follower once it has fetched.
+ */
 const knowsHighWatermark = (state: KraftQuorumState, id: VoterId): boolean =>
   state.controller.voter === id
     ? committedVersion(state).epoch === state.controller.epoch

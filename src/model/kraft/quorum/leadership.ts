@@ -18,7 +18,10 @@ import { isCommitQuorum } from "./quorums.ts"
 import { readVotersAt } from "./voter-records.ts"
 import { type ControllerFailure, logOf, newRoleState, type Voter, type VoterId, votersOf } from "./voters.ts"
 
-/** Changes a controller. If it was the newest leader, it leads no longer. */
+/**
+ * Changes a controller. If it was the newest leader, it leads no longer. What it kept for its last role, such as votes
+ * and fetch positions, is reset.
+ */
 export function changeVoter(draft: Draft<KraftCluster>, id: VoterId, to: Partial<Voter>): void {
   retire(draft, id)
   const voter = draft.quorum[id] as Draft<Voter>
@@ -105,7 +108,11 @@ export function activate({ kafka, rules }: Kraft, draft: Draft<KraftCluster>): v
   draft.controller = controller as Draft<ActiveController>
 }
 
-/** The newest leader commits what a majority has, if a record of its own epoch is among it (LeaderState.maybeUpdateHighWatermark). */
+/**
+ * The newest leader commits what a majority has, if a record of its own epoch is among it
+ * (LeaderState.maybeUpdateHighWatermark). `ends` has the last offset of each follower, as its fetches have shown, under
+ * a key of its id and its disk.
+ */
 export function advanceHighWatermark(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const { voter: id, epoch } = draft.controller
   if (id == null) return

@@ -29,6 +29,8 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
         if (voters === undefined) return
         const version = withVoters(newestVersion(draft), voters, voter, voterIn(draft, voter).directory)
         draft.metadataLog.versions.push(version as Draft<VersionedMetadata>)
+        // `hasForgottenRemoval` says that the request to remove the leader has timed out, and a new removal resets it.
+        // In old releases a new voter is `joining`: it fetches nothing until the record at that offset is committed.
         if (!voters.includes(voter)) delete draft.controller.hasForgottenRemoval
         else if (respondsToNewVoterAtCommit(kraft))
           Object.assign(draft.quorum[voter] as Draft<Voter>, { joining: version.offset })
@@ -111,7 +113,10 @@ const awaitsCommitAlone = (state: Visible<KraftCluster>): boolean =>
   String(votersNow(state)) === String(state.controller.voter) &&
   newestVersion(state).offset > state.metadataLog.committed
 
-/** A controller can join if it has caught up once in this epoch, even if it lags now (LeaderState.isReplicaCaughtUp). */
+/**
+ * A controller can join if it has caught up once in this epoch, even if it lags now (LeaderState.isReplicaCaughtUp).
+ * The leader's `catchUpAt` has the offset that each controller must reach, and 0 once it has.
+ */
 function hasCaughtUp(state: KraftQuorumState, id: VoterId): boolean {
   const { voter } = state.controller
   if (voter == null || !areConnected(state, voter, id)) return false

@@ -15,7 +15,10 @@ const emptyLog = (voters: readonly VoterId[]): VersionedMetadata => ({
   voters: [...voters],
 })
 
-/** A controller loses its log, its epoch and its vote. Its new disk has another id, so it is no voter. */
+/**
+ * A controller loses its log, its epoch and its vote. In a dynamic quorum its new disk has another `directory` id, so
+ * it is no voter. A static voter keeps its list of voters and votes again, so the loss is recorded for the properties.
+ */
 export const newDiskActions = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
   action<KraftCluster, VoterChoice>("RestartControllerWithoutDisk", {
     kind: "fault",

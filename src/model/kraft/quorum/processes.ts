@@ -39,6 +39,8 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     choices,
     guard: (state, { voter }) => voterIn(state, voter).isUp,
     effect(draft, { voter }) {
+      // The leader may have records that are not flushed. `onDisk` is its last flushed offset, after which a later
+      // `RestartControllerWithoutTail` cuts its log.
       const hasTail = rules.grain === "voters" && draft.controller.voter === voter
       const tail = hasTail && { onDisk: findFlushedOffset(draft, voter) }
       changeVoter(draft, voter, { isUp: false, role: "unattached", ...tail })
@@ -103,6 +105,7 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
         id !== voter && voterIn(draft, id).leader === voter && voterIn(draft, id).epoch === epoch
       const told = votersOf(draft, voter).filter((id) => follows(id) && areConnected(draft, voter, id))
       changeVoter(draft, voter, { role: "resigned", told })
+      // A follower rejects pre-votes while `hasFetched` is set, so the fix clears it in the followers that were `told`.
       if (grantsAfterResignation(kraft)) for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
     },
   })
@@ -143,8 +146,9 @@ export const hasCommitted = ({ quorum, metadataLog }: KraftQuorumState, id: Vote
   (quorum[id]?.log ?? []).some(({ offset }) => offset > 0 && offset <= metadataLog.committed)
 
 /**
- * A leader flushes its records after it has sent them, and before it handles the next fetch (KafkaRaftClient.flushLeaderLog). It
- * has flushed those of earlier epochs as a follower.
+ * The last offset that a leader is sure to have on disk. A leader flushes its records after it has sent them, and
+ * before it handles the next fetch (KafkaRaftClient.flushLeaderLog). So it has flushed all that a follower has
+ * confirmed (`ends`). It has flushed those of earlier epochs as a follower.
  */
 function findFlushedOffset(state: KraftQuorumState, leader: VoterId): number {
   const { onDisk, ends, epoch } = voterIn(state, leader)
@@ -159,6 +163,10 @@ export function staysWithoutMajority(kraft: Kraft, state: KraftQuorumState): boo
   return voter !== null && hasLostQuorum(kraft, state, voter) && leadsWithoutMajority(kraft)
 }
 
+/**
+ * Whether a running leader lacks a quorum of voters that can fetch from it. A voter cannot if it is unreachable, is in
+ * a later epoch, or waits for the response to its join request.
+ */
 function hasLostQuorum(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { isUp, role, epoch } = voterIn(state, id)
   if (!isUp || role !== "leader") return false

@@ -30,6 +30,7 @@ import {
 
 interface Fetch {
   readonly voter: VoterId
+  /** Whether the response has one batch or all missing ones. `next` is offered only if that differs from `newest`. */
   readonly upTo: "next" | "newest"
 }
 
@@ -47,6 +48,7 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       const { ends } = voterIn(state, leader)
       const isKnown =
         ends[ownKey(state, voter)] === lastVersionOf(state, voter).offset && voterIn(state, voter).hasFetched
+      // A fetch is a step only if it truncates, appends, or tells the leader something new.
       return missing === null || missing.length > 0 || !isKnown
     },
     effect(draft, fetch) {
@@ -110,6 +112,7 @@ export function fetchFrom(kraft: Kraft, draft: Draft<KraftCluster>, leader: Vote
   }
   const { offset } = lastVersionOf(draft, voter)
   noteEnd(draft, voter, leader, offset)
+  // `onDisk` is the last flushed offset, or null if the whole log is flushed.
   follower.onDisk = skipsFlush(kraft, draft, voter) ? (follower.onDisk ?? offset) : null
   appendFetched(follower, upTo === "next" ? missing.slice(0, 1) : missing)
   follower.joining = null
@@ -134,7 +137,11 @@ export function noteFetch(draft: Draft<KraftCluster>, id: VoterId, leader: Voter
   if (findMissing(draft, id, leader) !== null) noteEnd(draft, id, leader, lastVersionOf(draft, id).offset)
 }
 
-/** A controller has caught up once it has all that the leader had at its last fetch (LeaderState.updateFollowerState). */
+/**
+ * A controller has caught up once it has all that the leader had at its last fetch (LeaderState.updateFollowerState).
+ * `catchUpAt` holds that offset, or 0 once the controller has reached it. Only then can it be added to the voters, so
+ * the field exists only where the voters can change.
+ */
 function noteEnd(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId, end: number): void {
   const state = draft.quorum[leader] as Draft<Voter>
   const key = ownKey(draft, id)

@@ -7,8 +7,11 @@ import { becomeFollower, enterEpoch, fail } from "./leadership.ts"
 import { type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /**
- * Every response has the epoch of its sender, and the leader that the sender knows. Returns whether that was news to the
- * receiver, which then ignores the rest of the response.
+ * Every response has the epoch of its sender, and the leader that the sender knows. Returns whether that was news to
+ * the receiver, which then ignores the rest of the response.
+ *
+ * `id` is the receiver. A sender that `lacksLeaderEndpoint` names the leader without its address, which the receiver
+ * can then find only among its own voters. `fail` ends the receiver's process with an exception.
  */
 export function learnFromResponse(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, sender: VoterId): boolean {
   const own = voterIn(draft, id)

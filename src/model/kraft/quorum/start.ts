@@ -18,6 +18,10 @@ import { standsUntilRemoved, withdrawsOnceRemoved } from "./vote.variants.ts"
 import { readFromStart } from "./voter-records.ts"
 import { type KraftQuorumState, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
 
+/**
+ * Starts a stopped controller with the epoch, vote, leader and log on its disk. It reads its whole log again, so it has
+ * any record that it had skipped. If it was a candidate and is no voter any more, it fails with an exception.
+ */
 export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const known = draft.quorum[id] as Draft<Voter>
   delete known.hasSkippedRecord
@@ -34,7 +38,10 @@ export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: Vote
   leadIfAlone(kraft, draft, id)
 }
 
-/** The role that the election state on disk gives. A leader has lost what it knew of its followers, so it resigns. */
+/**
+ * The role that the election state on disk gives. A leader has lost what it knew of its followers, so it resigns. A
+ * controller whose leader is not among its voters has no address for that leader, and so cannot follow it.
+ */
 function restoreRole(kraft: Kraft, state: KraftQuorumState, id: VoterId, { votedFor, leader }: Voter): Partial<Voter> {
   if (leader === id) return leaderWithoutResigning(kraft) ?? { role: "resigned" }
   const hasStood = votedFor === id && (leader === null || !followsAfterDefeat(kraft))

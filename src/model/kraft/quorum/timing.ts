@@ -47,7 +47,10 @@ export function isWithoutLeader(kraft: Kraft, state: KraftQuorumState, id: Voter
   )
 }
 
-/** Whether a voter need not wait for another one that was elected, or that has begun to ask for votes. */
+/**
+ * Whether a voter need not wait for another one that was elected, or that has begun to ask for votes. A candidate never
+ * waits, and neither does a voter that `TimeOutEarly` has started (`isEarly`).
+ */
 export function isFirst(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { role: own, epoch, isEarly } = voterIn(state, id)
   if (own === "candidate" || isEarly) return true

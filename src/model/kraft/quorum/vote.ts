@@ -67,7 +67,10 @@ const grants = (kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterI
     decideVote(kraft, given),
   )
 
-/** Whether a controller that has no leader would support a candidate in the next election. */
+/**
+ * Whether a controller that has no leader would support a candidate in the next election. This only predicts who can
+ * win, so that `timing.ts` lets such a voter stand. A user's rule is asked about both the pre-vote and the vote.
+ */
 export function wouldSupport(kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterId): boolean {
   const { replaced } = kraft.rules
   if (!replaced?.kraftVote) return isAsUpToDate(lastVersionOf(state, from), lastVersionOf(state, to))
@@ -85,7 +88,11 @@ export function wouldSupport(kraft: Kraft, state: KraftQuorumState, to: VoterId,
   return applyRule(replaced, "kraftVote", { ...preVote, epoch: epoch + 1, isPreVote: false }, hasUpToDateLog)
 }
 
-/** A request for a vote or a pre-vote, and its response. The controller in the earlier epoch first moves to the later one. */
+/**
+ * A request for a vote or a pre-vote, and its response. The controller in the earlier epoch first moves to the later
+ * one. `from` asks, and `to` responds. `isHeard` is false if the link back is down, so that only `to` changes. A
+ * response with news of an epoch or a leader is not counted as a vote or a refusal.
+ */
 export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: VoterId, to: VoterId): void {
   const { epoch, role } = voterIn(draft, from)
   const isHeard = connected(draft.links, controllerName(from), controllerName(to))
@@ -116,7 +123,10 @@ export function isInvalidRequest(state: KraftQuorumState, from: VoterId): boolea
   return role === "candidate" && lastVersionOf(state, from).epoch === epoch
 }
 
-/** A voter asks for pre-votes first, and for votes in the next epoch after that (QuorumState.transitionToProspective). */
+/**
+ * A voter asks for pre-votes first, and for votes in the next epoch after that (QuorumState.transitionToProspective).
+ * `isEarly` marks a voter that stands out of turn, and so does not wait for other candidates.
+ */
 export function startElection(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
   if (skipsPreVote(kraft)) {
     becomeCandidate(kraft, draft, id, isEarly)

@@ -15,7 +15,11 @@ import type { Voter } from "./voters.ts"
 /** A batch stands for one record. That of the first leader also has the kraft.version and the voters. */
 const countRecords = ({ voterRecord }: VersionedMetadata): number => (voterRecord === "initial" ? 3 : 1)
 
-/** Whether the owner of a log has read it up to this version, and no further. */
+/**
+ * Whether the owner of a log has read it up to this version, and no further. Otherwise `readAhead` is the number of
+ * coming records that it will skip, and `assumed` has the outdated voters that it believes in after it has skipped a
+ * change.
+ */
 export const isReadExactly = ({ assumed, readAhead }: VersionedMetadata): boolean =>
   assumed === undefined && readAhead === undefined
 
@@ -39,7 +43,11 @@ export function readNext(last: VersionedMetadata, version: VersionedMetadata): V
   return { ...asLogged(version), ...(assumed && { assumed }), ...(readAhead > 0 && { readAhead }) }
 }
 
-/** A change has all voters, so reading one makes up for those that were skipped. Only the initial batch has the kraft.version. */
+/**
+ * The voters that a controller believes in after a record of the voters, or undefined if they are those of its log. A
+ * change has all voters, so reading one makes up for those that were skipped. Only the initial batch has the
+ * kraft.version, so a controller that has skipped that one keeps lacking it.
+ */
 function assumedAfter(
   last: VersionedMetadata,
   record: VersionedMetadata,

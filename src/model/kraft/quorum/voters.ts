@@ -145,8 +145,9 @@ export const votersOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): r
   voterIn(state, id).staticVoters ?? lastVersionOf(state, id).assumed?.voters ?? loggedVotersOf(state, id)
 
 /**
- * Whether a controller sends requests to another one. Only lists that an operator has changed can prevent that. A controller that
- * does not list itself refuses to start.
+ * Whether controller `id` can send requests to `other`. It always can, unless an operator has changed a static list of
+ * voters. Then `other` must be in the list of `id`. With `id` as both arguments, this says whether it can start,
+ * because a controller that does not list itself refuses to.
  */
 export const listsVoter = (state: Omit<KraftQuorumState, "links">, id: VoterId, other: VoterId): boolean =>
   (voterIn(state, id).staticVoters ?? voterIn(state, other).staticVoters) === undefined ||

@@ -6,7 +6,11 @@ import { linkName } from "../network/state.ts"
 import { serverProcess } from "../zookeeper/index.ts"
 import type { ClusterState } from "./state.ts"
 
-/** What stands for a step that the model refuses. Undefined if no version allowed it. */
+/**
+ * Called when an old trace is read, for a step that today's model refuses. If the controller is still taking replicas
+ * offline, it has not sent StopReplica yet. Then this returns the steps that serve its requests to ZooKeeper and handle
+ * the responses, followed by the step itself. Undefined if no version allowed the step.
+ */
 export function replaceFormerStep(state: ClusterState, step: Step): readonly Step[] | undefined {
   if (step.action !== "HandleStopReplica") return undefined
   const { controller: broker } = step.choice as { readonly controller: number }

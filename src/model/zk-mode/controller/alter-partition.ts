@@ -146,7 +146,8 @@ function hasEligibleMembers(
 
 /**
  * Handles ZooKeeper's response to the write of an ISR. If the node has another version than expected, it may hold this
- * very write, whose response was lost with the connection. Kafka rejects the request all the same.
+ * very write, whose response was lost with the connection. Kafka rejects the request all the same. Returns `goesOn` if
+ * it has started another task, and `done` if the leader has its response.
  */
 export function handleAlterPartitionWrite(
   kafka: ZkKafka,
@@ -204,6 +205,7 @@ function missOwnWrite(
   overlookCompletion(kafka, controller, partition)
 }
 
+/** The errors with which Kafka responds without sending the partition's metadata afterwards. */
 const earlyErrors: readonly AlterPartitionError[] = ["STALE_BROKER_EPOCH", "UNKNOWN_TOPIC_ID", "UNKNOWN_SERVER_ERROR"]
 
 function sendResponse(

@@ -83,7 +83,10 @@ export function markFinished(
 export const isComplete = (assignment: PartitionAssignment, stored: StoredPartition | undefined): boolean =>
   !isBeingReassigned(assignment) || targetReplicas(assignment).every((broker) => stored?.isr.includes(broker))
 
-/** The controller has written a state itself. If that completes a reassignment, the controller does not notice. */
+/**
+ * Call it after the controller has written a partition state itself. Kafka does not check the reassignment then. The
+ * model would continue a `waiting` reassignment that is complete, so this marks it as `stalled`.
+ */
 export function overlookCompletion(kafka: ZkKafka, controller: Draft<ZkController>, partition: PartitionName): void {
   if (controller.reassignments[partition]?.kind !== "waiting") return
   if (isComplete(assignmentOf(controller, partition), controller.states[partition]) && !watchesState(kafka))

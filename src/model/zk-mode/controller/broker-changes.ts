@@ -111,11 +111,14 @@ export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   const others = liveBrokers(controller)
   const starting = Object.keys(controller.starting).map(Number)
   Object.assign(controller.live, controller.starting)
+  // `offlineLeaders` are brokers whose partitions count as leaderless. A returning one stays listed while it is still
+  // stored as a leader, so that those partitions get an election. `leftAlone` are dead brokers that were left in ISRs.
   const leads = (broker: BrokerId): boolean => Object.values(controller.states).some(({ leader }) => leader === broker)
   setOfflineLeaders(controller, controller.offlineLeaders?.filter((id) => !starting.includes(id) || leads(id)) ?? [])
   controller.leftAlone &&= controller.leftAlone.filter((broker) => !starting.includes(broker))
   controller.starting = {}
   if (!delaysBrokerList(kafka)) sendMetadata(kafka, draft, me, others)
+  // The deletion of these topics has waited for the brokers, which can now be asked again.
   const released = Object.keys(controller.deletions).filter((topic) =>
     hostsOf(controller, topic).some((host) => starting.includes(host)),
   )
@@ -123,10 +126,12 @@ export function bringOnline(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   if (!withholdsStartupMetadata(kafka)) sendMetadata(kafka, draft, me, starting, activePartitions(controller))
   sendHostedReplicas(kafka, draft, me, starting)
   if (!controller.failsReplicaChanges) sendStatesOfReplicas(draft, me, starting)
+  // `addedWhileDown` are replicas that a reassignment added while their broker was down. They are new no longer.
   controller.addedWhileDown &&= controller.addedWhileDown.filter(
     (one) => !starting.some((id) => one.startsWith(`${id}/`)),
   )
   if (controller.addedWhileDown?.length === 0) delete controller.addedWhileDown
+  // An injected error can end the event here, before elections, reassignments and deletions resume.
   if (failsAt(kafka, draft, me, "brokerStartup")) return
   resumeElections(controller, (_, state) => state === "offline")
   resumeReassignments(kafka, controller, starting)

@@ -27,8 +27,9 @@ export function handleControllerDeletion(kafka: ZkKafka, draft: Draft<ClusterSta
 }
 
 /**
- * The broker has found no /controller. Returns whether it stands for the next epoch. After a lost response it repeats its attempt,
- * which fails if another broker has been elected meanwhile.
+ * The broker has found no /controller. Returns whether it stands for the next epoch. After a lost response it repeats
+ * its attempt, which fails if another broker has been elected meanwhile. `candidacy` is `queued` while an election is
+ * due, and then the controller epoch that the broker stands for.
  */
 export function decideToStand(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, epoch: number): boolean {
   const broker = draft.brokers[me]

@@ -10,7 +10,10 @@ export const liveBrokers = ({ live }: Pick<ZkController, "live">): BrokerId[] =>
     .map(Number)
     .sort((a, b) => a - b)
 
-/** Whether the controller has a connection to a broker. One that has left can count as live for a while longer. */
+/**
+ * Whether the controller has a connection to a broker. One that has left can count as live for a while longer. In that
+ * time `registered` has the brokers that the controller has just read from ZooKeeper.
+ */
 export const isConnected = (
   { live, registered }: Pick<ZkController, "live" | "registered">,
   broker: BrokerId,

@@ -15,6 +15,9 @@ import { postponeElection } from "./unelected.ts"
  * A broker wants to stop. From now on it counts as shutting down, and its followers are told to stop fetching. The
  * broker gets its response once its leaderships are moved and it has left the other ISRs
  * (KafkaController.doControlledShutdown). Returns false if the request is rejected at once.
+ *
+ * This marks the broker as `leaving`. `continueWork` then writes the new leaders and ISRs, and calls
+ * `endShutdown`.
  */
 export function beginShutdown(
   kafka: ZkKafka,
@@ -35,6 +38,7 @@ export function beginShutdown(
   for (const [partition, { leader, isr }] of Object.entries(controller.states))
     if (leader === null && isr.includes(broker)) postponeElection(kafka, controller, partition, "offline")
   const followed = findFollowedPartitions(controller, broker)
+  // The last member stays in its ISR, but Kafka writes the state again. `lastInIsr` asks for that one write.
   for (const partition of followed) {
     const stored = controller.states[partition]
     if (stored && sameData(stored.isr, [broker]))
@@ -72,6 +76,7 @@ const findLedPartitions = (controller: ZkController, broker: BrokerId): Partitio
     (partition) => controller.states[partition]?.leader === broker && replicasOf(controller, partition).length > 1,
   )
 
+/** `remaining` are the partitions that the broker still leads. Null stands for an error. */
 function sendResponse(
   draft: Draft<ClusterState>,
   me: BrokerId,

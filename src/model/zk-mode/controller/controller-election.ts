@@ -58,11 +58,13 @@ export function handleControllerLookup(
   if (!controller?.ok) {
     if (!draft.controllers[me]?.isReplaced) resign(kafka, draft, me)
     const next = Number(epoch.data) + 1
+    // In old releases, a broker that has failed to resign cleanly is barred from later elections.
     if (!draft.brokers[me]?.isBarred && decideToStand(kafka, draft, me, next))
       standForElection(draft, me, next, epoch.version)
     return
   }
   endCandidacy(draft, me)
+  // `resignedIn` is a session in which the broker has resigned although its node stayed. That node is no new election.
   if (!isOwn) handleOtherController(kafka, draft, me)
   else if (draft.controllers[me] === null && draft.brokers[me]?.resignedIn !== controller.ephemeralOwner)
     becomeController(kafka, draft, me, Number(epoch.data), epoch.version)
@@ -157,6 +159,7 @@ export function resign(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId)
   const { task, leaving } = controller
   draft.controllers[me] = null
   if (ignoresChangesAfterResigning(kafka)) broker.hasResigned = true
+  // The broker is no controller any more, so this call only rejects the controlled shutdown that was in progress.
   if (leaving) beginShutdown(kafka, draft, me, { ...leaving })
   if (task && "asked" in task) abortAlterPartition(draft, me, task.asked as ReceivedAlterPartition)
   for (const broker of kafka.brokers) dropRequests(draft, me, broker)

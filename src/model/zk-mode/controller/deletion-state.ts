@@ -14,12 +14,21 @@ export const hostsOf = ({ topics }: ZkController, topic: TopicName): BrokerId[] 
 export const isBeingAsked = ({ replicaDeletions }: ZkController, topic: TopicName, broker: BrokerId): boolean =>
   replicaDeletions?.[topic]?.[broker] === "started"
 
-/** Whether a broker was asked to delete its replica. The controller then rejects every other change of that replica. */
+/**
+ * Whether a broker was asked to delete its replica. The controller then rejects every other change of that replica.
+ * Once a deletion has started, `deletions[topic]` lists the brokers that have not confirmed it, so any other broker has
+ * been asked.
+ */
 export function wasAskedToDelete(controller: ZkController, partition: PartitionName, broker: BrokerId): boolean {
   const topic = topicOf(partition)
   return controller.deletions[topic]?.includes(broker) === false || isBeingAsked(controller, topic, broker)
 }
 
+/**
+ * Sets how far the deletion of a broker's replicas of a topic is: `started` while the broker is being asked,
+ * `ineligible` if it was dead at its turn or died before it confirmed, and `online` if it died before its turn.
+ * Undefined removes the entry. Empty tables are removed too, so that equal situations are equal states.
+ */
 export function setReplicaDeletion(
   controller: Draft<ZkController>,
   topic: TopicName,
@@ -33,7 +42,10 @@ export function setReplicaDeletion(
   else delete controller.replicaDeletions
 }
 
-/** It has no effect on a topic that is not queued (TopicDeletionManager.markTopicIneligibleForDeletion). */
+/**
+ * Makes the deletion of a topic wait until it is released. It has no effect on a topic that is not queued for deletion
+ * (TopicDeletionManager.markTopicIneligibleForDeletion).
+ */
 export function holdDeletion(controller: Draft<ZkController>, topic: TopicName): void {
   const { heldDeletions = [] } = controller
   if (controller.deletions[topic] !== undefined && !heldDeletions.includes(topic))

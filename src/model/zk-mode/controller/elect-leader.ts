@@ -40,6 +40,8 @@ export function electLeader(
     return strategy(given.replicas, given.isr, isLive, given.isUncleanAllowed)?.leader ?? null
   })
   if (leader === null) return null
+  // A user's rule names only the leader. The ISR is Kafka's own if that has the leader. Otherwise a member of the old
+  // ISR keeps the active members, and any other leader is alone.
   if (usual?.isr.includes(leader)) return { leader, isr: usual.isr }
   return {
     leader,

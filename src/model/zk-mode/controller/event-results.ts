@@ -36,7 +36,11 @@ import { planTransitions } from "./transitions.ts"
 import { updateSettings } from "./unclean-topics.ts"
 import { electAfterFailure } from "./unelected.ts"
 
-/** Handles an event, once everything that it needs has been read from ZooKeeper. */
+/**
+ * Handles an event, once everything that it needs has been read from ZooKeeper. `found` has the nodes that were read,
+ * by path. The event `states` follows writes that ZooKeeper `refused` for their version. A `restoring` task writes
+ * topic nodes from the cache, to store a new topic id or to undo an expansion during a deletion.
+ */
 export function handleReadResult(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
@@ -46,6 +50,7 @@ export function handleReadResult(
 ): void {
   const controller = controllerIn(draft, me)
   if (event === "finishedReassignments" && removeFinished(kafka, draft, me, found)) return
+  // For the event `brokers`, `updateBrokers` takes over the settings, and only if a broker has changed.
   if (event !== "brokers") updateSettings(kafka, controller, found)
   if (event === "failover") {
     const topics = handleFailover(kafka, draft, me, controller, found)

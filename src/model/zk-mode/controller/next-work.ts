@@ -24,6 +24,8 @@ export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: Bro
   controller.task = null
   while (controller.task === null && doNextWork(kafka, draft, me));
   if (controller.task !== null) return
+  // `finished` has the reassignments to remove from /admin/reassign_partitions, which comes before any other event.
+  // `controllerChange` is queued if the controller has learned during this event that it has been replaced.
   if (controller.finished) controller.queue.unshift("finishedReassignments")
   if (controller.queue[0] !== "controllerChange") startNextEvent(kafka, draft, me)
   else {
@@ -32,7 +34,11 @@ export function continueWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: Bro
   }
 }
 
-/** Does the first work that is left, in Kafka's order within an event. Returns whether there was any. */
+/**
+ * Does the first work that is left, in Kafka's order within an event. Returns whether there was any. `starting` has the
+ * brokers to bring online, `registered` is set while broker changes are left, and `leaving` is the controlled shutdown
+ * to respond to. Last come the brokers' confirmations of deleted replicas.
+ */
 function doNextWork(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): boolean {
   const controller = controllerIn(draft, me)
   if (writeTransitions(kafka, draft, me) || continueDeletions(kafka, draft, me)) return true

@@ -37,6 +37,10 @@ export function takeBrokersOffline(
   takeReplicasOffline(kafka, controller, replicas, at === "failure")
 }
 
+/**
+ * Only notes the work in `goingOffline`, which `takeTransitions` then turns into writes: the `replicas`, the `brokers`
+ * whose turn is still to come, and whether elections come first.
+ */
 export function takeReplicasOffline(
   kafka: ZkKafka,
   controller: Draft<ZkController>,
@@ -48,7 +52,11 @@ export function takeReplicasOffline(
     controller.goingOffline = { brokers, electsFirst, replicas: replicas.toSorted() }
 }
 
-/** The partition states to write next. The brokers whose removals these are count as handled from now on. */
+/**
+ * The partition states to write next, or none. While replicas are going offline, these are any elections that come
+ * first, and then the ISR removals of the next brokers, which are taken off the list. When no broker is left, the new
+ * states are announced, and the usual planning resumes.
+ */
 export function takeTransitions(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): PartitionTransition[] {
   const controller = controllerIn(draft, me)
   const { goingOffline } = controller

@@ -86,7 +86,8 @@ export function updateStates(
 /**
  * A leader may have added a broker to its ISR that the controller knows to be dead. That broker stays in the ISR. The
  * controller removes only replicas whose broker it sees fail, and this failure is past (ReplicaStateMachine). Since
- * KAFKA-14140 the controller rejects such an ISR with INELIGIBLE_REPLICA.
+ * KAFKA-14140 the controller rejects such an ISR with INELIGIBLE_REPLICA. `leftAlone` lists such brokers, so that
+ * `planTransitions` does not remove them.
  */
 export function keepDeadMembers(controller: Draft<ZkController>, partitions: readonly PartitionName[]): void {
   const isDead = (broker: BrokerId) => controller.live[broker] === undefined

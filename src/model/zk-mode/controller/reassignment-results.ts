@@ -51,12 +51,15 @@ export function handleAssignmentWrite(
   if (written?.ok && written.version !== undefined) topic.version = written.version
   const added = assignment.adding.filter((broker) => !replicasOf(controller, partition).includes(broker))
   const stored = controller.states[partition]
+  // Kafka tracks an added replica only if the reassignment has to wait for it. One on a dead broker is noted in
+  // `addedWhileDown`, because it gets its state only when the reassignment resumes.
   setTracked(controller, partition, added, stored !== undefined && !isComplete(assignment, stored))
   for (const broker of added.filter((one) => controller.live[one] === undefined))
     controller.addedWhileDown = [...new Set([...(controller.addedWhileDown ?? []), replicaName(broker, partition)])]
   setAssignment(controller, partition, assignment)
   setReassignmentStep(controller, partition, to)
   if (to !== null) {
+    // The new replicas could lead a partition that has no live leader, but Kafka holds no election for a reassignment.
     const { leader = null } = stored ?? {}
     if (leader === null || controller.offlineLeaders?.includes(leader))
       postponeElection(kafka, controller, partition, "offline")

@@ -57,8 +57,9 @@ export function reassignmentsToResume(
 
 /**
  * A reassignment may wait for a broker that has just started. It is tried again
- * (KafkaController.maybeResumeReassignments). That includes the reassignments of a topic that is being deleted. So its live
- * replicas that are deleted already get a new log without a leader, which nothing deletes.
+ * (KafkaController.maybeResumeReassignments). That includes the reassignments of a topic that is being deleted. So its
+ * live replicas that are deleted already get a new log without a leader, which nothing deletes. The step `deciding`
+ * checks again whether the target replicas are in sync.
  */
 export function resumeReassignments(
   kafka: ZkKafka,
@@ -72,7 +73,10 @@ export function resumeReassignments(
   }
 }
 
-/** For the properties: records the requested target. */
+/**
+ * For the properties: records the requested target. `asked` lists the targets in the order of the requests, and `added`
+ * has the brokers that they add.
+ */
 export function recordRequest(
   draft: Draft<ClusterState>,
   controller: Draft<ZkController>,

@@ -79,6 +79,7 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
       const isRepeated = kafka.behaviour.removesReplicasOneByOne && step.last === undefined && replicas.length > 0
       if (isRepeated && controller.deletions[topicOf(partition)] === undefined)
         sendPartitionStates(draft, me, [partition])
+      // As in Kafka, one request stops the replicas, and a second one deletes them.
       sendStopReplica(draft, me, replicas, [partition], false)
       sendStopReplica(draft, me, replicas, [partition], true)
       controller.reassignments[partition] = { kind: step.kind === "dropping" ? "deciding" : "storing" }
@@ -95,7 +96,7 @@ function runStep(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, parti
 /**
  * While a target replica is not in sync, the controller raises the leader epoch, so that old and new replicas learn of
  * each other (phase A). Once all are in sync, one of them leads in a new epoch, and the removed brokers are no replicas
- * any more (phase B).
+ * any more (phase B). Returns whether a task was started.
  */
 function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partition: PartitionName): boolean {
   const controller = controllerIn(draft, me)

@@ -50,6 +50,7 @@ export function planRepetition(
   return refused.kind === "writing" ? { ...refused, transitions } : { ...refused, transition }
 }
 
+/** Whether Kafka makes a stored write again: an election, or a write that has left the ISR as large as it was. */
 const isRepeated = (controller: ZkController, transition: PartitionTransition): boolean =>
   isElection(controller, transition) ||
   transition.next.isr.length === controller.states[transition.partition]?.isr.length

@@ -47,6 +47,7 @@ export function handleTaskResult(
   results: readonly ZkResult[],
 ): boolean {
   const task = draft.controllers[me]?.task
+  // After a session expiry the broker resigns anyway, when it handles that event.
   if (!task || results.some((result) => !result.ok && result.error === "SessionExpired")) return true
   if (task.kind === "reading") {
     if (failsAt(kafka, draft, me, task.event)) continueWork(kafka, draft, me)
@@ -74,6 +75,7 @@ export function handleTaskResult(
     delete draft.controllers[me]?.isInFailover
     continueWork(kafka, draft, me)
   } else if (task.kind === "listing") {
+    // The task has deleted /admin/reassign_partitions. Reading it again sets the watch for the next request.
     if (Object.keys(task.remaining).length === 0) enqueue(kafka, draft, me, "requestedReassignments")
     continueWork(kafka, draft, me)
   } else if (task.kind === "deleting") {
@@ -84,8 +86,9 @@ export function handleTaskResult(
 }
 
 /**
- * Kafka catches a fenced write in AlterPartition and in a controlled shutdown, and responds with an error. The controller then
- * stays active until it handles the change of /controller. In any other event it resigns.
+ * Kafka catches a fenced write in AlterPartition and in a controlled shutdown, and responds with an error. The
+ * controller then stays active until it handles the change of /controller. In any other event it resigns. Returns
+ * whether it stays active.
  */
 function survivesFencing(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, task: ControllerTask): boolean {
   if (task.kind === "altering") abortAlterPartition(draft, me, task.asked)
@@ -132,6 +135,8 @@ function handleStateWrites(
   const { transitions, isPreferred } = task
   const controller = draft.controllers[me]
   if (!controller) return
+  // These lists decide who gets LeaderAndIsr. They compare old and new states, so they are built before the cache
+  // changes.
   const leaving = controller.leaving?.broker
   const isUninformed = leavesStoppingLeaderUninformed(kafka)
   const hasLeftIsr = partitionsLeftBy(controller, transitions, leaving)

@@ -39,7 +39,10 @@ const partitionsOf = ({ topics }: ZkController, topic: TopicName): PartitionName
 const hostedBy = (controller: ZkController, topic: TopicName, broker: BrokerId): PartitionName[] =>
   partitionsOf(controller, topic).filter((partition) => replicasOf(controller, partition).includes(broker))
 
-/** The brokers that have not confirmed the deletion of their replicas. */
+/**
+ * The brokers that have not confirmed the deletion of their replicas. `deletions[topic]` is null while a topic is only
+ * queued, and lists these brokers from its first round on.
+ */
 const listUnconfirmed = (controller: ZkController, topic: TopicName): BrokerId[] =>
   hostsOf(controller, topic).filter((broker) => controller.deletions[topic]?.includes(broker) ?? true)
 
@@ -80,7 +83,10 @@ export function resumeDueDeletions(kafka: ZkKafka, controller: Draft<ZkControlle
   return true
 }
 
-/** Brokers have died. Their queued topics are held (TopicDeletionManager.failReplicaDeletion). */
+/**
+ * Brokers have died. Their queued topics are held (TopicDeletionManager.failReplicaDeletion). A broker that was being
+ * asked becomes `ineligible`, so `retryReplicas` takes its replicas offline. Those of any other stay `online`.
+ */
 export function failDeletions(controller: Draft<ZkController>, dead: readonly BrokerId[]): void {
   for (const topic of queuedTopics(controller))
     for (const broker of hostsOf(controller, topic).filter((host) => dead.includes(host))) {
@@ -120,6 +126,10 @@ export function takeConfirmation(kafka: ZkKafka, controller: Draft<ZkController>
   return true
 }
 
+/**
+ * One of the four passes over the queued topics, which run in the order of `phases`. Each sets `deletionPhase` to the
+ * next one, so that the controller can write to ZooKeeper in between.
+ */
 type Phase = (kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, controller: Draft<ZkController>) => void
 
 /** Removes a topic from ZooKeeper once all its replicas are deleted, even if it is held. */

@@ -12,9 +12,12 @@ import { resumeElections } from "./unelected.ts"
 import { setTracked } from "./untracked-replicas.ts"
 
 /**
- * The topic is gone from ZooKeeper, removed by the last write or by an earlier one whose response was lost. The controller forgets
- * it, except that its partitions still count as being reassigned, and that a hold on its deletion stays (ControllerContext.removeTopic).
- * Its requests stay in /admin/reassign_partitions too.
+ * The topic is gone from ZooKeeper, removed by the last write or by an earlier one whose response was lost. The
+ * controller forgets it, except that its partitions still count as being reassigned, and that a hold on its deletion
+ * stays (ControllerContext.removeTopic). Its requests stay in /admin/reassign_partitions too.
+ *
+ * A reassignment that stays is `stalled`, so it takes no further step. All other calls here clear what the controller
+ * has noted about the topic, so that a later topic of the same name starts afresh.
  */
 export function forgetTopic(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, topic: TopicName): void {
   const controller = controllerIn(draft, me)

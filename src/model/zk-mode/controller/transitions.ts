@@ -62,7 +62,10 @@ function planTransition(
   return { partition, next: stateInNewEpoch(kafka, controller, stored, after), expected: stored.version }
 }
 
-/** Whether a partition gets a leader, which may be one that has returned. All other transitions take replicas out of the ISR. */
+/**
+ * Whether a partition gets a leader, which may be one that has returned. All other transitions take replicas out of the
+ * ISR. `offlineLeaders` are brokers that are still stored as leaders, but whose partitions count as leaderless.
+ */
 export function isElection(
   controller: ZkController,
   { partition, next: { leader } }: { readonly partition: PartitionName; readonly next: LeaderAndIsr },
@@ -92,7 +95,10 @@ export function withoutReplicas({ leader, isr }: LeaderAndIsr, replicas: readonl
   }
 }
 
-/** The leader and ISR of a partition without the brokers that are dead or shutting down. */
+/**
+ * The leader and ISR of a partition without the brokers that are dead or shutting down. `leaving` is the broker whose
+ * controlled shutdown the controller is handling.
+ */
 function nextLeaderAndIsr(
   kafka: ZkKafka,
   controller: ZkController,

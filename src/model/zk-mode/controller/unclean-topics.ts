@@ -8,8 +8,9 @@ import type { ZkController } from "./state.ts"
 import { resumeElections } from "./unelected.ts"
 
 /**
- * Takes over which topics allow unclean elections, if the event has read their settings. Any change of the settings of such a
- * topic starts its elections (KafkaController.processTopicUncleanLeaderElectionEnable).
+ * Takes over which topics allow unclean elections, if the event has read their settings. Any change of the settings of
+ * such a topic starts its elections (KafkaController.processTopicUncleanLeaderElectionEnable). A change shows as a new
+ * version of the settings node. It resumes the elections that were postponed for the topic's `offline` partitions.
  */
 export function updateSettings(kafka: ZkKafka, controller: Draft<ZkController>, found: ReadResults): void {
   const nodeOf = (topic: string) => found.get(paths.topicConfig(topic))

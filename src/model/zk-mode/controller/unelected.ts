@@ -11,7 +11,12 @@ import { isTracked } from "./untracked-replicas.ts"
 
 type PartitionState = NonNullable<ZkController["unelected"]>[PartitionName]
 
-/** A reassignment or a shutdown has changed the candidates of a partition that has no leader now. Its election waits. */
+/**
+ * A reassignment or a shutdown has changed the candidates of a partition that has no leader now. Its election waits.
+ * `unelected` lists the waiting partitions with their state in Kafka's PartitionStateMachine, and an earlier entry
+ * stays. An `offline` partition is also elected when a broker starts. One whose leader a reassignment has removed still
+ * counts as `online`, so a broker's start does not elect it.
+ */
 export function postponeElection(
   kafka: ZkKafka,
   controller: Draft<ZkController>,
@@ -45,6 +50,7 @@ export function electAfterFailure(controller: Draft<ZkController>): void {
   setOfflineLeaders(controller, [...controller.shuttingDown, ...dead])
 }
 
+/** Sets the brokers whose partitions count as leaderless, although they are still stored as the leaders. */
 export function setOfflineLeaders(controller: Draft<ZkController>, brokers: readonly BrokerId[]): void {
   if (brokers.length > 0) controller.offlineLeaders = [...new Set(brokers)].sort((a, b) => a - b)
   else delete controller.offlineLeaders

@@ -10,7 +10,10 @@ import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 import { submitIsrChange } from "./alter-partition-manager.ts"
 import { writeIsr, writesIsrItself } from "./isr-in-zookeeper.ts"
 
-/** ZooKeeper has the ISR. Leaders write it there, or ask the controller to. */
+/**
+ * ZooKeeper has the ISR. Leaders write it there, or ask the controller to. A follower may join if the leader's metadata
+ * lists it as live.
+ */
 export const isrInZooKeeper: StoredIsr = {
   canChange: canChangeIsr,
   isWaiting: isWaitingForZooKeeper,
@@ -36,8 +39,9 @@ function canChangeIsr(
 }
 
 /**
- * Before KIP-497 a leader kept the lock of a partition while it wrote the ISR. Appends and reads need that lock
- * (Partition.maybeShrinkIsr).
+ * Whether a leader serves no clients of a partition. Before KIP-497 it kept the partition's lock while it wrote the
+ * ISR, and appends and reads need that lock (Partition.maybeShrinkIsr). The write lasts while its request has no
+ * response, or while the broker has no connection.
  */
 function isWaitingForZooKeeper(
   kafka: ZkKafka,

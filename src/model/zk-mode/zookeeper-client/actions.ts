@@ -46,6 +46,8 @@ import {
 export function zooKeeperClientActions(kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] {
   const { brokers } = kafka
   const ids = servingIds(ensemble)
+  // At the finer grains, a settings change and its notification are separate transactions, so the second can be lost
+  // alone.
   const splitsBatches = ensemble.behaviour.grain !== "atomic"
 
   const connectToZooKeeper = action<ClusterState, { broker: BrokerId; server: number }>("ConnectToZooKeeper", {

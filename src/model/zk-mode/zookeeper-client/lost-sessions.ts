@@ -37,6 +37,7 @@ const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
     guard: (state, { broker, connection }) =>
       canRequest(state, brokerProcess(broker)) && (connection === "lost" || state.controllers[broker] !== null),
     effect(draft, { broker, connection }) {
+      // After `forgetSession`, a client in the phase `expired` opens a new session, and a `closed` one never does.
       if (connection === "kept") resignInSession(kafka, draft, broker)
       else if (neverConnectsAgain(kafka.behaviour)) forgetSession(draft, brokerProcess(broker), "closed")
       else {

@@ -39,7 +39,10 @@ const sendRequest = (
   operations: Parameters<typeof request>[2],
 ) => request(draft, brokerProcess(broker), operations, purpose)
 
-/** A broker has connected to ZooKeeper. It registers, or continues if it is registered in this session already. */
+/**
+ * A broker has connected to ZooKeeper. It registers, or continues if it is registered in this session already.
+ * `registeredSession` is the session of its last registration, and null in a process that has just started.
+ */
 export function handleConnection(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   const session = draft.zkClients[brokerProcess(broker)]?.session
   const registeredSession = draft.brokers[broker]?.registeredSession ?? null
@@ -79,7 +82,9 @@ function register(draft: Draft<ClusterState>, broker: BrokerId, mode: "new" | "r
 }
 
 /**
- * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones.
+ * The zxid of the creation becomes the broker epoch, which distinguishes this registration from earlier ones. NoNode
+ * means that /brokers/ids is missing, so ZooKeeper is empty. After any other failure the broker looks up who owns its
+ * node.
  */
 export function handleRegistration(
   kafka: ZkKafka,

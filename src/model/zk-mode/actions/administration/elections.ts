@@ -66,6 +66,7 @@ export function decideElection(
   const stored = controller.states[partition]
   // The controller throws for a partition that never had a leader, and sends no response.
   if (!stored) return "REQUEST_TIMED_OUT"
+  // In this view, a broker whose disk with the partition has failed counts as dead.
   const known = viewForPartition(controller, partition)
   const asked = { partition, replicas, stored, isActive: (broker: BrokerId) => isEligible(known, broker) }
   if (type === "preferred") {

@@ -70,7 +70,10 @@ export function targetOfCancellation(
   return isBeingReassigned(assignment) ? originReplicas(assignment) : null
 }
 
-/** Starts a reassignment unless the controller rejects it. Returns the response (KafkaController.processApiPartitionReassignment). */
+/**
+ * Starts a reassignment unless the controller rejects it. Returns the response
+ * (KafkaController.processApiPartitionReassignment). A null target is a cancellation that has found nothing to cancel.
+ */
 export function reassign(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,

@@ -55,6 +55,8 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
       const controller = draft.controllers[broker]
       const known = controller?.topics[topic]
       if (!controller || !known) return
+      // All releases read the node first, and `expandStoredTopic` handles the response. The rest of this effect is a
+      // fix that no release has.
       if (!checksVersionOfTopic(kafka.behaviour)) {
         request(draft, brokerProcess(broker), [{ op: "getData", path: paths.topic(topic) }], {
           kind: "expansion",
@@ -71,8 +73,9 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
   })
 
 /**
- * Kafka rejects more partitions while the topic is being reassigned. A reassignment that begins after the check is undone, because
- * the whole assignment is written, whatever the node has by then (ZkAdminManager.createPartitions).
+ * Kafka rejects more partitions while the topic is being reassigned. A reassignment that begins after the check is
+ * undone, because the whole assignment is written, whatever the node has by then (ZkAdminManager.createPartitions).
+ * This function runs when the read of the topic's node returns.
  */
 export function expandStoredTopic(
   kafka: ZkKafka,

@@ -21,7 +21,8 @@ type Choice = { readonly broker: BrokerId }
 
 /**
  * A broker that stops on purpose first asks the controller to move its leaderships away. It stops once that is done, or
- * cannot be done.
+ * cannot be done. Its `shutdown` has the `attempts` that are left, and the controller that it has `asked`, which is
+ * null between attempts. A response lists the `remaining` partitions that it still leads, or has null for an error.
  */
 export function controlledShutdownActions(kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] {
   const choices: Choice[] = kafka.brokers.map((broker) => ({ broker }))
@@ -138,6 +139,7 @@ function hasNoRequest(state: Visible<ClusterState>, broker: BrokerId): boolean {
   if (shutdown === null || !isUp(state, broker)) return false
   const { asked: controller } = shutdown
   if (controller === null || !hasConnection(state, broker, controller)) return true
+  // The controller is working on the request.
   if (state.controllers[controller]?.leaving?.broker === broker) return false
   const isAboutShutdown = ({ kind }: { readonly kind: string }) => kind.startsWith("ControlledShutdown")
   const hasMessage = (from: BrokerId, to: BrokerId) => channelOf(state, from, to)?.some(isAboutShutdown)

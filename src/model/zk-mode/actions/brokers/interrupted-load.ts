@@ -15,10 +15,15 @@ export function stopCleanly(kafka: ZkKafka, draft: Draft<ClusterState>, broker: 
   checkpointAtShutdown(kafka, draft, broker)
   stopBroker(kafka, draft, broker, "crashed")
   const stopped = draft.brokers[broker]
+  // Only that fault reads the file, so without its budget the file is left out, which saves states.
   if (stopped && hasBudget(draft, "interruptedLoads")) stopped.hasCleanShutdownFile = true
 }
 
-/** A broker crashes during its start, after it has filled the indexes of its newest segments up with zeros. */
+/**
+ * A broker crashes during its start, after it has filled the indexes of its newest segments up with zeros. Today's
+ * Kafka has deleted the clean shutdown file by then, so its next start recovers the logs. Old releases trust the
+ * indexes, and read a timestamp of 0 for the newest segment. `undatedRecord` is the record in that segment.
+ */
 export function interruptedLoadActions(kafka: ZkKafka): Action<ClusterState>[] {
   const cites = ["kafka.interrupted-load"]
 

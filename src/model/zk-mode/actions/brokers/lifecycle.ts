@@ -24,6 +24,7 @@ export const processesWithZooKeeper = (kafka: ZkKafka): BrokerLifecycle<ClusterS
 /** Starts a broker's process with what is on its disks. */
 export function startBroker(draft: Draft<ClusterState>, broker: BrokerId): void {
   const mayLackRecords = draft.brokers[broker]?.mayLackRecords
+  // `mayLackRecords` is on disk, so it is carried over when the process's state is reset, here and at a stop.
   draft.brokers[broker] = newBroker()
   if (mayLackRecords) markLoss(draft, broker)
   startClient(draft, brokerProcess(broker))

@@ -38,7 +38,11 @@ export const startSecondBroker = (kafka: ZkKafka, ensemble: EnsembleSetup): Acti
 const isRegistered = (state: Visible<ClusterState>, leader: number, broker: BrokerId): boolean =>
   newestTreeOf(state, leader).nodes[paths.brokerId(broker)] !== undefined
 
-/** The id is in use. If the second process is rejected, it stops. If it takes over the id, it responds to nobody. */
+/**
+ * The id is in use, so ZooKeeper rejects the second process, and in today's Kafka nothing changes. The model keeps no
+ * state for that process. It only makes the writes by which an old release deletes the registration, or a mutant takes
+ * it over.
+ */
 function registerTwice(
   { behaviour }: ZkKafka,
   ensemble: EnsembleSetup,

@@ -19,6 +19,11 @@ import type { ClusterState } from "../../state.ts"
 export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
   const pairs = brokersAndControllers(kafka)
 
+  /**
+   * Builds the action in which a broker takes the next request of one kind. `apply` runs only if the request's
+   * controller epoch and broker epoch are not stale. Afterwards, settings that were read for a log which does not exist
+   * are dropped.
+   */
   const handle = <K extends ControlRequest["kind"]>(
     name: string,
     kind: K,
@@ -61,12 +66,14 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
       "kafka.stray-replicas",
     ],
     (draft, id, { partitions, hosted }) => {
+      // Only a fix that no release has sends `hosted`, the list of all replicas that the broker should have.
       if (hosted !== undefined) return deleteStrayReplicas(kafka, draft, id, hosted)
       for (const next of partitions) {
         readSettingsOfNewTopic(kafka, draft, id, topicOf(next.partition))
         applyPartitionState(kafka, draft, id, next)
       }
       const broker = draft.brokers[id]
+      // A broker starts to checkpoint its high watermarks after its first LeaderAndIsr.
       if (broker) broker.checkpoints = true
     },
   )
@@ -82,6 +89,8 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
       const broker = draft.brokers[id]
       if (broker) broker.activeController ??= update.controller
       metadata.brokers = [...update.brokers]
+      // Only a fix that no release has sends `topicIds`, by which a broker drops the topics whose deletion it has
+      // missed.
       for (const [partition, { topicId }] of Object.entries(metadata.partitions))
         if (update.topicIds?.includes(topicId) === false) delete metadata.partitions[partition]
       for (const [partition, next] of Object.entries(update.partitions)) {
@@ -104,6 +113,8 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
     (draft, broker, request, controller) => {
       stopReplicas(kafka, draft, broker, request)
       const { topic, topicId, partitions, controllerEpoch } = request
+      // The controller waits only for the response to a topic deletion, whose requests have the epoch
+      // `epochDuringDelete`. A replica on a failed disk cannot be deleted, so the broker then confirms nothing.
       if (!partitions.every((one) => one.deletePartition && one.leaderEpoch === epochDuringDelete)) return
       if (partitions.some(({ partition }) => draft.replicas[replicaName(broker, partition)]?.isOffline)) return
       delete draft.brokers[broker]?.minInsyncReplicas[topic]

@@ -44,6 +44,7 @@ export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
     },
   })
 
+/** Today's Kafka applies all partitions of the request except the one at the index `failed`. */
 function skipPartition(
   kafka: ZkKafka,
   draft: Draft<DataPlane>,
@@ -56,7 +57,10 @@ function skipPartition(
   if (broker) broker.checkpoints = true
 }
 
-/** Before KAFKA-9769 the error ended the request after all leaders and some followers (ReplicaManager.makeFollowers). */
+/**
+ * Before KAFKA-9769 the error ended the request after all leaders and some followers (ReplicaManager.makeFollowers).
+ * Fetchers are started last, so the followers before the index `failed` have their new leader epoch, but do not fetch.
+ */
 function abortRequest(
   kafka: ZkKafka,
   draft: Draft<DataPlane>,

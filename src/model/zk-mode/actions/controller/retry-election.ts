@@ -11,7 +11,9 @@ import { idleController } from "../administration/serving-controller.ts"
 
 /**
  * The controller with the highest epoch repeats the election of a partition without a leader. If that controller has
- * been replaced, its successor holds the election anyway.
+ * been replaced, its successor holds the election anyway. This runs when an action that a user has added calls
+ * `decideAgain`. `resumeElections` ends any postponement of this partition's election, so that `planTransitions`
+ * includes it.
  */
 export function retryElection(kafka: ZkKafka): Retry<ClusterState> {
   const findNewest = ({ controllers }: Visible<ClusterState>): BrokerId =>

@@ -10,7 +10,11 @@ import type { ClusterState } from "../../state.ts"
 import type { StoredSettings } from "../../topic-settings.ts"
 import { leaderTree } from "../leader-tree.ts"
 
-/** A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr (Partition.createLog). */
+/**
+ * A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr
+ * (Partition.createLog). The request stays in its channel for that later step. So the settings can change in between,
+ * while the log keeps the value in `logSettings`.
+ */
 export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, BrokerAndPartition>("BeginLogCreation", {
     kind: "fault",

@@ -77,7 +77,11 @@ function buildOffsetMap(rules: CleanerRules, batches: readonly KeyedBatch[], pas
   return latest
 }
 
-/** Cleaner.shouldRetainRecord. */
+/**
+ * The records of a batch that stay (Cleaner.shouldRetainRecord). `isObsolete` means aborted data, which goes at once,
+ * or a marker whose transaction has no batch left, which goes at its delete horizon. Of other data, only the latest
+ * record of each key stays.
+ */
 function retainRecords(
   rules: CleanerRules,
   { records, marker, first, deleteHorizon }: KeyedBatch,
@@ -95,7 +99,11 @@ function retainRecords(
   )
 }
 
-/** The last batch of a producer has its sequence number and its epoch. The last committed batch has the offset after the gap. */
+/**
+ * Whether a batch without records stays as an empty one. A producer's last batch does, because it has the sequence
+ * number and the epoch. If the producer has no data batch in its epoch (`lastData` is null), its marker stays instead.
+ * The last committed batch stays too, so that readers get past the gap before it.
+ */
 function staysEmpty(rules: CleanerRules, { producer, marker, last }: KeyedBatch, pass: CleanerPass): boolean {
   const known = producer && pass.producers[producer.id]
   const isLastOfProducer =

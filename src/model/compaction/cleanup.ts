@@ -60,6 +60,8 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       spends: "retentionPeriods",
       cites: ["compaction.tombstones"],
       guard(state) {
+        // Time passes only if a tombstone or a marker waits for its delete horizon. Without `longOutages`, all replicas
+        // must first have removed the records that it applies to.
         const logs = logsOf(state)
         const waiting = logs.flatMap(({ batches }) =>
           batches.filter(({ deleteHorizon = 0 }) => deleteHorizon > state.now),
@@ -71,6 +73,8 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       },
       effect(draft) {
         draft.now += 1
+        // For the properties: the consumer has taken longer than delete.retention.ms for the records that it has not
+        // read.
         if (draft.consumer) draft.history.overdue.push({ from: draft.consumer.position, to: draft.history.committed })
       },
     }),
@@ -112,7 +116,11 @@ function findPassEnd({ compaction }: CompactionConfig, log: CompactedLog, rolls 
   return log.batches.findLast(({ first }) => first <= limit)?.first ?? 0
 }
 
-/** Kafka picks only a log with dirty records. In a repeated pass those have other keys, which the model leaves out. */
+/**
+ * Whether a pass would do anything. `dirtyFrom` is where the last pass has ended, and Kafka picks only a log with dirty
+ * records beyond that. The model also repeats a pass without any if that changes a batch. This stands for a pass whose
+ * dirty records have other keys, which the model leaves out.
+ */
 function isWorthCleaning(config: CompactionConfig, state: View, cleaning: Cleaning): boolean {
   const log = logOf(state, cleaning.broker)
   const end = findPassEnd(config, log, cleaning.rolls)
@@ -122,7 +130,10 @@ function isWorthCleaning(config: CompactionConfig, state: View, cleaning: Cleani
   return log.batches.some((batch, at) => batch !== batches[at])
 }
 
-/** In a partial pass, the dirty batches share one segment, and the map has room for the keys of one batch. */
+/**
+ * Where the offset map is full in a partial pass, or undefined if no such pass is possible. The dirty batches then
+ * share one segment, and the map has room for the keys of one batch.
+ */
 function findFullMapOffset(config: CompactionConfig, log: CompactedLog): number | undefined {
   const [, second] = listMappedBatches(log)
   return second && second.first < findPassEnd(config, log) ? second.first : undefined
@@ -135,6 +146,10 @@ export function listMappedBatches(log: CompactedLog): readonly KeyedBatch[] {
   return mapped.filter(({ first }) => first >= log.dirtyFrom)
 }
 
+/**
+ * The broker's log after one pass. `mapEnd` is set for a partial pass. The producer snapshot moves to the end of the
+ * pass, because the producer state can no longer be replayed from the removed batches.
+ */
 function runCleanerPass(
   config: CompactionConfig,
   state: View,

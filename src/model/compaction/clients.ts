@@ -61,6 +61,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
       cites: ["transactions.read-committed"],
       guard: (state) => logOf(state).highWatermark > logOf(state).start,
       effect(draft) {
+        // The new consumer makes its first fetch in the same step. `overdue` was about the previous consumer.
         draft.consumer = castDraft(newTableReader(logOf(draft).start))
         draft.consumer = castDraft(fetched(draft))
         draft.history.overdue = []
@@ -77,6 +78,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
   ]
 }
 
+/** A batch writes or deletes one key. With `batchSize: 2` it can also write k0, as its second record. */
 function listPossibleBatches({ kafka }: CompactionConfig): readonly Writes[] {
   const keys = upTo(kafka.keys).map((number) => `k${number - 1}`)
   const seconds = kafka.batchSize > 1 ? [[], keys.slice(0, 1)] : [[]]
@@ -88,6 +90,10 @@ function listPossibleBatches({ kafka }: CompactionConfig): readonly Writes[] {
   )
 }
 
+/**
+ * `written` has all batches that the producers have written and no election has lost, even if compaction has removed
+ * them.
+ */
 const lastBatchOf = ({ written }: Visible<CompactedPartition>, producer: number): KeyedBatch | undefined =>
   written.findLast((batch) => batch.producer?.id === `${producer}`)
 

@@ -62,13 +62,20 @@ export function firstUnstable(log: CompactedLog): number {
   return firstOpenOffset(producersOf(log, log.highWatermark), uncommitted?.first ?? log.end)
 }
 
-/** UnifiedLog.maybeIncrementFirstUnstableOffset. */
+/**
+ * Drops the cached `staleUnstable`, so that the offset is computed from the log again
+ * (UnifiedLog.maybeIncrementFirstUnstableOffset).
+ */
 export function refreshUnstable(log: CompactedLog): CompactedLog {
   const { staleUnstable, ...refreshed } = log
   return staleUnstable === undefined ? log : refreshed
 }
 
-/** A log that was `loaded` and then truncated. Since KAFKA-12554, only a truncation to the high watermark refreshes the offset. */
+/**
+ * For a restarted follower: `loaded` is its log after recovery, and `log` is the same after its truncation. If that has
+ * removed a marker, a transaction is open again, but Kafka keeps the first unstable offset that it computed at the
+ * start. Since KAFKA-12554, only a truncation to the high watermark refreshes the offset.
+ */
 export function keepLoadedUnstable(
   log: CompactedLog,
   loaded: CompactedLog,
@@ -117,7 +124,11 @@ export function recoverLog(log: CompactedLog, config: CompactionConfig): Compact
   return reloadProducers(refreshUnstable(log), activeFrom, config)
 }
 
-/** Only snapshots above the log start and up to `offset` are loaded (ProducerStateManager.truncateAndReload). */
+/**
+ * Rebuilds the producer state after a crash or a truncation. Only snapshots above the log start and up to `offset` are
+ * loaded (ProducerStateManager.truncateAndReload). If there is none, the state is replayed from the batches that are
+ * left, so a producer whose batches are gone is forgotten.
+ */
 function reloadProducers(log: CompactedLog, offset: number, { kafka }: CompactionConfig): CompactedLog {
   if (offset > log.start || kafka.producerSnapshot === "copied") return log
   const { snapshot, batches } = log

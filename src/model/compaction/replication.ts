@@ -39,6 +39,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
         canFetchProgress(config, state, broker),
       effect: (draft, { broker }) => fetch(config, draft, broker),
     })
+  // A broker recovers its log, and truncates it to match the leader's in the same step.
   const restart = (draft: PartitionDraft, { broker }: CompactionBroker): void => {
     draft.down = draft.down.filter((one) => one !== broker)
     changeLog(draft, broker, (log) => {
@@ -47,6 +48,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
     })
   }
   return [
+    // Followers in the ISR and outside of it have separate actions, so that `prompt` can select the first alone.
     fetchAction("Replicate", true),
     fetchAction("CatchUp", false),
     action<CompactedPartition, CompactionBroker>("CrashBroker", {
@@ -112,6 +114,10 @@ export function advanceHighWatermark({ kafka }: CompactionConfig, draft: Partiti
   draft.history.committed = Math.max(draft.history.committed, highWatermark)
 }
 
+/**
+ * Whether a fetch would change anything: bring a batch, move the follower's log start or high watermark, or add it to
+ * the ISR. Under the mutant `gaps: rejected`, a follower is stuck at a batch that begins above its log end.
+ */
 function canFetchProgress(
   { compaction }: CompactionConfig,
   state: Visible<CompactedPartition>,
@@ -146,6 +152,10 @@ function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId
   })
 }
 
+/**
+ * The follower's log with the leader's next batch. After a gap, the follower assumes that an epoch starts with the
+ * first batch that it gets. With a fix that no release has, it takes the leader's epoch starts instead.
+ */
 function withNextBatch({ compaction }: CompactionConfig, log: CompactedLog, leader: CompactedLog): CompactedLog {
   const [batch] = batchesFrom(leader, log.end)
   if (batch === undefined) return log
@@ -162,6 +172,7 @@ function elect(config: CompactionConfig, draft: PartitionDraft, leader: BrokerId
   for (const { broker } of eachBroker(config))
     if (broker !== leader && !draft.down.includes(broker))
       changeLog(draft, broker, (log) => withoutDivergence(config, log, logOf(draft)))
+  // For the properties: the uncommitted batches that the new leader lacks no longer count as written or sent.
   const { history } = draft
   draft.written = draft.written.filter(({ last }) => last < Math.max(end, history.committed))
   for (const [producer, offset] of Object.entries(history.lastSent))

@@ -4,16 +4,21 @@ import { type AbortedRange, type KeyedBatch, markerIn } from "./batch.ts"
 export class TransactionScan {
   /** The aborted transactions that still have a batch, for the new transaction index. */
   readonly stillAborted: AbortedRange[] = []
-  /** The latest first. */
+  /** The aborted transactions that the scan has not reached yet, the latest first. */
   readonly #ahead: AbortedRange[]
+  /** By producer, the aborted transaction that the scan is within. */
   readonly #aborting = new Map<string, AbortedRange>()
+  /** The producers that have had a data batch since their last marker, by the outcome of that transaction. */
   readonly #withData = { commit: new Set<string>(), abort: new Set<string>() }
 
   constructor(aborted: readonly AbortedRange[]) {
     this.#ahead = aborted.toSorted((a, b) => b.first - a.first)
   }
 
-  /** Whether the next batch is aborted data, or a marker whose transaction has no batch left. */
+  /**
+   * Whether the next batch is aborted data, or a marker whose transaction has no batch left. Call it once for each
+   * batch, in order, because it advances the scan.
+   */
   isObsolete(batch: KeyedBatch): boolean {
     this.#reach(batch.last)
     if (!batch.producer?.isTransactional) return false

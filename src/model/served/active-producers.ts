@@ -55,6 +55,7 @@ export function readActiveProducers({
   }
   for (const batch of deletedBatches) note(batch.id, batch.epoch, batch, batch.offset, batch.offsetDelta)
   log.forEach((entry, at) => {
+    // Only the last record of each batch is read.
     if (!entry || log[at + 1]?.offsetDelta) return
     const { producer, offsetDelta } = entry
     const content = entry.content as (TxnLogContent & Stamp) | undefined
@@ -70,7 +71,10 @@ export function readActiveProducers({
   return producers
 }
 
-/** The producer state is read from the log, so the last entry of each gets a mark (ProducerStateManager.removeExpiredProducers). */
+/**
+ * Expires the producers with these ids. Their state is read from the log, so the last entry of each gets a mark
+ * (ProducerStateManager.removeExpiredProducers).
+ */
 export function forgetProducers(replica: Draft<Replica>, ids: readonly string[]): void {
   const { log, deletedBatches } = replica
   const unmarked = new Set(ids)

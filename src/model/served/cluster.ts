@@ -83,6 +83,7 @@ export interface ServedModel {
   release(partition: PartitionName): void
 }
 
+/** The driver's callbacks. `checkOffsets` lets the group coordinator validate a transaction's offset commit. */
 interface Hooks extends Required<Pick<TransactionSetup, "checkOffsets">> {
   /** Is called for each batch that transactions append, and gives its entries their value. */
   appending(partition: PartitionName, first: TxnLogContent): number
@@ -91,6 +92,9 @@ interface Hooks extends Required<Pick<TransactionSetup, "checkOffsets">> {
 /** All plain producers share this client's channels. */
 export const outsideClient = clientProcess(1)
 
+/**
+ * The budgets of the faults that a served cluster can have. The driver decides when they happen, so they never run out.
+ */
 const unlimited = splitWords(
   "brokerCrashes controllerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts",
 )
@@ -207,6 +211,8 @@ function createServedTransactions(
   return {
     ...createTransactionSetup({ ...rules, producers: [] }, logs, [], {}),
     checkOffsets,
+    // `state.calls` has the transactional requests in progress: those of outside producers, and the coordinators'
+    // marker writes. A search has fixed lists of them, and here the lists are computed from the state.
     get partitions() {
       return Object.values(state.calls).flatMap((call) =>
         call?.request.kind === "WriteTxnMarkers" ? call.request.partition : [],

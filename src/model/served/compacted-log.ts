@@ -27,6 +27,8 @@ export interface CleaningResult {
 export function findCleanableEnd(rules: CleanerRules, replica: Replica): number {
   const { log, highWatermark } = replica
   let firstUnstable = stableEndOf(replica)
+  // The last stable offset ends at the high watermark, but an old rule lets the cleaner pass that. So if no transaction
+  // is open below it, look for the first entry of a transaction above it.
   while (firstUnstable >= highWatermark && firstUnstable < log.length && !log[firstUnstable]?.content)
     firstUnstable += 1
   return cleanableEnd(rules, { highWatermark, firstUnstable })
@@ -45,7 +47,11 @@ export const snapshotProducers = (replica: Replica): ProducerSnapshot => ({
     .map((one) => ({ producer: `${one.producerId}`, first: one.firstOffset, last: one.markerOffset })),
 })
 
-/** Swaps the result of a pass into the log (LocalLog.replaceSegments). The producer state outlasts its batches, in their placeholders. */
+/**
+ * Swaps the result of a pass into the log (LocalLog.replaceSegments). The producer state outlasts its batches, in their
+ * placeholders. An entry's index is its offset, so a removed batch leaves placeholders (`gap`). The loop runs
+ * backwards, because `isProducerState` counts each producer's batches from the newest.
+ */
 export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }: CleaningResult): void {
   const { log, logStart } = replica
   const index = transactionIndexOf(replica)
@@ -67,6 +73,10 @@ export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }
   index.keepOnly(new Set(aborted.map(({ last }) => last)), log)
 }
 
+/**
+ * The pass has rewritten a batch, so its entries get the number of the new bytes. An emptied control batch is marked,
+ * because only this replica still knows its marker.
+ */
 function renumber(
   log: (ReplicaLogEntry | null)[],
   first: number,

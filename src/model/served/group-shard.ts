@@ -37,6 +37,7 @@ export interface ServedOffsetCommit {
 export interface GroupShardContext extends Pick<GroupContext, "rules" | "codec"> {
   partitions(): readonly PartitionName[]
   send(response: AddressedGroupResponse<ServedOffsetCommit>): void
+  /** Is called after the coordinator has appended records, which then have to be replicated. */
   appended(): void
 }
 
@@ -57,6 +58,8 @@ export class GroupShard {
     this.#log = log
     this.#end = state.replicas[replicaName(broker, offsetsLog)]?.logStart ?? 0
     this.leaderEpoch = log.leaderEpoch
+    // What the runtime needs of its host. `waiting` holds the decisions whose records are not committed yet. `entry`
+    // replays the log first, because transactions append offsets and markers to it too.
     this.#shard = {
       waiting: [],
       send,
@@ -82,6 +85,7 @@ export class GroupShard {
     input: GroupInput<ServedOffsetCommit>,
     more: Partial<GroupContext> = {},
   ): GroupDecision<ServedOffsetCommit> | null {
+    // Under this rule choice, the coordinator returns the committed offsets even if a transaction has pending ones.
     const isUnstableRead = input.kind === "OffsetFetch" && this.#cluster.transactions.rules.pendingOffsets === "ignored"
     return runOperation(this.#shard, groupId, isUnstableRead ? { ...input, requireStable: false } : input, more)
   }

@@ -46,7 +46,11 @@ function isWorthCleaning({ log }: Replica, end: number): boolean {
   return dirty >= dirtyMin && 2 * dirty >= log.length - findFirstKept(log)
 }
 
-/** Call it when the partition is at rest, and its coordinator has read the log. */
+/**
+ * Frees memory in all replicas of a partition. A coordinator's log is compacted at the leader, and its followers take
+ * the result. Any other log only forgets the records below its log start. Call it when the partition is at rest, and
+ * its coordinator has read the log.
+ */
 export function cleanLogs({ state, kraft }: ServedModel, partition: PartitionName): void {
   const compaction = compactions.get(partition)
   for (const broker of kraft.kafka.brokers) {
@@ -61,6 +65,9 @@ export function cleanLogs({ state, kraft }: ServedModel, partition: PartitionNam
   }
 }
 
+/**
+ * Replaces the entries below `end` with `kept`, which ends there. The log is then a new array, so its keys move along.
+ */
 function replacePrefix(replica: Draft<Replica>, end: number, kept: readonly (ReplicaLogEntry | null)[]): void {
   const directory = directoryOf(replica)
   replica.log = newSparseLog(end - kept.length, kept.concat(replica.log.slice(end)))
@@ -95,7 +102,10 @@ function cleanAlike(follower: Draft<Replica>, { log, logStart, epochs, leaderEpo
   follower.epochs = epochs.filter(({ startOffset }) => startOffset < log.length)
 }
 
-/** Of deleted records, `producerState` reads only the last batches and the last marker of each transactional producer. */
+/**
+ * Frees the entries of transactions below the log start, which retention leaves in place. It keeps those from which
+ * `producerState` is computed: the last batches and the last marker of each transactional producer.
+ */
 function forgetDeleted(replica: Draft<Replica>): void {
   const { log, logStart } = replica
   // Records can be deleted up to the middle of a batch.

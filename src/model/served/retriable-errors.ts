@@ -34,7 +34,12 @@ export function rejectOnArrival(
   return { error }
 }
 
-/** The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas. */
+/**
+ * The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas.
+ * `atCoordinator` is set while the request waits for a write of the coordinator. `atLeader.stage` says how far the
+ * partition leader has come: it has `received` the request, has `verified` it with the transaction coordinator, or has
+ * `appended` it.
+ */
 export function rejectAtRest(
   cluster: ServedModel,
   { request, atLeader, atCoordinator }: TxnCall,

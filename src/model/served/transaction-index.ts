@@ -21,10 +21,12 @@ export class TransactionIndex {
   /** The first offset of each producer's open transaction, the oldest first. */
   readonly #open = new Map<number, number>()
   #aborted: AbortedTransaction[] = []
+  /** The offset up to which the log has been read. */
   #end = 0
+  /** The entry before `#end`. If the log has another one there, it was truncated. */
   #last: unknown
 
-  /** It begins again if the log was truncated below what it has read. */
+  /** Reads the log up to the high watermark. It begins again if the log was truncated below what it has read. */
   advance(entries: TxnLogEntries, highWatermark: number): this {
     if (highWatermark < this.#end || entries[this.#end - 1] !== this.#last) {
       this.#open.clear()

@@ -22,7 +22,10 @@ const validResults: { readonly [Name in keyof Required<Rules>]: (input: InputOf<
   zabCommitQuorum: booleans,
 }
 
-/** The decision of the user's rule, or of the original if there is none. The input must share no object with a state. */
+/**
+ * The decision of the user's rule, or of the original if there is none. The input must share no object with a state.
+ * That is because a user's rule could change its input, or keep it. Throws if the rule returns an invalid result.
+ */
 export function applyRule<Name extends keyof Rules>(
   rules: Rules | undefined,
   name: Name,

@@ -46,7 +46,11 @@ export function decideAgain(draft: { readonly own: unknown }, who: "controller" 
   retries[who][partition] = true
 }
 
-/** The model with the extension that its rules carry, and with errors that name those rules. */
+/**
+ * The model with the extension that its rules carry, and with errors that name those rules. An extension is the state
+ * and the actions that a user adds. With `retries`, the model also gets the actions that carry out what `decideAgain`
+ * requests.
+ */
 export function withUserChanges<S extends object>(given: Model<S>, rules: Rules, retries?: Retries<S>): Model<S> {
   const extension = extensionOf(rules)
   if (extension === undefined) return blameRules(given, rules)

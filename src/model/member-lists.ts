@@ -1,3 +1,7 @@
+/**
+ * Shared by the faults in which an operator restarts a KRaft controller or a ZooKeeper server with another static list
+ * of quorum members.
+ */
 import * as z from "zod"
 import { describeKey, type EffectConditions } from "./key-description.ts"
 

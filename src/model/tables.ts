@@ -5,7 +5,10 @@
 
 type Table<V> = Readonly<Record<string, V>>
 
-/** Versions of a table share `base`. In `changes`, undefined stands for a removed entry. */
+/**
+ * A layered table: a large `base` that its versions share, and the few `changes` since then, so that a new version
+ * copies only those. In `changes`, undefined stands for a removed entry.
+ */
 interface Layers<V> {
   readonly base: ReadonlyMap<string, V>
   readonly changes: ReadonlyMap<string, V | undefined>
@@ -15,7 +18,10 @@ const layersByTable = new WeakMap<object, Layers<unknown>>()
 
 const layersOf = <V>(table: Table<V>) => layersByTable.get(table) as Layers<V> | undefined
 
-/** About the square root of the largest size, which balances the copies of the two layers. */
+/**
+ * With more changes than this, they are merged into a new base. Each write copies the changes, and each merge copies
+ * the base, so the total is smallest near the square root of the largest table's size.
+ */
 const changesMax = 48
 
 /** The same entries, in a form whose later versions share most of their memory. */
@@ -37,7 +43,9 @@ export function withValues<V>(table: Table<V>, values: readonly (readonly [strin
   return fromLayers(after.changes.size > changesMax ? { base: mergeLayers(after), changes: new Map() } : after)
 }
 
-/** For a layered table, it computes a value each time that it is read. */
+/**
+ * A table with the same keys and changed values. For a layered table, it computes a value each time that it is read.
+ */
 export function mapValues<V, W>(table: Table<V>, change: (value: V, key: string) => W): Table<W> {
   if (!layersOf(table)) return Object.fromEntries(Object.entries(table).map(([key, one]) => [key, change(one, key)]))
   return newComputedTable(

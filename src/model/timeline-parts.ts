@@ -2,6 +2,7 @@ import type { Happening, Step, Story } from "../engine/index.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
+/** Some of the functions of a `Story`. The README's section on timelines says what each returns. */
 export type TimelinePart<S> = Partial<Omit<Story<S>, "within">>
 
 /** Joins several parts into one timeline. Their events appear in the order of the parts. */

@@ -1,3 +1,7 @@
+/**
+ * The fallback for `prompt` when the deliveries within one step do not end, as when a follower retries each time that
+ * it is rejected. The step must still end, in a state that does not depend on how long the cycle has run.
+ */
 import { toCanonicalJson } from "../../engine/data.ts"
 import { invariant } from "../../support/errors.ts"
 
@@ -23,6 +27,7 @@ export function deliverInTurn(draft: object, findNext: FindNextDelivery): void {
   const turns = newTurns(findNext)
   const cycleLength = findCycleLength(draft, turns)
   if (cycleLength === 0) return
+  // Go round the cycle once to find the state with the smallest JSON text, and then continue to that state.
   let least = toCanonicalJson(draft)
   for (let count = 0; count < cycleLength; count += 1) {
     turns.deliver()

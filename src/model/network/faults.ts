@@ -40,6 +40,7 @@ export function cutLink<S extends NetworkedState>({ links, channels, inFlight, o
     guard: (state, { from, to, inFlight: what }) => {
       const { links: now } = state as unknown as NetworkedState
       if (now[linkName(from, to)] === false) return false
+      // On a link without messages, dropping them equals keeping them, so only one of the two choices is offered.
       return inFlight !== "either" || what === "kept" || isBusy(state, channels, linkName(from, to))
     },
     effect: (draft, { from, to, inFlight: what }) =>

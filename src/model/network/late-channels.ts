@@ -1,3 +1,9 @@
+/**
+ * For the setting `late`. A prompt action normally runs within the step that enables it. Once a fault has made its
+ * channel late, it is a step of its own, so that other steps can come first. The `carriers` of a prompt action are the
+ * channels whose messages it handles: their `key` in the state, and their `links`. They are null if it needs no
+ * message.
+ */
 import type { Visible } from "../../engine/model.ts"
 import type { PromptAction } from "./prompt.ts"
 import { type Channels, linkName, type ProcessName, splitLink } from "./state.ts"
@@ -41,7 +47,10 @@ export function isLateStep<S>({ action, carriers }: PromptAction<S>, state: Visi
   return carriers === null ? isLate(state, action.name) : !action.guard(withoutLate(state, carriers.key), choice)
 }
 
-/** A view in which the late channels of one kind are empty. It reads on demand, because searches memoize by reads. */
+/**
+ * A view in which the late channels of one kind are empty. It is a proxy and not a copy, because a search caches a
+ * guard's result by the parts of the state that it has read, and a copy would read all of them.
+ */
 function withoutLate<S extends object>(state: S, key: string): S {
   const parts = state as Readonly<Record<string, unknown>>
   const channels = parts[key] as Channels<unknown>

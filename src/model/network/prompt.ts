@@ -47,6 +47,8 @@ export function withPrompt<S extends object>(
     .filter((action) => !prompt.some((one) => one.action === action))
     .map((action) => ({
       ...action,
+      // A search caches the result of each stage. The whole step is often new to it, but most single deliveries are
+      // not.
       effect: inStages<S, unknown>((stages, choice) => {
         stages.change(action.effect, choice)
         deliverAll(stages)

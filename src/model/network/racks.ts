@@ -41,7 +41,11 @@ export function findRackErrors(
   })
 }
 
-/** The configuration with a site for each rack. A server that the user has put into such a site stays, to be rejected. */
+/**
+ * The configuration with a site for each rack. A site is a group of processes that fail together, and its `cuts` and
+ * `failures` are the budgets for that. The user may add only clients to a rack's site. If it has another server, the
+ * site gets `isRack: false`, so that `findSiteErrors` rejects it.
+ */
 export function withRackSites<Config extends { readonly sites?: SitesConfig }>(
   config: Config,
   servers: readonly RackedServers[],

@@ -187,6 +187,8 @@ export function withSites<S extends NetworkedState>(
       const { budgets } = draft as Draft<NetworkedState>
       spend(draft as Draft<NetworkedState>, failuresOf(site))
       for (const { definition, budget, choice } of crashesIn(draft as S, site)) {
+        // The site's budget pays for this crash. Lend the crash action one unit of its own budget, and restore that
+        // after.
         const before = budgets[budget] ?? 0
         budgets[budget] = before + 1
         if (definition.guard(draft as S, choice)) definition.effect(draft, choice)
@@ -195,6 +197,7 @@ export function withSites<S extends NetworkedState>(
     },
   })
 
+  /** Keeps `HealLink` from repairing single links of an isolated site, because `HealSite` repairs them together. */
   const healedAtOnce = ({ name, guard, ...rest }: Action<S>): Action<S> => ({
     name,
     ...rest,

@@ -20,6 +20,7 @@ export function withTiming<S extends NetworkedState>(
   prompt: readonly PromptAction<S>[],
   late = 0,
 ): Model<S> {
+  // No step precedes the initial state, so the messages that are in flight there are delivered now.
   const started = { ...model, initial: applyEffect(model.initial, (draft) => deliver<S>(draft, prompt)) }
   return late > 0 && prompt.length > 0 ? withLate(started, prompt, late) : withDeliveries(started, prompt)
 }

@@ -7,7 +7,8 @@ import type { LeaderAndIsr, PublishedState, ReplicationChoices } from "./state.t
 
 /**
  * The actions of the controller. It is no process of its own here: there are only its writes to ZooKeeper, and the
- * requests that it sends.
+ * requests that it sends. `quorum` is the leader, ISR and leader epoch that ZooKeeper stores. `requests` holds the
+ * LeaderAndIsr request of each leader epoch, which a replica can receive at any later time.
  */
 export function controllerActions(
   { maxLeaderEpoch }: PublishedConfig,

@@ -21,8 +21,9 @@ interface BecomeFollowerVariant {
 }
 
 /**
- * A replica applies a request from a later epoch in which another replica leads, and truncates its log in the same
- * step. The action is disabled if the request names no leader, or if the log would be truncated beyond its end.
+ * A replica applies a LeaderAndIsr request from a later epoch in which another replica leads, and truncates its log in
+ * the same step. `state.requests` keeps the request of every epoch, so it can arrive late or never. The action is
+ * disabled if the request names no leader, or if the log would be truncated beyond its end.
  */
 export function becomeFollower(
   { replicas, leaderEpochs }: ReplicationChoices,

@@ -16,8 +16,8 @@ interface LeaderVariant {
 type Leading = { readonly leader: BrokerId }
 
 /**
- * A replica applies a request from a later epoch that makes it the leader. Its log and its high watermark stay the
- * same.
+ * A replica applies a LeaderAndIsr request from a later epoch that makes it the leader. `state.requests` keeps the
+ * request of every epoch, so it can arrive late or never. The replica's log and high watermark stay the same.
  */
 export const becomeLeader = ({ leaderEpochs }: ReplicationChoices): Action<PublishedState> =>
   action<PublishedState, { leaderEpoch: number }>("BecomeLeader", {
@@ -54,7 +54,10 @@ export const leaderWrite = (
     },
   })
 
-/** A leader removes a follower from the ISR. It can do so as soon as the specification allows it. */
+/**
+ * A leader removes a follower from the ISR. There is no clock, so it can do so as soon as `condition` holds. Only the
+ * true leader, which is the one that ZooKeeper stores for the current epoch, can change the ISR.
+ */
 export const leaderShrinkIsr = (
   { pairs }: ReplicationChoices,
   { name, cites, condition }: LeaderVariant,

@@ -22,7 +22,10 @@ export const isFollowingEpoch = (state: PublishedState, pair: LeaderFollowerPair
   isFollowing(state, pair) &&
   replicaIn(state, pair.follower).leaderEpoch === replicaIn(state, pair.leader).leaderEpoch
 
-/** Whether a replica is the stored leader, in the stored epoch. Only this replica can write the ISR. */
+/**
+ * Whether a replica leads in the leader epoch that ZooKeeper stores (`state.quorum`). Only this replica can write the
+ * ISR. A deposed leader may still believe that it leads.
+ */
 export const isTrueLeader = (state: PublishedState, replica: BrokerId): boolean =>
   presumesLeadership(state, replica) &&
   state.quorum.leader === replica &&

@@ -12,7 +12,10 @@ import {
 } from "./state.ts"
 import { replicasAreAlike } from "./symmetry.ts"
 
-/** A published specification: the common actions, and those in which this one differs. */
+/**
+ * Builds the port of one TLA+ specification of hachikuji/kafka-specification. All share the controller's actions,
+ * BecomeLeader and LeaderWrite. `differing` adds the actions in which this specification differs from the others.
+ */
 export function createPublishedModel(
   name: string,
   config: PublishedConfig,

@@ -4,8 +4,9 @@ import { leoOf } from "./state.ts"
 type Leader = Pick<Kip966Broker, "log" | "firstWritten">
 
 /**
- * Responds to the producers of some records. A broker responds only for records that it has written since it began to lead,
- * and each producer gets one response.
+ * Records in `seen`, the clients' history that the properties check, the response to the records at the offsets `from`
+ * to `to`. Offsets start at 1, and both ends are included. A broker responds only for the records that it has written
+ * since it began to lead, which start at `firstWritten`, and each value gets only one response.
  */
 export function respondToProducers(
   { seen }: Kip966Draft,
@@ -22,12 +23,15 @@ export function respondToProducers(
   if (values.length > 0) seen[response] = [...seen[response], ...values].sort()
 }
 
-/** Refuses all writes that are not committed yet. */
+/** Refuses the writes from the high watermark (`hwm`) to the log end. It is called when a leader resigns or stops. */
 export function failPendingWrites(draft: Kip966Draft, leader: Leader & Pick<Kip966Broker, "hwm">): void {
   respondToProducers(draft, leader, leader.hwm, leoOf(leader) - 1, "refused")
 }
 
-/** Lets consumers read everything below a high watermark. */
+/**
+ * Adds the records below a new high watermark to those that consumers have read. `trueHwm` is the highest high
+ * watermark of any leader so far, so no offset is read twice.
+ */
 export function consume({ seen }: Kip966Draft, log: readonly LogRecord[], hwm: number): void {
   if (hwm <= seen.trueHwm) return
   seen.consumed.push(...log.slice(seen.trueHwm - 1, hwm - 1))

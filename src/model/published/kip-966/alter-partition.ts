@@ -32,7 +32,11 @@ const responses = fromController("AlterPartitionResponse")
 
 type Error = Kip966Messages["AlterPartitionResponse"]["error"]
 
-/** A leader requests another ISR from the controller. It waits for all old and new members before it has the response. */
+/**
+ * AlterPartition in the port of the TLA+ specification of KIP-966: a leader requests another ISR from the controller.
+ * Until the response arrives, the request is the leader's `pendingAp`, and the high watermark waits for `maximalIsr`,
+ * which has the members of both the old and the requested ISR. `elr` is the set of eligible leader replicas.
+ */
 export function alterPartitionActions(config: Kip966Config): readonly Action<Kip966State>[] {
   /** Some members of the ISR may be slow. The others, and followers that have caught up, are the next ISR. */
   const sendRequest = action<Kip966State, Kip966BrokerChoice & { readonly slow: BrokerSet }>(
@@ -50,6 +54,7 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
         if (without(slow, leader.metadata.isr).length > 0) return false
         const request = buildRequest(id, leader, slow)
         if (request.isr.join() === leader.metadata.isr.join()) return false
+        // A request that was sent before is repeated only if the controller would accept it now.
         return !wasSent(state, requests(id), request) || validateRequest(state, id, request, config) === null
       },
       effect(draft, { broker: id, slow }) {
@@ -75,6 +80,8 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
     return { ...partition, isr, elr, partitionEpoch: partition.partitionEpoch + 1 }
   }
 
+  // `nth` picks one of the broker's pending requests. `elected` is the new leader if the request completes a
+  // reassignment that removes the present one, and is null otherwise.
   const receiveRequest = action<Kip966State, PendingMessageChoice & { readonly elected: Kip966ElectedLeader }>(
     "ReceiveAlterPartitionRequest",
     {
@@ -153,7 +160,11 @@ function buildRequest(id: Kip966BrokerId, leader: Kip966Broker, slow: BrokerSet)
   }
 }
 
-/** Whether a follower can be in the next ISR. A new member must have all committed records, and those of earlier leaders. */
+/**
+ * Whether a follower can be in the next ISR. A new member must have all committed records, and those of earlier
+ * leaders. So its log end (`leo`) must have reached both the high watermark and `leso`, the offset at which the
+ * leader's epoch starts.
+ */
 function isCaughtUp(
   { metadata, hwm, leso, replicaState }: Kip966Broker,
   follower: Kip966BrokerId,

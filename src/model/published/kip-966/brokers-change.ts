@@ -5,7 +5,11 @@ import type { Kip966BrokerId, Kip966State } from "./state.ts"
 
 type Known = Pick<Kip966State, "partition" | "unfenced">
 
-/** What changes when the controller fences a broker. The ISR can become empty. */
+/**
+ * What changes when the controller fences a broker. The ISR can become empty. The functions in this file only compute
+ * the new ISR, eligible leader replicas (ELR) and unfenced brokers, so that a guard can list the electable leaders
+ * before the effect applies the change.
+ */
 export function planFencing(
   { partition, unfenced }: Known,
   broker: Kip966BrokerId,

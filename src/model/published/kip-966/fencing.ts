@@ -5,7 +5,11 @@ import type { Kip966Config } from "./config.ts"
 import { applyBrokerChange, listElectable } from "./partition-change.ts"
 import { brokerIn, type Kip966State } from "./state.ts"
 
-/** The controller fences brokers that it believes to be down, and unfences them again. There are no heartbeats. */
+/**
+ * The controller fences brokers that it believes to be down, and unfences them again. There are no heartbeats. The same
+ * step changes the ISR and elects the partition leader `elected`, which is null if the leader stays or no replica can
+ * lead.
+ */
 export function fencingActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const unfence = action<Kip966State, BrokerAndLeaderChoice>("UnfenceBroker", {
     kind: "protocol",

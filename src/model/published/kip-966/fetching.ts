@@ -29,7 +29,13 @@ const responses = (from: Kip966BrokerId, to: Kip966BrokerId): Kip966Channel<"Fet
   to,
 })
 
-/** Followers fetch one record at a time. A broker has at most one request on its way to each other one. */
+/**
+ * Followers fetch one record at a time. A broker has at most one request on its way to each other one. In this port of
+ * the TLA+ specification of KIP-966, offsets start at 1, `leo` is a log end offset and `hwm` is a high watermark. A
+ * leader keeps the log end of each follower in `replicaState`. A fetcher's `partition` is the position from which it
+ * fetches, or null if it does not fetch from that broker. Its flag `delayed` marks a failed fetch, and no guard reads
+ * it.
+ */
 export function fetchActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const choices = eachTwo(config)
 
@@ -103,6 +109,10 @@ export function fetchActions(config: Kip966Config): readonly Action<Kip966State>
   return [sendRequest, receiveRequest, receiveResponse]
 }
 
+/**
+ * Whether another fetch would change nothing: both have the same log end and high watermark, and the leader knows the
+ * follower's log end and broker epoch.
+ */
 function isConverged(leader: Kip966Broker, follower: Kip966Broker, id: Kip966BrokerId): boolean {
   const known = leader.replicaState[id]
   return (

@@ -13,8 +13,9 @@ import {
 type HighWatermarkRules = Pick<Kip966Config, "minIsr" | "highWatermark">
 
 /**
- * The high watermark that the log ends of the followers allow: the offset after the last record that the whole maximal ISR
- * has. It is 1 if a member has not fetched yet.
+ * The high watermark that the log ends of the followers allow: the offset after the last record that the whole maximal
+ * ISR has. It is 1 if a member has not fetched yet. Offsets start at 1, so that commits nothing. `leo` is a log end
+ * offset, and the maximal ISR is the ISR together with the members of a pending ISR change.
  */
 export function committedEnd(
   leader: Kip966BrokerId,
@@ -26,7 +27,10 @@ export function committedEnd(
   return Math.min(leo, ...ends)
 }
 
-/** Raises a leader's high watermark. A smaller one is ignored, and so is any while the ISR is too small. */
+/**
+ * Raises a leader's high watermark. A smaller one is ignored, and so is any while the ISR is too small. The newly
+ * committed records are acknowledged to their producers and read by the consumers.
+ */
 export function raiseHighWatermark(
   draft: Kip966Draft,
   id: Kip966BrokerId,

@@ -88,10 +88,14 @@ export function send<Type extends Kip966MessageType>(
   const name = channelName(channel)
   const others = current(draft.messages[name] ?? []) as readonly Kip966Message[]
   if (others.some((other) => formatMessage(other) === formatMessage(message))) return
+  // A channel is a set, and its messages arrive in any order. Sorting makes equal sets equal states.
   draft.messages[name] = [...others, message].sort(byText) as never
 }
 
-/** Removes a message from its channel, and returns it. */
+/**
+ * Removes a message from its channel, and returns it. Its name stays in `discarded`, so that `wasSent` can tell that a
+ * request would be a repeat.
+ */
 export function receive<Type extends Kip966MessageType>(
   draft: Kip966Draft,
   channel: Kip966Channel<Type>,

@@ -17,7 +17,11 @@ import {
   type ReplicaMetadata,
 } from "./state.ts"
 
-/** A broker reads the metadata log up to an offset. Only the last record that it reads counts. */
+/**
+ * A broker reads the metadata log up to an offset. Only the last record that it reads counts. Each record is the whole
+ * state of the partition, and offsets start at 1. The broker's `metadata` is the last record that it has applied, and
+ * `partitionStatus` is its role.
+ */
 export const metadataActions = (config: Kip966Config): readonly Action<Kip966State>[] => [
   action<Kip966State, Kip966BrokerChoice & { readonly offset: number }>("ReceiveMetadataUpdate", {
     kind: "protocol",
@@ -67,6 +71,10 @@ function follow(draft: Kip966Draft, id: Kip966BrokerId, record: Kip966Partition,
   else if (before.leaderEpoch !== leaderEpoch || before.leader === id) becomeFollower(draft, id, leader)
 }
 
+/**
+ * The leader learns of a change within its epoch. It stops waiting for its AlterPartition request (`pendingAp`) once
+ * the partition epoch that the request would bring is reached.
+ */
 function remainLeader(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
   const metadata = broker.metadata as ReplicaMetadata
@@ -74,7 +82,10 @@ function remainLeader(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Conf
   if (metadata.partitionEpoch >= broker.pendingAp.epoch) forgetRequest(draft, id)
 }
 
-/** A leader that is elected again still knows the members of the ISR. Others must prove themselves in the new epoch. */
+/**
+ * The broker leads a new epoch, which starts at the offset `leso`. If it led before, it keeps the log ends that it
+ * knows of the ISR's members. Other followers must fetch in the new epoch first.
+ */
 function becomeLeader(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
   const metadata = broker.metadata as ReplicaMetadata

@@ -4,8 +4,9 @@ import type { Kip966Config } from "./config.ts"
 import type { BrokerSet, Kip966BrokerId, Kip966Draft, Kip966Partition } from "./state.ts"
 
 /**
- * The ELR after a change of the ISR or of the replicas. It is empty if the ISR is large enough. If not, replicas that
- * leave the ISR join the ELR.
+ * The eligible leader replicas (ELR) after a change of the ISR or of the replicas. The ELR is empty if the ISR has
+ * `minIsr` members. Otherwise replicas that leave the ISR join the ELR: the high watermark cannot rise then, so they
+ * have all committed records.
  */
 export function nextElr(
   { elr, isr }: Pick<Kip966Partition, "elr" | "isr">,
@@ -19,7 +20,10 @@ export function nextElr(
 
 type ElrRules = Pick<Kip966Config, "minIsr" | "lastKnownElr">
 
-/** Stores another partition, and adds it to the metadata log. */
+/**
+ * Stores another partition, and adds it to the metadata log. It also updates `lastKnownElr`, the replicas that have
+ * left the ELR since the ISR last had `minIsr` members.
+ */
 export function changePartition(
   draft: Kip966Draft,
   next: Omit<Kip966Partition, "lastKnownElr">,
@@ -46,7 +50,10 @@ export interface BrokerChange {
   readonly unfenced: BrokerSet
 }
 
-/** The leaders that the controller can elect after a change of brokers. */
+/**
+ * The leaders that the controller can elect after a change of brokers. `[null]` means that the leader stays, or that no
+ * replica can lead.
+ */
 export function listElectable(
   partition: Pick<Kip966Partition, "leader">,
   change: BrokerChange,

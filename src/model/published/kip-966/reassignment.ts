@@ -13,7 +13,10 @@ interface Reassignment {
 
 type Next = Omit<Kip966Partition, "lastKnownElr" | "leader">
 
-/** The partition after its reassignment, with another leader epoch. */
+/**
+ * The partition after its reassignment, with another leader epoch. `elr` is the set of eligible leader replicas of
+ * KIP-966.
+ */
 export function completeReassignment(
   partition: Kip966Partition,
   isr: BrokerSet,

@@ -18,7 +18,11 @@ import {
 const requests = toController("RegisterBrokerRequest")
 const responses = fromController("RegisterBrokerResponse")
 
-/** How a broker that has stopped becomes a member of the cluster again. */
+/**
+ * How a broker that has stopped becomes a member of the cluster again. Each start of a broker has a new
+ * `incarnationId`, and each registration a new `brokerEpoch`. `nth` picks one of the pending messages, and `elected` is
+ * the partition leader that the controller elects in the same step, if any.
+ */
 export function registrationActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const start = action<Kip966State, Kip966BrokerChoice>("BrokerStart", {
     kind: "protocol",
@@ -89,6 +93,8 @@ export function registrationActions(config: Kip966Config): readonly Action<Kip96
       broker.status = "RUNNING"
       broker.brokerEpoch = brokerEpoch
       broker.registered = true
+      // As in the specification, the broker has read all but the last record of the log at its registration. It forgets
+      // its metadata, so it learns its role from the next record that it reads.
       broker.metadataLog = (draft.metadataLog as readonly Kip966Partition[]).slice(
         0,
         Math.max(0, metadataOffset - 1),

@@ -25,7 +25,10 @@ export const blankFetcher: Kip966Fetcher = { partition: null, pendingResponse: f
 export const isOffline = ({ status }: Pick<Kip966Broker, "status">): boolean =>
   status === "OFFLINE_CLEAN" || status === "OFFLINE_DIRTY"
 
-/** Whether a leader waits for a response to its request for another ISR. */
+/**
+ * Whether a leader waits for the response to an AlterPartition request. `pendingAp.epoch` is the partition epoch that
+ * the request would bring, or 0 if there is no request.
+ */
 export const isApPending = ({ pendingAp, metadata }: Pick<Kip966Broker, "pendingAp" | "metadata">): boolean =>
   pendingAp.epoch > metadata.partitionEpoch
 

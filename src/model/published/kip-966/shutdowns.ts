@@ -16,7 +16,11 @@ import {
   leoOf,
 } from "./state.ts"
 
-/** Brokers stop, and the controller fences them in the same step. */
+/**
+ * Brokers stop, and the controller fences them in the same step. `elected` is the partition leader that the controller
+ * elects in that step, or null. A `brokerEpoch` of 0 tells the controller at the next registration that the shutdown
+ * was unclean. Offsets start at 1, so the high watermark (`hwm`) of an empty log is 1.
+ */
 export function shutdownActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const canStop = (state: Kip966State, { broker, elected }: BrokerAndLeaderChoice): boolean =>
     !isOffline(brokerIn(state, broker)) &&

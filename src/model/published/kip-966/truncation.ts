@@ -2,8 +2,9 @@ import type { Kip966EpochEnd } from "./messages.ts"
 import { type Kip966Broker, leoOf } from "./state.ts"
 
 /**
- * Where an epoch ends in a log: the offset of the first record of a later epoch. If the log has no record of that epoch, the
- * response is about the last epoch before it.
+ * Where an epoch ends in a log: the offset of the first record of a later epoch. If the log has no record of that
+ * epoch, the response is about the last epoch before it. Offsets start at 1. A leader's current epoch ends at its log
+ * end, even if that epoch has no record yet.
  */
 export function endOfEpoch(
   { log, metadata }: Pick<Kip966Broker, "log" | "metadata">,

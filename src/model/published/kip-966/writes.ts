@@ -7,7 +7,11 @@ import { brokerIn, type Kip966Broker, type Kip966State, leoOf } from "./state.ts
 /** The values that producers write, each one once. */
 const allValues = ["A", "B", "C"]
 
-/** A leader accepts a record if its maximal ISR is large enough. */
+/**
+ * A leader accepts a record if its maximal ISR, which includes the members of a pending ISR change, has `minIsr`
+ * members. Offsets start at 1. `firstWritten` is the first offset for which this leader owes a response, and
+ * `seen.sent` lists the values that producers have written.
+ */
 export const writeActions = (config: Kip966Config): readonly Action<Kip966State>[] => [
   action<Kip966State, Kip966BrokerChoice & { readonly value: string }>("WriteRecordToLeader", {
     kind: "workload",

@@ -30,7 +30,10 @@ export const defineServerAction = (
     effect: (draft, { server }) => effect(draft, server),
   })
 
-/** A message that a server receives: its sender, and its number among those of its type, in order of their names. */
+/**
+ * A message that a server receives. Messages can arrive in any order, so `nth`, counted from 1, picks one of those of
+ * its type that wait in the channel from the server `from`, sorted by name.
+ */
 export interface MessageReceipt extends ActingServer {
   readonly from: KraftServerId
   readonly nth: number
@@ -42,7 +45,7 @@ interface Processing<Type extends KraftMessageType> {
   readonly cites: readonly string[]
   /** Whether the server can process the message now. If it cannot, the message waits. By default it can. */
   guard?(state: KraftState, message: KraftMessageOf<Type>): boolean
-  /** The message is removed before this. */
+  /** Handles the message. One copy of it has already been taken from the channel, so the effect need not remove it. */
   effect(draft: KraftDraft, message: KraftMessageOf<Type>): void
 }
 

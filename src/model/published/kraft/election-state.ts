@@ -4,6 +4,7 @@ import type { KraftServer, KraftServerId } from "./state.ts"
 /** The role of a server in its epoch, and the leader that it knows. */
 export type KraftElectionState = Pick<KraftServer, "state" | "currentEpoch" | "leader">
 
+/** Marks a server that has attempted a forbidden transition, which the invariant NoIllegalState reports. */
 const illegal: KraftElectionState = { state: "IllegalState", currentEpoch: 0, leader: null }
 
 export const unattached = (epoch: number): KraftElectionState => ({
@@ -57,8 +58,9 @@ interface CommonResponse {
 }
 
 /**
- * The election state of a server after a response whose epoch, leader or error settles it. Null if the rest of the response
- * counts.
+ * The checks that responses to votes and to fetches share. Returns the server's next election state if the response is
+ * stale, has a later epoch or an error, or names a leader that the server did not know. The caller then ignores the
+ * rest of the response. Returns null if the caller should process the vote or the records.
  */
 export function handleCommonResponse(
   id: KraftServerId,

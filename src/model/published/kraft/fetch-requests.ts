@@ -21,8 +21,10 @@ import {
 } from "./state.ts"
 
 /**
- * Followers fetch one record at a time, and servers respond. A response is sent only once. If an equal one was sent before,
- * the request waits until the response would be different.
+ * Followers fetch one record at a time, and servers respond. A response is sent only once. If an equal one was sent
+ * before, the request waits until the response would be different. That rule of the TLA+ specification keeps the number
+ * of states finite. Message fields have the specification's prefix `m`. A leader's `endOffset` has the log end of each
+ * follower, and a follower's `pendingFetch` is the request that has no response yet.
  */
 export function fetchRequestActions(config: KraftConfig): readonly Action<KraftState>[] {
   const sendRequest = defineServerAction(config, "SendFetchRequest", {
@@ -79,6 +81,7 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
     effect(draft, request) {
       const leader = serverIn(draft, request.mdest)
       const committed = committedWith(leader as KraftServer, request)
+      // Clients get their acknowledgements. `acked` is false for a value that is written and not yet committed.
       for (const { value } of leader.log.slice(leader.highWatermark, committed))
         if (draft.acked[value] === false) draft.acked[value] = true
       leader.endOffset[request.msource] = request.mfetchOffset

@@ -49,8 +49,13 @@ export function fetchResponseActions(config: KraftConfig): readonly Action<Kraft
   return [succeed, truncate, fail]
 }
 
+/** Whether a response is for the follower's outstanding fetch. `correlation` is the request that it responds to. */
 const isExpected = (state: KraftState, { mdest, correlation }: FetchResponse): boolean =>
   isSameFetch(serverIn(state, mdest).pendingFetch, correlation)
 
+/**
+ * The role, epoch and leader of the follower after a response that has an error, another epoch or news of the leader.
+ * Null for an ordinary response, whose records or diverging epoch are then applied.
+ */
 const findTransition = (state: KraftState, response: FetchResponse): KraftElectionState | null =>
   handleCommonResponse(response.mdest, serverIn(state, response.mdest) as KraftServer, response)

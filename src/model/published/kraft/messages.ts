@@ -70,7 +70,11 @@ export type KraftMessageType = KraftSpecMessage["mtype"]
 /** A message of one type. */
 export type KraftMessageOf<Type extends KraftMessageType> = Extract<KraftSpecMessage, { readonly mtype: Type }>
 
-/** Messages by name. One that was delivered stays, with a count of 0. */
+/**
+ * The messages of one channel by name, each with the number of copies in flight, as in the TLA+ specification KRaft of
+ * Vanlightly/raft-tlaplus. A delivered message stays with a count of 0, because the specification sends some messages
+ * only once, which guards check with `wasSent`.
+ */
 export type MessageBag = Readonly<Record<string, { readonly count: number; readonly message: KraftSpecMessage }>>
 
 export const messageTypes: readonly KraftMessageType[] = [

@@ -14,7 +14,10 @@ import {
   serverIn,
 } from "./state.ts"
 
-/** Servers stand for election, and others vote for them. */
+/**
+ * Servers stand for election, and others vote for them. `Unattached` is the role of a server that has neither voted nor
+ * learned of a leader in its epoch. Message fields have the prefix `m` of the TLA+ specification.
+ */
 export function voteActions(config: KraftConfig): readonly Action<KraftState>[] {
   const buildVoteRequests = (id: KraftServerId, { currentEpoch, log }: KraftServer): readonly RequestVoteRequest[] => {
     const { epoch: mlastLogEpoch, offset: mlastLogOffset } = endOf(log)
@@ -79,6 +82,8 @@ export function voteActions(config: KraftConfig): readonly Action<KraftState>[] 
     },
     effect(draft, response) {
       const server = serverIn(draft, response.mdest)
+      // A stale response, a later epoch, an error or news of a leader decides the next role. Only otherwise does the
+      // vote count.
       const after = handleCommonResponse(response.mdest, server as KraftServer, response)
       if (after !== null) setElectionState(server, after)
       else if (response.mvoteGranted) server.votesGranted = including(server.votesGranted, response.msource)

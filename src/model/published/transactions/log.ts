@@ -15,7 +15,10 @@ import {
 
 type OfBroker = Pick<ClientAndBroker, "broker">
 
-/** Starts a change of the transaction. It takes effect when its entry is committed. */
+/**
+ * Starts a change of the transaction. It takes effect when its entry is committed. Until then the change is the
+ * broker's `transition`, and `txn` is still the old state. `response` is sent to the client at the commit.
+ */
 export function append(broker: Draft<TxnSpecBroker>, txn: TxnSpecMetadata, response: TxnSpecMessage | null): void {
   broker.log.push({ txn, response })
   broker.transition = txn
@@ -24,11 +27,17 @@ export function append(broker: Draft<TxnSpecBroker>, txn: TxnSpecMetadata, respo
 const completeAbort = (broker: Draft<TxnSpecBroker>): void =>
   append(broker, { ...(broker.txn as TxnSpecMetadata), state: "CompleteAbort" }, null)
 
-/** The transaction log commits its entries and changes its leader. */
+/**
+ * The transaction log commits its entries and changes its leader. The log's leader is the transaction coordinator.
+ * `state.leader` and `state.epoch` are the result of the last election, whereas a broker's own `leader` and `epoch` are
+ * what it believes, so a deposed coordinator goes on until BecomeFollower. A broker's `hwm` is the number of committed
+ * entries.
+ */
 export function logActions({ brokers, maxElections, coordinatorEpoch }: TxnConfig): readonly Action<TxnState>[] {
   const ids = upTo(brokers)
   const choices = ids.map((broker) => ({ broker }))
   return [
+    // One step replicates the next entry to all brokers and commits it, provided that all are in the leader's epoch.
     action<TxnState, OfBroker>("CommitTxnLogAppend", {
       kind: "protocol",
       cites: ["published.transactions-commit"],
@@ -81,6 +90,7 @@ export function logActions({ brokers, maxElections, coordinatorEpoch }: TxnConfi
         Object.assign(own, { leader: draft.leader, epoch: draft.epoch, txn: null, transition: null })
       },
     }),
+    // A new coordinator finishes an abort that its predecessor had prepared.
     action<TxnState, OfBroker>("CompletePartialTxn", {
       kind: "protocol",
       cites: ["published.transactions-complete-partial"],

@@ -14,7 +14,12 @@ import {
 /** The states from which a transaction may change to Empty. */
 const beforeEmpty: readonly TxnSpecMetadata["state"][] = ["Empty", "CompleteAbort"]
 
-/** A broker rejects a request at once, or appends a change to its log and responds when that is committed. */
+/**
+ * A broker rejects a request at once, or appends a change to its log and responds when that is committed. The broker
+ * `own` coordinates the only transactional id if it believes that it is the `leader`. Its `txn` is the committed state
+ * of that id, and its `transition` is a change that is not committed yet. `pidSource` is the last producer id that was
+ * given out.
+ */
 export const requestActions = (config: TxnConfig): readonly Action<TxnState>[] => [
   defineReceiveAction(config, "InitPidRequest", {
     cites: ["published.transactions-init-pid", "published.transactions-fencing"],
@@ -27,6 +32,7 @@ export const requestActions = (config: TxnConfig): readonly Action<TxnState>[] =
       draft.pidSource = pid
       const isAborting = state === "PrepareAbort" && config.preparedAbort === "awaited"
       if (isAborting || own.transition !== null) return send(draft, { ...response, code: "ConcurrentTransactions" })
+      // The old producer's transaction is aborted with a higher epoch, which fences it. The new producer must retry.
       if (state === "Ongoing") {
         const abort = { state: "PrepareAbort", pid, epoch: epoch + 1, lastEpoch: -1 } as const
         return append(own, abort, { ...response, code: "ConcurrentTransactions" })

@@ -9,7 +9,14 @@ import { isWithin, recordRequest } from "./recorder.ts"
 import { serverIn, type ZabDraft, type ZabServer, type ZabServerId, type ZabState, type ZabTxn } from "./state.ts"
 import { isIndexOf, lastAckIndex, lastZxid, withAck, zxidToIndex } from "./txns.ts"
 
-/** Phase 3: a leader accepts requests, proposes them and commits them. */
+/**
+ * Phase 3: a leader accepts requests, proposes them and commits them.
+ *
+ * This ports the TLA+ specification of Zab. A server's `history` is its transaction log, in which positions start at 1,
+ * and a transaction's `ackSid` lists the servers that have it. `ackeRecv` holds the followers that have sent ACKEPOCH,
+ * and `ackldRecv` those that have acknowledged NEWLEADER. `sendCounter` counts the proposals of this epoch. A case that
+ * the specification considers impossible sets a flag in `violatedInvariants`, which a property checks.
+ */
 export function broadcastActions(config: ZabConfig): readonly Action<ZabState>[] {
   const request = defineServerAction(config, "LeaderProcessRequest", {
     kind: "workload",

@@ -28,7 +28,10 @@ interface Definition<Who> {
   effect(draft: ZabDraft, who: Who): void
 }
 
-/** Defines an action of one server. */
+/**
+ * Defines an action of one server. As in the TLA+ specification of Zab, the effect ends by storing the action's name in
+ * the state (`record`), so that the port counts the same states as TLC.
+ */
 export const defineServerAction = (
   { servers }: Pick<ZabConfig, "servers">,
   name: string,
@@ -65,7 +68,10 @@ const pairs = (config: Pick<ZabConfig, "servers">): readonly ActorAndOther[] =>
       .map((other) => ({ server, other })),
   )
 
-/** How a server processes one type of message. The message is still in its channel when the effect begins. */
+/**
+ * How a server processes one type of message. The message is still at the head of its channel, so `process` must remove
+ * it, either with `discard` or by closing the connection.
+ */
 interface Processing<Type extends ZabMessageType> {
   readonly type: Type
   readonly cites: readonly string[]

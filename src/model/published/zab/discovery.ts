@@ -7,7 +7,12 @@ import { recordEpoch } from "./recorder.ts"
 import { loseLearner } from "./roles.ts"
 import { serverIn, type ZabState } from "./state.ts"
 
-/** Phase 1: a leader collects the epochs that its followers have accepted, and proposes a later one. */
+/**
+ * Phase 1: a leader collects the epochs that its followers have accepted, and proposes a later one. The followers'
+ * CEPOCH messages are collected in `cepochRecv`, which "is formed" when it has a quorum. A follower that joins later
+ * gets the epoch that was already chosen. A case that the TLA+ specification considers impossible sets a flag in
+ * `violatedInvariants`, which a property checks.
+ */
 export function discoveryActions(config: ZabConfig): readonly Action<ZabState>[] {
   /** Servers that have left count towards the quorum. */
   const cepoch = leaderProcesses(config, {

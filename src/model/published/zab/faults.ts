@@ -7,7 +7,11 @@ import { isWithin } from "./recorder.ts"
 import { followerShutdown, leaderShutdown, loseLearner } from "./roles.ts"
 import { serverIn, type ZabDraft, type ZabServerId, type ZabState } from "./state.ts"
 
-/** A fault and its effect on the other side are one step, so no server is ever down. */
+/**
+ * A fault and its effect on the other side are one step, so no server is ever down. A follower's `connectInfo` is the
+ * leader that it is connected to, and a leader's `learners` include the leader itself. `recorder` counts the faults, to
+ * bound the search.
+ */
 export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
   const timeout = definePairAction(config, "Timeout", {
     kind: "fault",
@@ -35,6 +39,7 @@ export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
     guard: (state) => isWithin(state, "nRestart", config.maxRestarts),
     effect(draft, { server }) {
       stop(draft, server, config)
+      // The log and the epochs survive a restart, but the commit index does not. A restart also counts as a timeout.
       serverIn(draft, server).lastCommitted = { index: 0, zxid: 0 }
       draft.recorder.nTimeout += 1
       draft.recorder.nRestart += 1

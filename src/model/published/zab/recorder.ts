@@ -2,6 +2,8 @@ import type { ZabDraft, ZabServerId, ZabView } from "./state.ts"
 
 /**
  * Records the action and its servers, at the end of every effect. Only FilterNonexistentMessage does not record itself.
+ * The recorder is a variable of the TLA+ specification of Zab. Its counters bound the search. The last action (`pc`)
+ * decides nothing, but TLC tells states apart by it, so the port keeps it to count the same states.
  */
 export function record({ recorder }: ZabDraft, name: string, ...servers: ZabServerId[]): void {
   recorder.pc = [name, ...servers]

@@ -17,7 +17,11 @@ export function leaderShutdown(draft: ZabDraft, id: ZabServerId): void {
   serverIn(draft, id).learners = []
 }
 
-/** A leader continues without one learner, which looks for a leader again. */
+/**
+ * A leader continues without one learner, which looks for a leader again. `cepochRecv`, `ackeRecv` and `ackldRecv` hold
+ * the servers from which the leader has received CEPOCH, ACKEPOCH and the acknowledgement of NEWLEADER. The learner
+ * stays in them and still counts towards their quorums, but gets no more messages.
+ */
 export function loseLearner(draft: ZabDraft, id: ZabServerId, learner: ZabServerId): void {
   const leader = serverIn(draft, id)
   leader.learners = leader.learners.filter((one) => one !== learner)

@@ -8,7 +8,14 @@ import { loseLearner } from "./roles.ts"
 import { serverIn, type ZabDraft, type ZabServer, type ZabServerId, type ZabState, type ZabTxn } from "./state.ts"
 import { acknowledgeUpTo, isIndexOf, lastZxid, ownedBy, zxidToIndex } from "./txns.ts"
 
-/** Phase 2: a leader takes over the most recent history of a quorum, and its followers take it over from the leader. */
+/**
+ * Phase 2: a leader takes over the most recent history of a quorum, and its followers take it over from the leader.
+ *
+ * This ports the TLA+ specification of Zab, in which a server's `history` is its transaction log. ACKLD acknowledges
+ * NEWLEADER, and COMMITLD commits its history. The leader collects ACKEPOCH in `ackeRecv` and ACKLD in `ackldRecv`.
+ * Such a set "is formed" when it has a quorum, so `wasFormed` means that the sender joins late and is served alone. A
+ * case that the specification considers impossible sets a flag in `violatedInvariants`, which a property checks.
+ */
 export function synchronisationActions(config: ZabConfig): readonly Action<ZabState>[] {
   const ackEpoch = leaderProcesses(config, {
     type: "ACKEPOCH",

@@ -19,7 +19,10 @@ export function asyncControllerActions(
     effect: (draft, { replica }) => write(draft, excluding(draft.controller.isr, replica)),
   })
 
-  /** Requests that name an earlier version are rejected. They stay where they are. */
+  /**
+   * The controller accepts an ISR that the leader has requested for the current version. `requests` holds the requested
+   * ISRs by version, so a request for an earlier version stays there and is never accepted.
+   */
   const handleRequest = action<AsyncIsrState, { isr: readonly BrokerId[] }>("ControllerHandleRequest", {
     kind: "protocol",
     cites: ["published.async-controller-handle-request"],

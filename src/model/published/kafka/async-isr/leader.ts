@@ -9,6 +9,9 @@ type OfReplica = { readonly replica: BrokerId }
 
 /**
  * The actions of the leader and its followers. The leader can request several changes before the first is confirmed.
+ * The controller numbers the ISRs that it writes. `requests` holds the requested ISRs by the version that the leader
+ * knew, and `updates` holds the written ISR of each version. `leader.pendingIsr` collects the members of all
+ * unconfirmed requests, so that the high watermark can wait for them too.
  */
 export function asyncLeaderActions(
   config: AsyncIsrConfig,

@@ -20,7 +20,11 @@ interface Subject {
   readonly settings: GroupConsumerSettings
 }
 
-/** Call it before a process starts. A predecessor that sent no leave request may still be a member. */
+/**
+ * Call it before a process starts. A predecessor that sent no leave request may still be a member. `formerIds`
+ * therefore stores how many member ids the consumer has had, so that a timeout for one of them counts as explained. The
+ * new process inherits no exemption.
+ */
 export function noteNewProcess(it: Subject): void {
   const { history, connections } = it.draft
   if (hasEndedSilently(it)) history.formerIds[it.name] = connections[it.name]?.ids ?? 0
@@ -38,7 +42,10 @@ function hasEndedSilently({ draft, name, settings }: Subject): boolean {
 const isOfFormerProcess = ({ history }: GroupModelState, id: string): boolean =>
   Number(id.slice(id.lastIndexOf(".") + 1)) <= (history.formerIds[consumerOf(id)] ?? 0)
 
-/** A consumer has lost its partitions, or a commit was rejected for good. */
+/**
+ * A consumer has lost its partitions, or a commit was rejected for good. That is an incident unless the consumer is
+ * `displaced`, which means that a fault has ended or changed its membership.
+ */
 export function noteDropped(it: Subject, what: string): void {
   if (!it.draft.history.displaced.includes(it.name)) noteIncident(it.draft, "dropped", { consumer: it.name, what })
 }
@@ -102,7 +109,11 @@ const causes: Readonly<Record<string, Cause>> = {
     !shareAssignor(config, [name, ...members.map(({ memberId }) => consumerOf(memberId))]),
 }
 
-/** Tests the cause of a fatal error when the coordinator sends it. The group may change before the response arrives. */
+/**
+ * Tests the cause of a fatal error when the coordinator sends it. The group may change before the response arrives.
+ * `history.refusals` remembers an error that had a cause, for `noteFatal`. A response from a deposed coordinator may be
+ * out of date, so it exempts its consumer.
+ */
 export function noteResponse(
   setup: GroupSetup,
   draft: Draft<GroupModelState>,

@@ -6,8 +6,10 @@ import type { ConsumerCodec } from "./coordinator/operation.ts"
 const parseList = (text = ""): readonly string[] => (text === "" ? [] : text.split(","))
 
 /**
- * The metadata of a classic member. Real clients send bytes; the model's send text that a trace can show.
- * `generation` is that of the claims. No assignor reads `joinedGeneration`, but the coordinator notices when it changes.
+ * The subscription that a classic member sends in JoinGroup. Real clients send bytes, and the model's send text that a
+ * trace can show. `owned` is what the member has now. `claims` is what it asks a sticky assignor to keep, and
+ * `generation` is the generation of those claims, which decides between rival claims. `joinedGeneration` is the
+ * member's current generation. No assignor reads it, but the coordinator notices that the metadata has changed.
  */
 export const encodeMetadata = (
   topics: readonly TopicName[],

@@ -51,7 +51,11 @@ const memberIn = (group: GroupMetadata | null, id: string): MemberIdentity | und
 const epochIn = (group: GroupMetadata | null, id: string): number | undefined =>
   listHolders(group).find(({ memberId }) => memberId === id)?.epoch
 
-/** No consumer retries a leave request. KIP-848 tolerates one lost response with a new epoch, but not two in a row. */
+/**
+ * Records the exemptions for a call that is lost with its connection or its coordinator. A call's `response` is
+ * `"sent"` while the request is in flight, and `"held"` once the coordinator has read it. No consumer retries a leave
+ * request, so its member id is orphaned. KIP-848 tolerates one lost response with a new epoch, but not two in a row.
+ */
 export function noteLostCall(
   draft: Draft<GroupModelState>,
   name: string,
@@ -82,7 +86,11 @@ export function noteLateRequest(
     if ((after.offsets[partition] ?? offset) < offset) noteUnsaved(draft, { [partition]: offset })
 }
 
-/** A join displaces another process with its instance id. A full classic group removes the member that joins last. */
+/**
+ * A join displaces another process with its instance id. A full classic group removes the member that joins last. This
+ * is called for each decision of a coordinator. `isJoinPhaseFull` explains a join timeout after such a removal.
+ * `log.isLatest` is false for a deposed coordinator, whose successor does not learn that a member has left.
+ */
 export function noteMembership(
   { config, log }: GroupSetup,
   draft: Draft<GroupModelState>,
@@ -106,7 +114,11 @@ export function noteMembership(
   if (isJoining) draft.history.isJoinPhaseFull = true
 }
 
-/** A classic group is written only when a rebalance ends. So a new coordinator lacks the generation and the removals of a running one. */
+/**
+ * A classic group is written only when a rebalance ends. So a new coordinator lacks the generation and the removals of
+ * a running one. This is called when a coordinator has loaded `group`. It exempts the consumers whose generation was
+ * lost, and the member ids that no process has any more.
+ */
 export function noteLoad(
   { config, names }: GroupSetup,
   draft: Draft<GroupModelState>,

@@ -56,6 +56,11 @@ function forgetRepeats({ history }: Draft<GroupModelState>, end: RecordPosition)
 export const uncommittedOf = ({ positions, uncommitted }: GroupConsumer): OffsetsByPartition =>
   Object.fromEntries(uncommitted.map((one) => [one, positions[one] ?? 0]))
 
+/**
+ * Records that a handler has processed a record. Processing it again is a `repeat`, and it is also a `needlessRepeat`
+ * unless a failure explains it. A record below `unsavedOffsets`, the positions that could not be committed, may be
+ * repeated once for that failure, and `repeated` lists the records that have used this up.
+ */
 export function noteProcessed(
   draft: Draft<GroupModelState>,
   consumer: string,
@@ -108,7 +113,10 @@ function isAwaitedElsewhere(
   )
 }
 
-/** `committed` is what the coordinator has answered: −1 for none. */
+/**
+ * Records where a consumer starts to read a partition. `committed` is the offset in the coordinator's response: −1 if
+ * there is none, and undefined if the request failed. Starting elsewhere without a −1 is a `blindReset`.
+ */
 export function noteStart(
   draft: Draft<GroupModelState>,
   start: { readonly consumer: string; readonly partition: PartitionName; readonly position: number },
@@ -118,6 +126,10 @@ export function noteStart(
   if (committed !== -1 && committed !== start.position) noteIncident(draft, "blindReset", start)
 }
 
+/**
+ * Raises the offsets that the coordinator must keep, when a consumer learns that its commit has succeeded. If a lower
+ * offset has replaced the commit in the meantime (`overtaken`), only that one counts.
+ */
 export function noteAcknowledged(draft: Draft<GroupModelState>, consumer: string, offsets: OffsetsByPartition): void {
   const { acknowledgedOffsets, overtaken, unsavedOffsets } = draft.history
   for (const [partition, offset] of Object.entries(offsets)) {
@@ -140,6 +152,7 @@ function noteOvertaken({ history, connections }: Draft<GroupModelState>, to: Rec
     if (calls.some(isReplaced)) history.overtaken[name] = lowerOffset(history.overtaken[name] ?? {}, to)
 }
 
+/** A commit has lowered a stored offset, so the coordinator need not keep the higher one. */
 function noteFall(draft: Draft<GroupModelState>, to: RecordPosition): void {
   const { history } = draft
   history.fallenOffsets = lowerOffset(history.fallenOffsets, to)
@@ -155,6 +168,10 @@ export function noteExpiry(draft: Draft<GroupModelState>, partition: PartitionNa
   noteUnsaved(draft, { [partition]: offset })
 }
 
+/**
+ * Records that the group has gone on without these consumers, which may still believe that they own partitions. The
+ * exemption ends when a consumer joins without partitions (`noteFreshJoin`), or has recovered.
+ */
 export function noteEvicted({ history }: Draft<GroupModelState>, consumers: readonly string[]): void {
   if (consumers.length > 0) history.evicted = union(history.evicted, consumers)
 }
@@ -171,6 +188,10 @@ export function noteArrival(draft: Draft<GroupModelState>, consumer: string, inp
   if (own?.phase === "joining" && own.owned.length === 0) noteFreshJoin(draft, consumer)
 }
 
+/**
+ * Checks each decision of a coordinator for two incidents: a commit for a partition that another member holds, and a
+ * KIP-848 member that is assigned a partition of a topic which it does not subscribe to.
+ */
 export function noteDecision(
   draft: Draft<GroupModelState>,
   before: GroupEntry,
@@ -200,8 +221,9 @@ export function noteDecision(
 }
 
 /**
- * Must see every committed record in log order, even if its coordinator never responds. That is because epochs start again when
- * a group is deleted or changes its type. A static successor counts as its predecessor.
+ * Must see every committed record in log order, even if its coordinator never responds. That is because epochs start
+ * again when a group is deleted or changes its type. A static successor counts as its predecessor. It reports the
+ * incident `sharedEpoch` if two members have held a partition in the same epoch.
  */
 export function noteCommitted(draft: Draft<GroupModelState>, record: GroupRecord): void {
   if (!("group" in record)) return

@@ -7,7 +7,11 @@ import { type GroupRecord, type GroupsById, replayRecord } from "./coordinator/r
 import { noteCommitted } from "./history.ts"
 import type { GroupModelState, GroupSetup, OffsetsLog, OffsetsStorage } from "./state.ts"
 
-/** The log of whichever broker leads. Its committed part is folded, so that offsets count from the high watermark. */
+/**
+ * `__consumer_offsets` as the log of whichever broker leads, which always has the number 0. `committed` is the result
+ * of replaying the committed records, and `tail` has the others. Offsets count from the high watermark, so an `end` of
+ * 0 is committed, and each commit lowers the `end` that the coordinator's waiting decisions need.
+ */
 export interface OnOneLog extends GroupModelState {
   readonly offsetsLog: { readonly committed: GroupsById; readonly tail: readonly GroupRecord[] }
 }

@@ -30,6 +30,7 @@ interface Arrival extends BrokerChoice {
   readonly consumer: string
 }
 
+/** The oldest call of a consumer that has no response yet. The coordinator reads no later one before it responds. */
 export const nextCall = (state: GroupView, consumer: string): GroupCall | undefined =>
   state.connections[consumer]?.calls.find(({ response }) => typeof response === "string")
 
@@ -43,6 +44,7 @@ export function groupCoordinatorActions(setup: GroupSetup): readonly Action<Grou
     (state.connections[consumer]?.broker ?? broker) === broker &&
     isServing(setup, state, broker)
 
+  /** `mayAssign` is false if a KIP-848 group keeps its old target assignment, because it has only just computed it. */
   function handle(draft: Draft<GroupModelState>, { consumer, broker }: Arrival, mayAssign: boolean): void {
     const connection = draft.connections[consumer] as Draft<CoordinatorConnection>
     const calls = current(connection.calls)

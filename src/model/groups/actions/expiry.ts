@@ -27,6 +27,7 @@ export function expireOffset(setup: GroupSetup): Action<GroupModelState> {
     },
     effect(draft, { broker, partition }) {
       const { group, offsets } = groupAt(draft, broker)
+      // The properties accept the loss of the offset only if no member subscribes to its topic.
       if (!hasSubscriber(group, partition)) noteExpiry(draft, partition, offsets[partition] ?? 0)
       execute(setup, draft, broker, { kind: "OffsetExpired", partition })
     },

@@ -77,6 +77,9 @@ function expire(setup: GroupSetup, draft: Draft<GroupModelState>, choice: KeptTi
   const timer = findDueKeptTimer(setup, draft, choice) as KeptTimer
   const after = entryOf(previewDecisionAt(setup, draft, broker, timer).groups, groupId)
   const idsIn = (group: typeof after.group): string[] => listHolders(group).map(({ memberId }) => memberId)
+  // For the properties, each member that the timer removes is recorded. A removal that no fault explains is an
+  // incident. One that a fault explains exempts its consumer as displaced. It is also evicted if a process still uses
+  // that id.
   for (const id of without(idsIn(current(groupAt(draft, broker).group)), idsIn(after.group))) {
     if (!isTimeoutExplained(setup, draft, broker, [id]))
       noteIncident(draft, "timeout", { timer: timer.timer === "memberSync" ? "sync" : "join" })

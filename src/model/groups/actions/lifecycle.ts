@@ -11,13 +11,18 @@ import {
 import { consumerAction } from "../consumer/thread.ts"
 import { type GroupModelState, type GroupSetup, idleConsumer, union, without } from "../state.ts"
 
+/** Starts a new process for a consumer, with its configured subscription and nothing of an earlier process. */
 export function startConsumer({ config }: GroupSetup, it: ConsumerProcess): void {
   const { topics = Object.keys(config.kafka.topics) } = it.settings
   noteNewProcess(it)
   Object.assign(it.own, idleConsumer("running"), { topics: [...new Set(topics)].sort() })
 }
 
-/** How consumers start, stop, pause and change their subscriptions. */
+/**
+ * How consumers start, stop, pause and change their subscriptions. `it` is one consumer, `own` is its state, and
+ * `own.tasks` is the queue of work for its application's thread, so an empty queue means that the thread is between two
+ * polls. `statuses` lists the states of the process in which an action is possible, by default only `running`.
+ */
 export function lifecycleActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
   const { config, names } = setup
   const cites = ["groups.lifecycle"]

@@ -40,10 +40,15 @@ export function heartbeatHasEffect(setup: GroupSetup, it: ConsumerView): boolean
 function sendHeartbeat(it: ConsumerProcess): void {
   const request = nextHeartbeat(it) as GroupRequest
   send(it, request)
+  // `owes` says which fields the next heartbeat must contain, and this one has just carried them.
   if (request.kind === "ConsumerGroupHeartbeat") Object.assign(it.own, { owes: "nothing", sentTopics: it.own.topics })
 }
 
-/** A classic group forgets a held request if a late one of the same member replaces it, and the SyncGroup of a member that it removes. */
+/**
+ * Whether the coordinator will never respond to the consumer's JoinGroup or SyncGroup, so that only the request timeout
+ * ends the wait. A classic group forgets a held request if a late one of the same member replaces it, and it forgets
+ * the SyncGroup of a member that it removes.
+ */
 function isForgotten({ name, state, connection: { calls, broker, number } }: ConsumerView): boolean {
   const [call] = calls
   if (call?.response !== "held" || broker === null || !["JoinGroup", "SyncGroup"].includes(call.request.kind))

@@ -21,12 +21,20 @@ const isPolling = (it: ConsumerView): boolean =>
 function exceedPollInterval(it: ConsumerProcess): void {
   it.own.isOverdue = true
   if (it.settings.client === "kafkajs") return
+  // The consumer loses its membership through its own slowness, so the properties must not blame the coordinator.
   beginExemption(it.draft, "displaced", it.name)
   noteEvicted(it.draft, [it.name])
   protocolOf(it).leave(it)
 }
 
-/** How records arrive, and how consumers read, process and commit them. */
+/**
+ * How records arrive, and how consumers read, process and commit them.
+ *
+ * `ends` has the end offset of each partition. `it` is one consumer, `own` is its state, and `own.tasks` is the queue
+ * of work for its application's thread. A polled record is first a `collected` task, inside the poll, and then a
+ * `process` task, in the handler. `isOverdue` means that the current task has outlasted max.poll.interval.ms.
+ * `it.draft.history` and the `note` functions record facts for the properties.
+ */
 export function recordActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
   const { kafka, budgets } = setup.config
   const topics = Object.keys(kafka.topics).sort()
@@ -79,6 +87,7 @@ export function recordActions(setup: GroupSetup): readonly Action<GroupModelStat
       },
     }),
     returnCollectedRecord(setup),
+    // A slow handler ends only after it is overdue, and with kafkajs only after the coordinator has removed the member.
     consumerAction(setup, "ProcessRecord", {
       kind: "protocol",
       cites: ["groups.poll"],
@@ -111,6 +120,7 @@ export function recordActions(setup: GroupSetup): readonly Action<GroupModelStat
       effect(it) {
         const { history } = it.draft
         const record = recordName(it.own.tasks[0] as Extract<ConsumerTask, { offset: number }>)
+        // A second overrun on the same record shows that the group rebalances without making progress.
         if (history.overran.includes(record)) noteIncident(it.draft, "secondOverrun", { consumer: it.name, record })
         history.overran = union(history.overran, [record])
         exceedPollInterval(it)

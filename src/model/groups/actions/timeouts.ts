@@ -70,6 +70,7 @@ export interface TimerChoice {
   readonly consumer?: string
 }
 
+/** The running timer of this kind that can expire now, because no member that it waits for will reset it. */
 export const findDueTimer = (
   setup: GroupSetup,
   state: GroupView,
@@ -107,6 +108,7 @@ export function timeoutActions(setup: GroupSetup): readonly Action<GroupModelSta
         )
           noteIncident(draft, "timeout", { timer: due.timer })
         noteEvicted(draft, members.filter((id) => isInUse(draft, due.broker, id)).map(consumerOf))
+        // The properties exempt a displaced consumer until it has recovered. A deposed coordinator displaces no member.
         if (setup.log.isLatest(draft, due.broker)) for (const id of members) noteDisplaced(draft, id)
         execute(setup, draft, due.broker, input)
       },

@@ -49,6 +49,10 @@ export function mustRebalanceClassic(it: ConsumerView): boolean {
   return own.received !== null || own.rejoinNeeded || !sameData(own.topics, own.sentTopics) || seesNewPartitions(it)
 }
 
+/**
+ * Applies the received assignment, or queues the tasks of a join if there is none. `isPrepared` means that the consumer
+ * has already committed and revoked for this join, so a retry only sends JoinGroup again.
+ */
 export function rebalanceClassic(it: ConsumerProcess): void {
   const { own } = it
   const { received } = own
@@ -61,6 +65,7 @@ export function rebalanceClassic(it: ConsumerProcess): void {
   own.received = null
   own.isPrepared = false
   const revoked = without(own.owned, received)
+  // An assignment with a topic that the consumer no longer subscribes to is dropped, and the consumer joins again.
   const isOutdated = filterSubscribed(received, [own]).length < received.length
   own.rejoinNeeded ||= isOutdated || revoked.length > 0
   if (isOutdated) return

@@ -5,7 +5,11 @@ import { without } from "../state.ts"
 import { dropPositions } from "./positions.ts"
 import type { ConsumerProcess, ConsumerView } from "./process.ts"
 
-/** An older rule: the JoinGroup response ended the attempts to join, even if SyncGroup then failed. */
+/**
+ * An older rule: the JoinGroup response ended the attempts to join, even if SyncGroup then failed. Each function in
+ * this file tests a rule choice for a classic consumer. `own` is the consumer's state, in which `epoch` is its
+ * generation and `owned` its partitions.
+ */
 export const stopsRejoiningAtJoin = ({ rules }: ConsumerView): boolean => rules.rejoinEnds === "atJoin"
 
 /** An older rule: a sticky assignor left a partition with both members that claimed it. */
@@ -32,7 +36,10 @@ export const resetsAtRebalance = ({ rules }: ConsumerView, { kind }: GroupReques
   (kind === "SyncGroup" && rules.refusedSync === "resets") ||
   (kind === "OffsetCommit" && rules.refusedCommit === "resets")
 
-/** An older rule: the leader threw when it moved a partition that a member claimed from an earlier generation. */
+/**
+ * An older rule: the leader threw when it moved a partition that a member claimed from an earlier generation. `shares`
+ * is the new assignment, in the order of `members`.
+ */
 export function failsAtOldClaim(
   { rules }: ConsumerView,
   members: readonly { readonly generation: number; readonly owned: readonly PartitionName[] }[],

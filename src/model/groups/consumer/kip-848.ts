@@ -33,10 +33,16 @@ export function mustRebalanceKip848(it: ConsumerView): boolean {
   if (own.phase === "unjoined") return isInPoll && (own.owned.length > 0 || !awaits(it, "ConsumerGroupHeartbeat"))
   if (own.received === null || inProgress(own) !== undefined || own.tasks.at(-1)?.does === "leave") return false
   return (
+    // While the application is busy, only a consumer without auto-commit can begin, and normally only to add
+    // partitions.
     isInPoll || (!settings.autoCommit && (without(own.owned, own.received).length === 0 || revokesInBackground(own)))
   )
 }
 
+/**
+ * Queues the tasks that apply a received assignment. Without one the consumer is outside the group: it first loses the
+ * partitions that it still owns, and joins in a later step.
+ */
 export function rebalanceKip848(it: ConsumerProcess): void {
   const { own } = it
   const partitions = own.received

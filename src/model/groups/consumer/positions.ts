@@ -49,6 +49,7 @@ export function sendCommit(it: ConsumerProcess, partitions: readonly PartitionNa
   return mayCommit(it)
 }
 
+/** Ends the thread's wait once its last commit has a response. After NOT_COORDINATOR a waiting thread commits again. */
 export function handleCommitResponse(
   it: ConsumerProcess,
   { offsets }: GroupOffsetCommit,
@@ -70,7 +71,12 @@ export function handleCommitResponse(
   if (!awaits(it, "OffsetCommit")) delete draft.history.overtaken[it.name]
 }
 
-/** For the properties: a commit ends the exemption of unsaved records, unless a consumer still holds or awaits an older position. */
+/**
+ * For the properties: a commit ends the exemption of unsaved records, unless a consumer still holds or awaits an older
+ * position. `unsavedOffsets` has the highest position of each partition that could not be committed, below which
+ * records may be processed twice. A commit does not count if it was `overtaken`: a lower offset replaced it while its
+ * response was in flight.
+ */
 function noteSaved({ draft, name, own, connection }: ConsumerProcess, offsets: GroupOffsetCommit["offsets"]): void {
   const { unsavedOffsets, overtaken } = draft.history
   for (const [partition, unsaved] of Object.entries(unsavedOffsets)) {

@@ -79,6 +79,7 @@ export function prependTasks({ own }: ConsumerProcess, ...tasks: readonly Consum
   own.tasks = [...tasks, ...own.tasks]
 }
 
+/** The tasks that give up partitions: the callback's commit, if it is configured, and the end of the callback. */
 export const revoke = ({ settings }: ConsumerView, partitions: readonly PartitionName[]): ConsumerTask[] =>
   partitions.length === 0
     ? []
@@ -91,6 +92,7 @@ export const revoke = ({ settings }: ConsumerView, partitions: readonly Partitio
 export const lastCommit = ({ settings, own, rules }: ConsumerView): ConsumerTask[] =>
   selectWhere<ConsumerTask>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
 
+/** Drops all calls. A new connection `number` ensures that a late response to one of them reaches nobody. */
 export function closeConnection({ connection }: ConsumerProcess): void {
   if (connection.calls.length > 0) connection.number += 1
   connection.broker = null

@@ -78,6 +78,11 @@ function runThread(it: ConsumerProcess): void {
   }
 }
 
+/**
+ * Ends the first task and applies its result. `collected` is a record that a poll has fetched and not yet returned.
+ * `acknowledge` ends a KIP-848 assignment, so that the next heartbeat must report the partitions (`owes`). `isOverdue`,
+ * which says that the task has outlasted max.poll.interval.ms, ends with the task.
+ */
 export function endTask(it: ConsumerProcess): void {
   const { own } = it
   const [task, ...rest] = own.tasks
@@ -138,6 +143,7 @@ export function disconnect(it: ConsumerProcess): void {
   for (const call of it.connection.calls) noteLostCall(it.draft, it.name, it.connection.broker, call)
   const lost = it.connection.calls.map(({ request }): GroupCall => ({ request, response: "sent" }))
   closeConnection(it)
+  // The calls are put back without their responses, so that `receive` runs the error handling for each of them.
   it.connection.calls = lost
   for (const _ of lost) receive(it)
 }

@@ -18,7 +18,14 @@ import { fenceMembers } from "./removal.ts"
 import type { ConsumerGroupHeartbeat, GroupError } from "./requests.ts"
 import { updateSubscription } from "./subscription.ts"
 
-/** The one request of KIP-848. It joins, leaves, and reports the partitions that a member has (consumerGroupHeartbeat). */
+/**
+ * The one request of KIP-848. It joins, leaves, and reports the partitions that a member has (consumerGroupHeartbeat).
+ *
+ * `op` is the decision that is being made, and `op.group` is a copy that this function changes. The member epoch 0
+ * joins, and a negative one leaves. `owned` is what the consumer reports to have, or null if that is unchanged, and
+ * `isFull` means that the request has every field. A member's `protocols` is null unless it uses the classic protocol.
+ * A string result is an error.
+ */
 export function consumerGroupHeartbeat(op: GroupOperation, request: ConsumerGroupHeartbeat): GroupReply {
   const { memberEpoch, owned } = request
   const group = op.group?.type === "consumer" ? op.group : newGroupFor(op, op.group, request)

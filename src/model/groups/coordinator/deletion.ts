@@ -15,7 +15,11 @@ import type { ConsumerCodec, GroupOperation, GroupReply } from "./operation.ts"
 import type { TopicsDeleted } from "./requests.ts"
 import { subscribedTopics } from "./subscription.ts"
 
-/** Writes a tombstone for each committed or pending offset of the chosen partitions. */
+/**
+ * Writes a tombstone for each committed or pending offset of the chosen partitions. In this file `op` is the
+ * coordinator's decision that is being made, with a copy of the group, and `store` holds the group's committed offsets
+ * and the pending ones of open transactions.
+ */
 export function writeTombstones(
   op: GroupOperation,
   store: OffsetStore<unknown>,
@@ -35,6 +39,7 @@ export function deleteGroup(op: GroupOperation, store: OffsetStore<unknown>): Gr
   return "NONE"
 }
 
+/** Deletes offsets. The coordinator before Kafka 4.0 also deleted an empty group together with its last offset. */
 function deleteChosen(
   op: GroupOperation,
   store: OffsetStore<unknown>,
@@ -83,7 +88,11 @@ function readTopics(
     : null
 }
 
-/** The topics of a generation stay in use during the next rebalance. A search deletes no offsets, so its states do without them. */
+/**
+ * Remembers the subscribed topics when a generation begins, because their offsets must not be deleted during the next
+ * rebalance either. Only real clients, whose members have a `profile`, can delete offsets, so the states of a search
+ * leave the topics out.
+ */
 export function noteSubscribedTopics(op: GroupOperation, group: ClassicGroupMetadata): void {
   if (group.members[0]?.profile) group.topics = readTopics(op.codec, group)
   else delete group.topics

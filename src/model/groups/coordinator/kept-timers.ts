@@ -44,7 +44,11 @@ export function awaitMemberJoin(op: GroupOperation, memberId: string): void {
     addTimer(op, { kind: "Timeout", timer: "memberJoin", memberIds: [memberId] })
 }
 
-/** A classic member of a KIP-848 group gets its response, and the group stops waiting for that request. */
+/**
+ * A classic member of a KIP-848 group gets its response, and the group stops waiting for that request. This runs when
+ * the request's records are committed. `ends` is the timer that waited for the request, and `awaitsSync` says whether a
+ * SyncGroup must follow.
+ */
 export function completeMemberRequest(op: GroupOperation, { memberId, ends, awaitsSync }: MemberRequestStored): void {
   cancelTimer(op, ends, memberId)
   if (!awaitsSync) return
@@ -52,7 +56,11 @@ export function completeMemberRequest(op: GroupOperation, { memberId, ends, awai
   addTimer(op, { kind: "Timeout", timer: "memberSync", memberIds: [memberId] })
 }
 
-/** Ends a decision: notes the timers that have outlived their purpose, and drops those whose member is gone. */
+/**
+ * Ends a decision: notes the timers that have outlived their purpose, and drops those whose member is gone. `op.timers`
+ * is the list that the decision stores. An upgrade turns a classic group into a KIP-848 group and a downgrade turns it
+ * back, and both are called conversions.
+ */
 export function carryTimers(
   op: GroupOperation,
   input: GroupInput<unknown>,

@@ -58,7 +58,11 @@ export const keptAtDowngrade = ({ rules, codec }: GroupOperation, member: Consum
 export const storedRebalance = (rules: CoordinatorRules): Partial<ClassicGroupMetadata> =>
   rules.downgradeRecord === "rebalancing" ? { state: "PreparingRebalance" } : {}
 
-/** Whether older rules and unreleased fixes rebalance when `member` replaces the last KIP-848 member. Null if none of them applies. */
+/**
+ * Whether older rules and unreleased fixes rebalance when `member` replaces the last KIP-848 member. Null if none of
+ * them applies. The caller then uses the current rule, which rebalances if the target assignment is older than the
+ * group epoch. `old` is the member before it was replaced.
+ */
 export function otherDowngradeRule(
   rules: CoordinatorRules,
   group: ConsumerGroupMetadata,

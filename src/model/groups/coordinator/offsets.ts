@@ -16,7 +16,10 @@ import type { GroupOperation, GroupReply } from "./operation.ts"
 import type { GroupError, GroupOffsetCommit, OffsetFetch } from "./requests.ts"
 import { isBefore } from "./requests.ts"
 
-/** A commit to an unknown group creates an empty one (OffsetMetadataManager.commitOffset). */
+/**
+ * A commit to an unknown group creates an empty one (OffsetMetadataManager.commitOffset). `op` is the coordinator's
+ * decision that is being made, and a string result is the error code.
+ */
 export function commitOffsets(op: GroupOperation, request: GroupOffsetCommit<unknown>): GroupReply {
   const error = validateCommit(op, request)
   if (error !== "NONE" && !checksNobody(op.rules)) return error
@@ -54,7 +57,11 @@ function validateGeneration(
   return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
 }
 
-/** A member with its present epoch may commit any partition. An older epoch is enough for partitions that it has held since then. */
+/**
+ * A member with its present epoch may commit any partition. An older epoch is enough for partitions that it has held
+ * since then. `assigned` and `revoking` map each partition to the member epoch in which it was assigned. `protocols` is
+ * null unless the member uses the classic protocol.
+ */
 function validateEpoch(
   rules: CoordinatorRules,
   group: ConsumerGroupMetadata,

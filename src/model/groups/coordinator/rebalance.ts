@@ -13,6 +13,10 @@ import { toStoredGroup } from "./records.ts"
 import type { GroupResponse } from "./requests.ts"
 import { selectProtocol } from "./vote.ts"
 
+/**
+ * Whether a group that was empty waits for more members (group.initial.rebalance.delay.ms). An empty group has no
+ * assignor, which is how the model recognises this phase.
+ */
 export const isInInitialDelay = ({ state, protocolName }: ClassicGroupMetadata): boolean =>
   state === "PreparingRebalance" && protocolName === null
 
@@ -32,6 +36,7 @@ export function rebalance(op: GroupOperation, group: ClassicGroupMetadata): void
       member.assignment = ""
       release(op, member, "awaitingSync", "REBALANCE_IN_PROGRESS")
     }
+  // Only real clients have a `profile` with timeouts. The join phase keeps the timeout with which it began.
   if (group.state !== "PreparingRebalance" && group.members[0]?.profile) group.joinMs = rebalanceMsOf(group)
   cancelTimer(op, "oldJoin")
   group.pendingSync = []

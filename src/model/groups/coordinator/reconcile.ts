@@ -69,6 +69,8 @@ export function reconcile(
   const topics = subscribedTopics(member)
   const isSubscribed = (partition: PartitionName): boolean =>
     topics.includes(topicOf(partition)) || keepsUnsubscribedTopics(rules)
+  // The member stays in its epoch if it is up to date, or if it still claims a partition that it must revoke. It then
+  // only loses the partitions of topics that it has unsubscribed from.
   const stays = member.state === "STABLE" ? member.epoch === group.assignmentEpoch : claimsAny(member.revoking)
   const wanted = stays
     ? partitionsIn(member.assigned).filter((one) => isOfDeletedTopic(one) || isSubscribed(one))
@@ -110,6 +112,9 @@ export function admit(group: ConsumerGroupMetadata, from: MemberIdentity): Consu
   return member
 }
 
+/**
+ * Whether the size limit refuses this request. A known member, or the successor of a static one, needs no new place.
+ */
 export function isFullFor(
   { rules }: GroupOperation,
   members: readonly MemberIdentity[],

@@ -40,6 +40,7 @@ export function updateSubscription(
     op,
     group.members.map((one) => (one === member ? counted : one)),
   )
+  // `group.partitions` has the subscribed partitions of the current group epoch, so this also notices new partitions.
   const hasOtherPartitions = !sameData([before.pattern, group.partitions], [counted.pattern, partitions])
   const hasOtherSubscription = !sameData(before.topics, member.topics) || before.assignor !== preferredAssignor(group)
   if (hasOtherPartitions || hasOtherSubscription || leavesEpochZero(op.rules, group)) raiseGroupEpoch(op, group)

@@ -78,7 +78,11 @@ export function completeStoredWrite(
   }
 }
 
-/** A returning leader must watch the topics again, but assigns nothing (KIP-814). */
+/**
+ * A returning leader must watch the topics again, but assigns nothing (KIP-814). This responds to the held JoinGroup of
+ * a static member that has replaced its predecessor, once that change is committed. A client that is too old to skip
+ * the assignment is told that `oldLeader`, its former id, leads.
+ */
 function welcomeSuccessor(
   op: GroupOperation,
   group: ClassicGroupMetadata,

@@ -53,7 +53,11 @@ export function expire(op: GroupOperation, timeout: GroupTimeout): void {
   }
 }
 
-/** Each acts on whichever group has its id and its type now. */
+/**
+ * Expires a timer that is stored beside the group, and that can outlive a change of the group's protocol. `oldJoin` is
+ * the join timer of a classic rebalance, and acts only if the group is classic now. The others wait for the JoinGroup
+ * or SyncGroup of a classic member, and remove that member only if the group uses KIP-848 now.
+ */
 function expireKept(op: GroupOperation, { timer, memberIds }: KeptTimer): void {
   const { group } = op
   if (timer === "oldJoin" && group?.type === "classic") completeJoin(op, group)

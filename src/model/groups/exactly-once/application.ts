@@ -38,7 +38,12 @@ const producerIn = (setup: ExactlyOnceSetup, it: ConsumerView): TxnProducer =>
   stateOf(it).producers[producerOf(setup, it.name)] as TxnProducer
 const isStarted = ({ status }: TxnProducer): boolean => status !== "absent" && status !== "crashed"
 
-/** What the application does between two polls. */
+/**
+ * What the application does between two polls. `it` is the consumer of one instance, and `it.own.tasks[0]` is a
+ * `process` task while the application has a polled record. The application's `transaction` for that record is null
+ * before it begins, then `"open"`, and finally its result. The application's `metadata` is what `groupMetadata()`
+ * returns.
+ */
 export function applicationActions(setup: ExactlyOnceSetup): readonly Action<GroupModelState>[] {
   const cites = ["offsets.application"]
   const hasInput = (it: ConsumerView): boolean =>
@@ -142,8 +147,9 @@ export function followConsumer(setup: ExactlyOnceSetup, draft: Draft<ExactlyOnce
 type Condition = (setup: ExactlyOnceSetup, it: ConsumerView, partition: PartitionName) => boolean
 
 /**
- * When the application holds its consumer back, by the consumer's action. It subscribes after `initTransactions()`. A retry that the
- * coordinator would refuse is no step, because otherwise the states would never end.
+ * When the application holds its consumer back, by the consumer's action. It subscribes after `initTransactions()`. A
+ * retry that the coordinator would refuse is no step, because otherwise the states would never end. A condition returns
+ * true to disable its action. Broker 0 is the only group coordinator.
  */
 export const waitConditions: Readonly<Record<string, Condition>> = {
   Rebalance: (setup, it) => producerIn(setup, it).identity === null,

@@ -12,6 +12,7 @@ import type { DataTree, ZkServer, ZooKeeperState } from "./state.ts"
 export const authoritativeTree: (state: ZooKeeperState) => DataTree = derived(findTree)
 
 function findTree({ servers, history }: ZooKeeperState): DataTree {
+  // `zkCompacted` is the newest transaction in every server's snapshot, and `zkCommitted` lists the later commits.
   const newest = history.zkCommitted.reduce((last, zxid) => Math.max(last, zxid), history.zkCompacted)
   for (let id = 1; servers[id] !== undefined; id += 1) {
     const server = servers[id]

@@ -10,7 +10,10 @@ import type { ZooKeeperState } from "./state.ts"
 
 type OneServer = { readonly server: number }
 
-/** How servers crash and start again, at every level of detail. */
+/**
+ * How servers crash and start again, at every level of detail. `levelOf` picks the implementation for the configured
+ * `grain`. A server starts only if its own list of members includes it.
+ */
 export function crashActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const isAtomic = ensemble.behaviour.grain === "atomic"
   const eachServer: readonly OneServer[] = servingIds(ensemble).map((server) => ({ server }))
@@ -42,6 +45,7 @@ export function crashActions(ensemble: EnsembleSetup): readonly Action<ZooKeeper
         const disk = { ...fromDraft(serverOf(draft, id)) }
         Object.assign(serverOf(draft, id), emptyDisk())
         recordLostDisk(draft, id, disk)
+        // With `grain: zab` or `grain: server`, these fields of the server's entry in `peers` are on its disk too.
         const forgotten = { olderLog: [], newerSnapshot: null, withoutSnapshot: null, acceptedOnDisk: null }
         if (draft.peers[id] !== undefined) Object.assign(draft.peers[id], forgotten)
         levelOf(draft, id).start(draft, ensemble, id)

@@ -22,7 +22,7 @@ export interface ElectionResult {
   readonly voters: readonly number[]
 }
 
-/** The seats by configuration, for the last requested size. */
+/** Caches the result of `getVoters` for each configuration, for the last requested size. */
 const known = new WeakMap<ZooKeeperBehaviour, { readonly size: number; readonly seated: VotersById }>()
 
 /** The group and weight of each voter, by server number. */

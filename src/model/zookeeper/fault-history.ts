@@ -14,6 +14,12 @@ import { canElectOne, hasDisjointQuorums, includesQuorum } from "./quorums.ts"
 import { holds, lastLogged } from "./servers.ts"
 import { ensembleSize, type QuorumFaults, type ZkServer, type ZooKeeperDraft, type ZooKeeperState } from "./state.ts"
 
+/**
+ * The record that the properties read as `history.zkFaults`. `exposed` are the transactions that a fault has left on
+ * less than a quorum, and `lost` the committed ones among them that are gone. `hasForked` says that the faults have
+ * done harm, and then the transactions up to `forgottenEpoch` are exempt. A promise is a server's acceptance of an
+ * epoch, and `lostPromise` is the latest epoch that a lost disk had accepted.
+ */
 const noFaults = (): QuorumFaults => ({ lostDisks: [], exposed: [], lost: [], forgottenEpoch: 0, hasForked: false })
 
 const union = (a: readonly number[], b: readonly number[]): number[] => [...new Set([...a, ...b])].sort((x, y) => x - y)
@@ -26,6 +32,7 @@ const isSafe = (state: ZooKeeperState, zxid: Zxid): boolean => isOnQuorum(state,
 /** In an even ensemble two majorities share two servers, so one lost disk does no harm. There, harm is the fault of a rule. */
 function toleratesLostDisks({ servers, history }: ZooKeeperState): boolean {
   const { seat, members } = servers[1] as ZkServer
+  // Without weights (`seat`) and without separate lists of members, a quorum is a plain majority.
   const isPlain = seat === undefined && members === undefined
   return isPlain && ensembleSize(servers) % 2 === 0 && (history.zkFaults?.lostDisks.length ?? 0) < 2
 }
@@ -49,6 +56,7 @@ function update({ history }: ZooKeeperDraft, change: (known: QuorumFaults) => Pa
 /** Exposes the transactions and the epoch of a disk, as far as no quorum has them now. */
 function expose(draft: ZooKeeperDraft, disk: ZkServer): void {
   const { zkCompacted, zkCommitted } = draft.history
+  // `zkCompacted` is the newest transaction in every server's snapshot, and `zkCommitted` lists the later commits.
   const had = [zkCompacted, ...zkCommitted, ...disk.log.map(({ zxid }) => zxid)].filter((zxid) => holds(disk, zxid))
   const isRemembered = isOnQuorum(draft, ({ acceptedEpoch }) => acceptedEpoch >= disk.acceptedEpoch)
   update(draft, ({ exposed, forgottenEpoch }) => ({

@@ -18,9 +18,11 @@ import { startLooking } from "./lifecycle.ts"
 import { isOutOfZxids } from "./next-zxid.ts"
 
 /**
- * Commits a transaction, and lets the server that responds to the client catch up. A rejected write has no transaction (`null`) and
- * is answered in the same order. Without a quorum there is no response: the leader steps down and the connection is lost. The
- * transaction then stays in some logs, and the next leader decides about it (rule zookeeper.connection-loss).
+ * Commits a transaction, and lets the server that responds to the client catch up. A rejected write has no transaction
+ * (`null`) and is answered in the same order. Without a quorum there is no response: the leader steps down and the
+ * connection is lost. The transaction then stays in some logs, and the next leader decides about it (rule
+ * zookeeper.connection-loss). Returns whether the client can get a response. `requester` is a client that is closing
+ * its own session, and so must get a response instead of the notice that the session has expired.
  */
 export function commit(
   draft: ZooKeeperDraft,

@@ -15,11 +15,13 @@ export function compact(draft: ZooKeeperDraft): void {
     const { zxid } = txn
     for (let id = 1; draft.servers[id] !== undefined; id += 1) {
       const server = serverOf(draft, id)
+      // If this is the only transaction in the log, the tree in memory is already the new snapshot.
       const isAll = server.up && server.log.length === 1
       server.snapshot = castDraft(isAll ? fromDraft(server.tree) : applyTxn(fromDraft(server.snapshot), txn))
       server.snapshotZxid = zxid
       server.log = castDraft(fromDraft(server.log).slice(1))
     }
+    // The properties need single zxids only above `zkCompacted`, the newest transaction that is in every snapshot.
     draft.history.zkCommitted = draft.history.zkCommitted.filter((committed) => committed > zxid)
     draft.history.zkCompacted = Math.max(draft.history.zkCompacted, zxid)
   }

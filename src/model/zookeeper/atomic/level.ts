@@ -6,7 +6,10 @@ import { compact } from "./compact.ts"
 import { crash, start } from "./lifecycle.ts"
 import { isOutOfZxids, nextZxid } from "./next-zxid.ts"
 
-/** `grain: atomic`: an election or a write is one step. */
+/**
+ * `grain: atomic`: an election or a write is one step. After a write, `compact` moves what every server has from the
+ * logs into the snapshots, which leaves fewer states to search.
+ */
 export const atomicLevel: DetailLevel = {
   canWrite(state, { behaviour }, id) {
     const leader = state.servers[id]

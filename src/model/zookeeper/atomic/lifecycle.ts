@@ -19,6 +19,10 @@ export function startLooking(draft: ZooKeeperDraft, id: number): void {
   server.lastProcessed = lastLogged(server)
 }
 
+/**
+ * The process dies, and only its disk survives. It may have been the last serving server that had not applied some
+ * transaction, so `compact` can now move that transaction from all logs into the snapshots.
+ */
 export function crash(draft: ZooKeeperDraft, id: number): void {
   startLooking(draft, id)
   const server = serverOf(draft, id)

@@ -14,8 +14,9 @@ import { catchUp, commit } from "./broadcast.ts"
 import { nextZxid } from "./next-zxid.ts"
 
 /**
- * Runs a batch of operations in order and responds to it. There is no response if the quorum or the session is lost on the
- * way.
+ * Runs a batch of operations in order and responds to it. There is no response if the quorum or the session is lost on
+ * the way. `id` is the client's server. `armed` collects the watches that the reads set, each with the zxid of the
+ * node's last change, and goes to the client in the response.
  */
 export function serveOperations(
   draft: ZooKeeperDraft,
@@ -66,6 +67,7 @@ function write(
   if (session === undefined) return null
   invariant(leader && leaderId !== null, `server ${id} has no leader`)
   const { result, txn } = prepare(fromDraft(leader.tree), session, operation, nextZxid(leader))
+  // A client that closes its own session gets a response, and not the notice that its session has expired.
   const requester = operation.op === "closeSession" && txn !== null ? client : null
   if (operation.op === "sync") catchUp(draft, behaviour, id, leaderId)
   else if (!commit(draft, behaviour, id, leaderId, txn, requester, rules)) return null

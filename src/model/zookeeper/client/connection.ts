@@ -67,6 +67,8 @@ export function mustDisconnect(state: ZooKeeperView, name: ProcessName): boolean
   const server = state.servers[client.server]
   const process = serverProcess(client.server)
   if (!server?.up || server.role === "looking" || !connected(state.links, name, process)) return true
+  // The client stays while the server knows the connection, has a message in flight to it, or waits for the leader to
+  // open or confirm its session. A client that is connecting also stays while its own request is in flight.
   if (server.connections[name] !== undefined || isBusy(state, process, name)) return false
   if (awaitsSession(state, client.server, name)) return false
   return client.phase === "connected" || !isBusy(state, name, process)
@@ -136,8 +138,8 @@ function closeConnection(draft: ZooKeeperDraft, name: ProcessName): void {
 }
 
 /**
- * For the client its session is over, and with it its watches and the last zxid that it has seen. An ensemble that does not
- * know this keeps the session until it expires.
+ * For the client its session is over, and with it its watches and the last zxid that it has seen. An ensemble that does
+ * not know this keeps the session until it expires. Returns the purposes of the requests that have no response.
  */
 export function forgetSession(draft: ZooKeeperDraft, name: ProcessName, phase: ZkClient["phase"]): readonly unknown[] {
   const client = clientOf(draft, name)

@@ -5,7 +5,10 @@ import { holds } from "../servers.ts"
 import type { ZooKeeperState } from "../state.ts"
 import { formatServers, formatZxid, serverIds, type ZkStepContext } from "./format.ts"
 
-/** The transactions that were committed. The disks are named only if they are too few. */
+/**
+ * The transactions that were committed. The disks are named only if they are too few. The history has `zkCompacted`,
+ * the newest transaction in every snapshot, and the later commits in `zkCommitted`.
+ */
 export function describeCommits(context: ZkStepContext): readonly Happening[] {
   const { zkCommitted, zkCompacted } = context.before.history
   return context.after.history.zkCommitted
@@ -13,6 +16,10 @@ export function describeCommits(context: ZkStepContext): readonly Happening[] {
     .map((zxid) => ({ who: formatZxid(zxid), does: `is committed${describeMissingQuorum(context, zxid)}` }))
 }
 
+/**
+ * A remark if a transaction is committed without being on a quorum of the disks, and otherwise empty. It names the
+ * servers whose ACK the leader has counted although they no longer have the transaction.
+ */
 function describeMissingQuorum({ before, after, serverLabel }: ZkStepContext, zxid: Zxid): string {
   const holders = holdersOf(after, zxid)
   if (includesQuorum(after.servers, "majority", (id) => holders.includes(id))) return ""

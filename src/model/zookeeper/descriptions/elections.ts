@@ -60,6 +60,8 @@ function formatElected({ before, after, step, serverLabel }: ZkStepContext, id: 
   if (voters === undefined && counted !== undefined) {
     const [last] =
       from === undefined ? [] : (before.electionChannels[linkName(serverProcess(from), serverProcess(id))] ?? [])
+    // The end of an election clears the votes, so they are rebuilt from the earlier state and the last notification.
+    // `received` has the votes of the round, and `outOfElection` those of servers that already follow or lead.
     const earlier = result?.round === counted.round ? votesIn(counted) : counted.outOfElection
     const votes = { ...earlier, ...(from !== undefined && { [from]: last }) }
     return `becomes the leader in round ${result?.round} with ${formatVotes(votes, id, serverLabel)}`

@@ -15,6 +15,8 @@ export function describeQueueChanges({ before, after }: ZkStepContext, id: numbe
   const server = after.servers[id]
   const kept = waitingIn(after.peers[id])
   if (server === undefined) return []
+  // `logQueue` waits for the log thread, and `notLogged` is what a learner has received while it synchronises. A
+  // transaction that leaves both without being logged or applied is lost.
   const isKept = (zxid: Zxid): boolean => kept.includes(zxid) || holds(server, zxid) || zxid <= server.lastProcessed
   const lost = waitingIn(before.peers[id]).filter((zxid) => !isKept(zxid))
   const hasLeft = after.peers[id]?.state === "looking" && before.peers[id]?.state !== "looking"
@@ -38,6 +40,7 @@ export function describeTreeChanges({ before, after }: ZkStepContext, id: number
   if (was?.up === false && is?.up && peer !== undefined) return describeLoading(is, peer)
   if (!was?.up || !is?.up || (peer === undefined && is.role === "leading")) return []
   const last = formatZxid(is.lastProcessed)
+  // `partsApplied` counts the changes of a multi that an older server has applied so far.
   if ((peer?.partsApplied ?? 0) > (before.peers[id]?.partsApplied ?? 0))
     return [`applies a part of ${last} and counts all of it as applied`]
   const isSame = sameData(was.tree, is.tree)

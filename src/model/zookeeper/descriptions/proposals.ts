@@ -7,7 +7,11 @@ import { lastLogged } from "../servers.ts"
 import type { ZkServer, ZkTxn, Znode } from "../state.ts"
 import { formatZxid, phraseIf, type ZkStepContext } from "./format.ts"
 
-/** The transactions that a leader proposed, and the proposed changes that it forgot. */
+/**
+ * The transactions that a leader proposed, and the proposed changes that it forgot. `outstanding` holds its uncommitted
+ * proposals. `forgotten` lists the paths whose proposed changes an older leader loses when a multi fails. With `grain:
+ * atomic` a server has no entry in `peers`, and writes without a proposal.
+ */
 export function describeProposal({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.peers[id]
   const is = after.peers[id]

@@ -4,7 +4,11 @@ import { holds } from "../servers.ts"
 import { serverProcess } from "../state.ts"
 import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./format.ts"
 
-/** The last transaction of a learner, from which its leader works out what to send, and what is missing in that. */
+/**
+ * Describes the step in which a leader decides how to synchronise a learner: the learner's last transaction, and any
+ * committed transaction that a DIFF or TRUNC leaves out. A zxid with counter 0 is the start of an epoch and no
+ * transaction.
+ */
 export function describePlan({ before, after, step, serverLabel }: ZkStepContext, id: number): readonly string[] {
   const { leader, learner } = step.choice as { readonly leader: number; readonly learner: number }
   const server = before.servers[id]

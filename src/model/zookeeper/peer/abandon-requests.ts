@@ -41,7 +41,10 @@ export function setRequests(
   else peer.requests[client] = castDraft([...request])
 }
 
-/** Whether a server still waits for its leader to open or confirm a client's session. */
+/**
+ * Whether a server still waits for its leader to open a client's session, or to confirm that it exists (a
+ * revalidation).
+ */
 export function awaitsSession({ peers }: ZooKeeperView, id: number, client: ProcessName): boolean {
   const peer = peers[id]
   if (peer === undefined) return false

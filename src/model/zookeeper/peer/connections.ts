@@ -34,7 +34,10 @@ const forwardingPhases: readonly LearnerHandler["phase"][] = [
   "upToDate",
 ]
 
-/** Sends a learner a packet, after the snapshot if one is being sent. It is lost if the learner has closed the connection. */
+/**
+ * Sends a learner a packet, after the snapshot if one is being sent. It is lost if the learner has closed the
+ * connection. Until that snapshot is sent, the leader's record of the learner holds the packet in `snapshot.queued`.
+ */
 export function sendToLearner(draft: ZooKeeperDraft, leader: number, learner: number, packet: QuorumPacket): void {
   const snapshot = peerOf(draft, leader).learners[learner]?.snapshot ?? null
   if (snapshot !== null) snapshot.queued.push(castDraft(packet))
@@ -77,7 +80,10 @@ function forgetRequests(draft: ZooKeeperDraft, leader: number, learner: number):
     )
 }
 
-/** Removes the syncs that were waiting for this transaction from the server's list, and returns them. */
+/**
+ * Removes the syncs that were waiting for this transaction from the server's list, and returns them. A client's sync
+ * waits for the zxid `after`: on a leader until that is committed, and on a learner until it is applied.
+ */
 export function takeFinishedSyncs(draft: ZooKeeperDraft, id: number, zxid: Zxid): readonly PendingSync[] {
   const peer = peerOf(draft, id)
   if (peer.syncs.length === 0) return []

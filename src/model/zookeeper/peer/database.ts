@@ -90,7 +90,11 @@ export function appendToLog(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour
   if (server.log.length > behaviour.snapCount) takeSnapshot(draft, behaviour, id)
 }
 
-/** Writes a server's tree to a snapshot. One with a larger zxid stays on disk. */
+/**
+ * Writes a server's tree to a snapshot. One with a larger zxid stays on disk. That happens after a truncation, and such
+ * a snapshot is kept as `newerSnapshot`. `skipsSnapshots` marks an older server that writes none after a failed
+ * truncation.
+ */
 export function takeSnapshot(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
   if (peerOf(draft, id).skipsSnapshots) return
   const { snapshot, snapshotZxid, tree, lastProcessed } = serverOf(draft, id)

@@ -8,7 +8,9 @@ import { peerOf } from "./peers.ts"
 
 /**
  * Begins a snapshot while other threads keep working. It claims the zxid of the last applied transaction. Some nodes
- * are written now, each with the names of its current children.
+ * are written now, each with the names of its current children. The snapshot in progress is the server's
+ * `serialisation`: `nodes` are the written ones, which `paths` names, and `listed` are the roots of the subtrees that
+ * `finishSnapshot` writes later.
  */
 export function beginSnapshot(draft: ZooKeeperDraft, id: number, paths: readonly ZnodePath[]): void {
   const server = serverOf(draft, id)

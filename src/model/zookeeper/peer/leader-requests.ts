@@ -13,8 +13,10 @@ import { peerOf } from "./peers.ts"
 import { prepareOperation } from "./prepare-operation.ts"
 
 /**
- * A leader turns a client's request into a transaction and proposes it. A rejected request becomes a transaction too: it
- * uses a zxid, and is answered in order (`PrepRequestProcessor`).
+ * A leader turns a client's request into a transaction and proposes it. A rejected request becomes a transaction too:
+ * it uses a zxid, and is answered in order (`PrepRequestProcessor`). `from` is the server to which the client is
+ * connected. The result travels with the transaction in `answers`, and that server responds when it applies the
+ * transaction.
  */
 export function prepareRequest(
   draft: ZooKeeperDraft,
@@ -44,7 +46,10 @@ function prepareSession(
   return { txn: { zxid, changes: {}, session: { id: zxid, opened: { client } } }, result: { ok: true } }
 }
 
-/** Each session belongs to one server. The leader rejects requests that come through another one. */
+/**
+ * Each session belongs to one server. The leader rejects requests that come through another one. `rememberedTree` is
+ * the leader's tree with its proposals so far.
+ */
 function prepareChange(
   draft: ZooKeeperDraft,
   ensemble: EnsembleSetup,
@@ -82,7 +87,8 @@ export function revalidate(draft: ZooKeeperDraft, leader: number, session: Sessi
 }
 
 /**
- * A leader responds to a sync after everything that it has proposed is committed. It does not check whether it still leads.
+ * A leader responds to a sync after everything that it has proposed is committed. It does not check whether it still
+ * leads. Until its `outstanding` proposals are committed, the sync waits in `syncs`.
  */
 export function respondToSync(draft: ZooKeeperDraft, leader: number, learner: number, client: ProcessName): void {
   const peer = peerOf(draft, leader)

@@ -123,7 +123,10 @@ export function establish(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader
     startServing(draft, ensemble, leader)
 }
 
-/** The transactions of the history that ends with this one, without those that every server has in its snapshot. */
+/**
+ * The transactions of the history that ends with this one, without those that every server has in its snapshot. For the
+ * properties, `quorum.before` links each zxid to its predecessor on the leader that proposed it.
+ */
 function historyUpTo({ quorum, zkCompacted }: ZooKeeperDraft["history"], last: Zxid): readonly Zxid[] {
   const found: Zxid[] = []
   // A leader that rolls into the next epoch shares zxids with that epoch's leader, so the links could form a cycle.

@@ -44,10 +44,13 @@ import { hasRefusedGap } from "./zxid-gaps.ts"
 export function returnToLooking(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { behaviour } = ensemble
   const peer = peerOf(draft, id)
+  // After an interrupted SNAP, memory has the leader's tree and the disk does not, so the disk is loaded again. As in
+  // ZooKeeper the mark stays until the next synchronisation, so leaving another leader before then reloads it too.
   const isAfterSnap = (isIncomplete(draft, id, "SNAP") && !keepsIncompleteSnapshot(behaviour)) || peer.isAfterSnap
   const isCleared =
     (isAfterSnap && peer.leader !== null) || (isIncomplete(draft, id, "TRUNC") && clearsIncompleteTruncation(behaviour))
   const hasStarted = peer.phase === "broadcast" || logsOtherTransactions(behaviour)
+  // A multi that is partly applied is finished first.
   while (peerOf(draft, id).partsApplied > 0) applyNext(draft, behaviour, id)
   const { logQueue, committedLog, skipsSnapshots, stalledCommit } = peer
   const { round, vote } = peer.election
@@ -63,6 +66,8 @@ export function returnToLooking(draft: ZooKeeperDraft, ensemble: EnsembleSetup, 
     ...(isAfterSnap && { isAfterSnap }),
     ...(stalledCommit && { stalledCommit: fromDraft(stalledCommit) }),
   })
+  // The log thread's queue is written before the log is applied. Older rules write it afterwards, or during the
+  // election.
   if (!leavesLogThreadRunning(behaviour) && !stopsLogThreadLate(behaviour)) writeAll(draft, behaviour, id, unwritten)
   if (isCleared || dropsUnloggedMemory(draft, behaviour, id)) {
     if (!reloadDatabase(draft, behaviour, id)) return

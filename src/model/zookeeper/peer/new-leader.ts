@@ -23,8 +23,10 @@ import type { NewLeaderStep, Synchronisation } from "./state.ts"
 import { dropLogAfterSnapshot, dropsOlderLog } from "./synchronisation.variants.ts"
 
 /**
- * What a learner does when it receives NEWLEADER, in order (`Learner.syncWithLeader`). It writes its leader's history to
- * disk, then stores the epoch, and then acknowledges.
+ * What a learner does when it receives NEWLEADER, in order (`Learner.syncWithLeader`). It writes its leader's history
+ * to disk, then stores the epoch, and then acknowledges. The steps wait in `synchronisation.newLeader`, and the server
+ * can crash between any two. `synchronisation.notLogged` has the proposals that it has received and not logged, and
+ * `committed` the zxids whose COMMIT has arrived.
  */
 export function newLeaderSteps(
   behaviour: ZooKeeperBehaviour,
@@ -54,6 +56,7 @@ export function takeNewLeaderStep(draft: ZooKeeperDraft, ensemble: EnsembleSetup
 function saveTree(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
   const peer = peerOf(draft, id)
   if (peer.skipsSnapshots) return
+  // An older learner does not flush this snapshot, so the earlier disk is remembered for a later power failure.
   peer.withoutSnapshot = castDraft(diskBeforeUnsyncedSnapshot(draft, behaviour, id))
   takeSnapshot(draft, behaviour, id)
   dropLogAfterSnapshot(draft, behaviour, id)

@@ -16,7 +16,11 @@ export const logsOtherTransactions = ({ newLeaderLog }: ZooKeeperBehaviour): boo
 export const logsReceived = ({ newLeaderLog }: ZooKeeperBehaviour, { notLogged }: Synchronisation): boolean =>
   newLeaderLog !== "none" && notLogged.length > 0
 
-/** With `newLeaderLog: all` every received transaction is logged, and with `queued` it is queued for the log thread. */
+/**
+ * With `newLeaderLog: all` every received transaction is logged, and with `queued` it is queued for the log thread.
+ * `notLogged` has the proposals received during the synchronisation. They move to `pending`, where a follower's
+ * proposals wait for their COMMIT. Those in `toAcknowledge` get their ACK when the follower starts to serve.
+ */
 export function logAllReceived(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { newLeaderLog } = ensemble.behaviour
   const synchronisation = peerOf(draft, id).synchronisation

@@ -21,7 +21,10 @@ export function nextZxid(draft: ZooKeeperDraft, { behaviour }: EnsembleSetup, le
   return counterOf(lastProposed) < behaviour.zxidsPerEpoch ? lastProposed + 1 : zxid(epochOf(lastProposed) + 1, 0)
 }
 
-/** A leader's tree with all of its proposals, against which it checks the next request. */
+/**
+ * A leader's tree with all of its proposals, against which it checks the next request. `commitQueue` has the committed
+ * transactions that it has not applied, and `outstanding` the uncommitted ones.
+ */
 export function newestTree({ servers, peers }: ZooKeeperView, leader: number): DataTree {
   const { commitQueue = [], outstanding = [] } = peers[leader] ?? {}
   const tree = fromDraft(servers[leader]?.tree ?? emptyTree())
@@ -29,7 +32,10 @@ export function newestTree({ servers, peers }: ZooKeeperView, leader: number): D
   return underWay.reduce(applyTxn, tree)
 }
 
-/** The newest tree as the leader remembers it. With `multiRollback: forgetsParents` it can lack proposed changes. */
+/**
+ * The newest tree as the leader remembers it. With `multiRollback: forgetsParents` it can lack proposed changes. After
+ * a failed multi, such a leader sees the `forgotten` paths only as it has applied them.
+ */
 export function rememberedTree(draft: ZooKeeperDraft, leader: number): DataTree {
   const newest = newestTree(draft, leader)
   const { forgotten } = peerOf(draft, leader)

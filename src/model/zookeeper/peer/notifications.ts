@@ -15,6 +15,7 @@ import { ownVote } from "./vote.ts"
 export const usesNotifications = ({ behaviour }: EnsembleSetup): boolean =>
   behaviour.grain === "server" && behaviour.election === "fast"
 
+/** A server as the election rules see it. `own` is its vote for itself, or null if it may not vote. */
 export const electorAt = (state: ZooKeeperView, ensemble: EnsembleSetup, id: number): Elector => ({
   id,
   own:
@@ -24,7 +25,10 @@ export const electorAt = (state: ZooKeeperView, ensemble: EnsembleSetup, id: num
   ensemble,
 })
 
-/** A server starts an election and sends its vote to all voters. */
+/**
+ * A server starts an election and sends its vote to all voters. `formerVote` is the result of its last election, with
+ * which it replies to observers. It is dropped if there are none.
+ */
 export function beginElection(
   draft: ZooKeeperDraft,
   ensemble: EnsembleSetup,

@@ -21,7 +21,11 @@ export function proposeOperation(
   propose(draft, ensemble, leader, txn ?? { zxid: nextZxid(draft, ensemble, leader), changes: {}, session: null })
 }
 
-/** The transaction and the result of an operation, with what the leader records about it. */
+/**
+ * The transaction and the result of an operation, checked against `tree`. The transaction is null if nothing changes. A
+ * multi also gets `parts`, the changes of each of its operations, because older servers apply and replay them one by
+ * one.
+ */
 export function prepareOperation(
   draft: ZooKeeperDraft,
   ensemble: EnsembleSetup,

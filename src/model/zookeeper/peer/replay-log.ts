@@ -24,6 +24,9 @@ export const replayLog = (snapshot: DataTree, log: readonly ZkTxn[], replay: Rep
  * fails if the node exists or its parent does not, and a change fails if the node is missing. So a diverged tree stays diverged.
  */
 export function fitToTree({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
+  // `wanted` is the node as the transaction has it, or null for a delete. The transaction creates the node if its
+  // `czxid` is the transaction's zxid, and sets its data if its `mzxid` is. `creates` counts the children ever created,
+  // and never falls.
   function nodeAfter(path: ZnodePath, wanted: Znode | null): Znode | null {
     const found = nodes[path]
     if (wanted === null) return null
@@ -41,7 +44,11 @@ export function fitToTree({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
   return { ...txn, changes: Object.fromEntries(changes.map(([path, wanted]) => [path, nodeAfter(path, wanted)])) }
 }
 
-/** Earlier versions checked every change again when they replayed it, so the tree could come out differently. */
+/**
+ * Earlier versions checked every change again when they replayed it, so the tree could come out differently. `parts`
+ * has the changes of a multi by operation, and each is checked on its own. With `replay: counted` a replayed create or
+ * delete raises the parent's counter, instead of setting it.
+ */
 function replayWithChecks(snapshot: DataTree, log: readonly ZkTxn[], replay: Replay): LogReplayResult {
   let tree = snapshot
   for (const { parts, ...txn } of log) {

@@ -20,7 +20,9 @@ export type LeaderHistory = Pick<ZkServer, "tree" | "snapshot" | "snapshotZxid" 
 
 /**
  * How a leader brings a learner to its own history: with the missing transactions, after a truncation, or with a
- * snapshot (`LearnerHandler.syncFollower`, rule zookeeper.synchronisation-plan).
+ * snapshot (`LearnerHandler.syncFollower`, rule zookeeper.synchronisation-plan). `committedLog` has the latest
+ * committed transactions in the leader's memory, from the zxid `least` to `greatest`. A zxid with counter 0 is the
+ * start of an epoch and no transaction, so a learner is never truncated because of it.
  */
 export function planSynchronisation(
   leader: LeaderHistory,

@@ -8,7 +8,10 @@ import type { ZkTxn } from "../state.ts"
 export const refusesGaps = ({ zxidGaps, grain }: ZooKeeperBehaviour): boolean =>
   zxidGaps === "refused" && grain === "server"
 
-/** Whether a server refuses a transaction that comes after another one. */
+/**
+ * Whether a server refuses a transaction that comes after another one. It must have the next zxid, or be from a later
+ * epoch.
+ */
 export const isRefusedAfter = (behaviour: ZooKeeperBehaviour, previous: Zxid | undefined, next: Zxid): boolean =>
   previous !== undefined && next !== previous + 1 && epochOf(next) <= epochOf(previous) && refusesGaps(behaviour)
 

@@ -44,7 +44,11 @@ interface Change {
 /** `CreateMode`, by its flags. */
 const modes = ["", "ephemeral", "sequential", "ephemeral sequential", "container", "ttl", "ttl sequential"]
 
-/** The transaction of one write, or of a multi. A failed one uses its zxid too. */
+/**
+ * The transaction of one write, or of a multi. A failed one uses its zxid too. `prepare`, which a search uses too,
+ * checks each write against the tree with the changes so far. The transaction lists its watch events, because real
+ * clients see one for each operation and not only the net change.
+ */
 export function prepareWrites(
   tree: DataTree,
   writes: readonly ServedZkWrite[],

@@ -34,7 +34,11 @@ export function shownZxid(
 
 export type ZkResponseMessage = Extract<ZkMessage, { kind: "Response" }>
 
-/** Reads from the server's own tree, however old it is, and sets a watch if requested. */
+/**
+ * Reads from the server's own tree, however old it is, and sets a watch if requested. The watch is also added to
+ * `armed`, with the zxid of the node's last change. The response takes `armed` to the client, which uses it to check
+ * that no change is visible before its event.
+ */
 export function read(
   draft: ZooKeeperDraft,
   id: number,

@@ -11,7 +11,12 @@ import { peerIds } from "../peers.ts"
 import { handleRevalidationResponse, handleSyncResponse, serveMessage } from "../serve-clients.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 
-/** Serving clients, with the help of the leader. */
+/**
+ * Serving clients, with the help of the leader. A learner, which is a follower or an observer, forwards writes
+ * (REQUEST), syncs (SYNC) and the question whether a session still exists (REVALIDATE). `leaderHandles` and
+ * `learnerHandles` build the action that handles the next packet of these kinds. `phases` restricts it by the leader's
+ * record of that learner, in which `upToDate` means that the leader has sent UPTODATE.
+ */
 export const clientActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number; client: string }>("ServeRequest", {
     kind: "protocol",
@@ -92,7 +97,7 @@ export const clientActions = (ensemble: EnsembleSetup): readonly Action<ZooKeepe
 
 /**
  * A server serves nothing while it is applying a transaction. A leader without zxids, which is about to step down, only
- * serves reads.
+ * serves reads. `partsApplied` is above 0 while an older server is in the middle of a multi.
  */
 function canServe(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, message: ZkMessage): boolean {
   if ((state.peers[id]?.partsApplied ?? 0) > 0) return false

@@ -7,7 +7,11 @@ import { isLeading } from "../peers.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 import { eachPeer } from "./participants.ts"
 
-/** A leader and its learners agree on an epoch. */
+/**
+ * A leader and its learners agree on an epoch. `leaderHandles` and `learnerHandles` build the action that handles the
+ * next packet of these kinds. `phases` restricts it by the leader's record of that learner: `informed` means that the
+ * leader has sent LEADERINFO, and null accepts any learner, even one without a record.
+ */
 export const discoveryActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number }>("ConnectToLeader", {
     kind: "protocol",

@@ -11,7 +11,10 @@ import { canBeginSnapshot } from "./disk.ts"
 import { nextFromLeader } from "./packets.ts"
 import { eachPeer } from "./participants.ts"
 
-/** What goes wrong when a server writes to its disk. */
+/**
+ * What goes wrong when a server writes to its disk. `logQueue` has the transactions that a server is about to log, and
+ * `commitQueue` those that it is about to apply.
+ */
 export function diskErrorActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const missesSessions = ensemble.clients.length > 0 && ensemble.behaviour.sessionProgress === "zxidFirst"
   return [failsToLog(ensemble), failsToTruncate(ensemble), ...(missesSessions ? [snapshotsOldSessions(ensemble)] : [])]
@@ -51,6 +54,8 @@ const snapshotsOldSessions = (ensemble: EnsembleSetup): Action<ZooKeeperState> =
       state.servers[server]?.role === "following" &&
       state.peers[server]?.commitQueue[0]?.session != null,
     effect: (draft, { server }) => {
+      // The snapshot in progress (`serialisation`) gets the zxid from after the transaction and the sessions from
+      // before.
       const { sessions } = fromDraft(serverOf(draft, server).tree)
       applyNext(draft, ensemble.behaviour, server)
       beginSnapshot(draft, server, [])

@@ -99,7 +99,11 @@ function startWithoutReplay(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: 
   server.log = log
 }
 
-/** The power fails before the snapshot that a learner got from its leader is on disk. */
+/**
+ * The power fails before the snapshot that a learner got from its leader is on disk. `withoutSnapshot` is the disk from
+ * before that snapshot. The server restarts from it, with what it has logged since. `olderLog` is the part of the log
+ * that the snapshot covers.
+ */
 const losesLeadersSnapshot = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("RestartServerWithoutLeadersSnapshot", {
     kind: "fault",
@@ -121,7 +125,10 @@ const losesLeadersSnapshot = (ensemble: EnsembleSetup): Action<ZooKeeperState> =
     },
   })
 
-/** Whether a server may begin a snapshot beside its other work. */
+/**
+ * Whether a server may begin a snapshot beside its other work. `serialisation` is a snapshot in progress, and
+ * `skipsSnapshots` marks an older server that writes none after a failed truncation.
+ */
 export const canBeginSnapshot = (state: ZooKeeperView, server: number): boolean =>
   state.servers[server]?.up === true &&
   state.peers[server]?.phase === "broadcast" &&

@@ -20,7 +20,11 @@ interface Route {
   readonly to: number
 }
 
-/** Servers elect a leader by sending each other their votes (`FastLeaderElection`). */
+/**
+ * Servers elect a leader by sending each other their votes (`FastLeaderElection`). A server's election `isDecided` once
+ * a quorum has its vote, and the server then only waits for a better vote before it concludes. Each direction between
+ * two servers holds at most one notification, the newest.
+ */
 export const electionActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, Route>("HandleNotification", {
     kind: "protocol",

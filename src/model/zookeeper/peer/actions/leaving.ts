@@ -17,7 +17,11 @@ import type { Election } from "../state.ts"
 import { isElectionStalled } from "./election.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
 
-/** Servers notice that they have lost their leader or their quorum, or give up too early. */
+/**
+ * Servers notice that they have lost their leader or their quorum, or give up too early. A learner cannot leave while
+ * it `isPreparing`, which means that it is between the steps with which it handles NEWLEADER. A leader of an older
+ * release can be `hung`: it handles nothing, and is either deadlocked or still pings its learners.
+ */
 export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number }>("LearnerLeaves", {
     kind: "protocol",
@@ -118,6 +122,8 @@ function isSupported(state: ZooKeeperView, ensemble: EnsembleSetup, leader: numb
 function supports(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, leader: number): boolean {
   if (!follows(state, id, leader)) return usesNotifications(ensemble) && votesFor(state, ensemble, id, leader)
   const peer = state.peers[leader]
+  // The leader's record of this follower. Its phase is `promised` after ACKEPOCH and `synchronised` after the first
+  // ACK. `hasPromised` and `hasAcknowledged` say whether those packets counted towards the quorum.
   const handler = peer?.learners[id]
   if (peer?.phase === "synchronisation") return handler?.phase !== "synchronised" || handler.hasAcknowledged
   if (peer?.phase !== "discovery" || peer.proposedEpoch === null) return true

@@ -12,7 +12,8 @@ import { type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
 /**
  * An election in one step, by an oracle that knows which servers are in reach. Published specifications of
- * synchronisation do the same. Notifications that come too late are left out.
+ * synchronisation do the same. Notifications that come too late are left out. With `election: oracleWithEpoch` the same
+ * step also agrees on the new epoch. In FindLeader a looking server joins a leader that is already elected.
  */
 export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, ElectionResult>("ElectZooKeeperLeader", {
@@ -49,6 +50,8 @@ export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeepe
       return !rejectsEpoch(state, ensemble, leader, learner) || yieldsToLaterEpoch(ensemble)
     },
     effect: (draft, { leader, learner }) => {
+      // The guard allows this only with an unreleased fix: the leader steps down, so that the next epoch is a later
+      // one.
       if (rejectsEpoch(draft, ensemble, leader, learner)) {
         returnToLooking(draft, ensemble, leader)
         return

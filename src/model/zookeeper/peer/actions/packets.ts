@@ -21,7 +21,10 @@ interface Handling<P extends QuorumPacket, K extends P["kind"], C> {
   effect(draft: ZooKeeperDraft, choice: C, packet: PacketOf<P, K>): void
 }
 
-/** A leader handles the next packet of a learner, if it is of these kinds and the learner is in one of these phases. */
+/**
+ * A leader handles the next packet of a learner, if it is of these kinds and the learner is in one of these phases. The
+ * phase is that of the leader's record of the learner. With `phases: null` the learner needs no record yet.
+ */
 export const leaderHandles = <K extends FromLearner["kind"]>(
   ensemble: EnsembleSetup,
   name: string,
@@ -76,7 +79,10 @@ export const learnerHandles = <K extends FromLeader["kind"]>(
     },
   })
 
-/** The next packet from a learner's leader, if their connection carries it and the learner reads. */
+/**
+ * The next packet from a learner's leader, if their connection carries it and the learner reads. It reads nothing
+ * between the steps with which it handles NEWLEADER (`isPreparing`).
+ */
 export function nextFromLeader(state: ZooKeeperView, learner: number): QuorumPacket | undefined {
   const leader = state.peers[learner]?.leader ?? null
   if (leader === null || !isLinked(state, learner, leader) || isPreparing(state.peers[learner])) return undefined

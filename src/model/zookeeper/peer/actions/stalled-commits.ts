@@ -12,7 +12,11 @@ import { returnToLooking } from "../lifecycle.ts"
 import { peerOf, withoutRequestResult } from "../peers.ts"
 import { eachPeer } from "./participants.ts"
 
-/** A commit thread stalls just before it sets a node's data, and outlives the role of its server. */
+/**
+ * A commit thread stalls just before it sets a node's data, and outlives the role of its server. The first action takes
+ * the next transaction of a learner's `commitQueue` into `stalledCommit`, and lets the learner look for a leader. The
+ * second applies that transaction at any later time, when it can overwrite newer data.
+ */
 export function stalledCommitActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const choices = ensemble.behaviour.grain === "server" ? eachPeer(ensemble) : []
   const cites = ["zookeeper.looking-commit-thread"]

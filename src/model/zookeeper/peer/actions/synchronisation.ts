@@ -10,7 +10,15 @@ import { isLeading, isPreparing, peerOf } from "../peers.ts"
 import { learnerHandles } from "./packets.ts"
 import { eachPeer, type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
-/** A learner takes over its leader's history. */
+/**
+ * A learner, which is a follower or an observer, takes over its leader's history.
+ *
+ * The leader's record of a learner is in the phase `promised` once its ACKEPOCH has arrived, and in `serialising` while
+ * the leader's tree is being sent. On the learner, `synchronisation.newLeader` is null until NEWLEADER arrives, and
+ * then lists the steps that are left, such as writing the log and the epoch, and finally sending the ACK. The learner
+ * `isPreparing` while any are left, and can crash between two of them. `learnerHandles` builds the action that handles
+ * the leader's next packet of these kinds.
+ */
 export const synchronisationActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, LeaderAndLearner>("SynchroniseLearner", {
     kind: "protocol",

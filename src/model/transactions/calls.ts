@@ -37,6 +37,10 @@ export function callOf<Kind extends TxnRequest["kind"]>(
   return call?.request.kind === kind ? (call as TxnCall<OfKind<Kind>>) : null
 }
 
+/**
+ * Whether a call is in the network, so that no partition leader (`atLeader`) and no coordinator (`atCoordinator`) is
+ * working on it.
+ */
 export const isInFlight = <R extends TxnRequest>(
   call: TxnCall<R> | null | undefined,
 ): call is TxnCall<R> & { readonly atLeader: null; readonly atCoordinator: null } =>
@@ -55,7 +59,10 @@ export function moveCall(
   Object.assign(draft.calls[name] ?? {}, place)
 }
 
-/** A record that has left its producer once may be in a log, so the producer can no longer reject it. */
+/**
+ * A record that has left its producer once may be in a log, so the producer can no longer reject it. `wasSent` matters
+ * only to the faults of the budget `failedSends`, so without that budget it is left out of the state.
+ */
 export function noteSent(draft: Draft<TransactionalState>, name: CallName): void {
   const request = draft.calls[name]?.request
   if (request && "producer" in request && hasBudget(draft, "failedSends")) moveCall(draft, name, { wasSent: true })

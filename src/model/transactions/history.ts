@@ -110,7 +110,11 @@ export function noteIdentity(
 const isAfter = (one: ProducerIdAndEpoch, other: ProducerIdAndEpoch): boolean =>
   one.producerId === other.producerId ? one.producerEpoch > other.producerEpoch : one.producerId > other.producerId
 
-/** A deposed leader soon resigns, so later states do not show whether one can have sent an error. */
+/**
+ * Records the error that a producer has got, and which of the logs behind its request a deposed leader was serving.
+ * That must be recorded now, because a deposed leader soon resigns. Only replicated logs, which have `hasKeptLeader`,
+ * can have one.
+ */
 export function noteError(
   { logs }: { readonly logs: TransactionLogs },
   draft: Draft<TransactionalState>,
@@ -144,7 +148,10 @@ export function noteOutcome({ history }: HistoryDraft, transaction: number, outc
   Object.assign(history.begun[transaction] ?? {}, outcome)
 }
 
-/** A first InitProducerId is left out: it names no identity, so no coordinator can tell whose it is. */
+/**
+ * Records a coordinator's write as a `FencedWrite` if its producer is not the latest one of its transactional id. A
+ * first InitProducerId is left out: it names no identity, so no coordinator can tell whose it is.
+ */
 export function noteWrite(
   { history }: HistoryDraft,
   request: TxnRequest,

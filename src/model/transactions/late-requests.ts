@@ -12,7 +12,11 @@ import type { TransactionSetup } from "./transactions.ts"
 export const hasRoomForLate = ({ calls }: TransactionSetup, state: TransactionalView): boolean =>
   calls.late.some((name) => !state.calls[name])
 
-/** Keeps a copy of a call whose sender no longer waits for it. It continues from where it is, unless it is in a log already. */
+/**
+ * Keeps a copy of a call whose sender no longer waits for it. It continues from where it is, unless it is in a log
+ * already. A call is a request without a response yet, and `atLeader` says how far a partition leader has got with it.
+ * The copy does not wait for a coordinator's write.
+ */
 export function keepAsLateRequest({ calls }: TransactionSetup, draft: Draft<TransactionalState>, name: CallName): void {
   const call = current(draft.calls[name])
   const free = calls.late.find((late) => !draft.calls[late])

@@ -21,6 +21,8 @@ export function forgetEndedLeaderships(transactions: TransactionSetup, draft: Dr
   for (const broker of resigned) draft.coordinators[broker] = null
   for (const [key, { broker, partition, leaderEpoch }] of Object.entries(draft.verifications))
     if (hasEnded(broker, partition, leaderEpoch)) delete draft.verifications[key]
+  // A call is a request without a response yet, and `atLeader` or `atCoordinator` is the broker that holds it. The
+  // markers of a resigned coordinator are dropped, because its successor sends those of every prepared transaction.
   for (const name of [...calls.producers, ...calls.markers, ...calls.late]) {
     const call = draft.calls[name]
     if (!call || outlivesLeadership(transactions, draft, call)) continue

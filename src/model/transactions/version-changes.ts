@@ -21,7 +21,11 @@ interface Choice {
   readonly producer: ProducerNumber
 }
 
-/** An administrator changes `transaction.version`, and coordinators and producers each learn of it in their own time. */
+/**
+ * An administrator changes `transaction.version`, and coordinators and producers each learn of it in their own time.
+ * `versions.finalized` is the cluster's level. A producer first hears of the protocol for that level (`offered`), and
+ * begins to use it only at its start or when its application calls commit or abort.
+ */
 export function versionChangeActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { rules, logs, budgets } = transactions
   if (budgets.transactionVersionChanges === undefined) return []
@@ -68,6 +72,7 @@ export function versionChangeActions(transactions: TransactionSetup): readonly A
         const request = draft.calls[producerCall(producer)]?.request
         if (!own?.transaction) return
         const protocol = protocolInUse(draft, producer)
+        // Requests to the coordinator keep this protocol, whereas the unsent records get the new one.
         own.transaction.committedWith = protocol
         // With KIP-890, `send` has already counted each partition as added.
         if (protocol === "KIP-890") for (const { partition } of own.transaction.writes) includePartition(own, partition)

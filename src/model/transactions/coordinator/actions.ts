@@ -72,6 +72,8 @@ export const coordinatorActions = (transactions: TransactionSetup): readonly Act
     },
     (state, place) => {
       const known = knownAt(state, place)
+      // `known` is the id in the coordinator's memory. It is not completed while a write is pending, after the
+      // coordinator has given up on its markers, or while a failed write still counts as pending (`isStuck`).
       if (!known || known.pending || known.hasGivenUp || known.isStuck || preparedResult(known.state) === null)
         return null
       return awaitsMarkers(transactions, state, place)
@@ -101,6 +103,7 @@ export const coordinatorActions = (transactions: TransactionSetup): readonly Act
     { kind: "fault", spends: "idExpiries", cites: ["transactions.id-expiry"] },
     (state, place) => {
       const known = knownAt(state, place)
+      // A `write` of null is the tombstone that deletes the id.
       return known && !isBusy(known) && known.state.status !== "Ongoing" ? { answer: success, write: null } : null
     },
   ),

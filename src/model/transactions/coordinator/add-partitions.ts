@@ -11,7 +11,12 @@ import {
   transitionTo,
 } from "./decision.ts"
 
-/** The first partition starts a transaction: there is no request to begin one (handleAddPartitionsToTransaction). */
+/**
+ * The first partition starts a transaction: there is no request to begin one (handleAddPartitionsToTransaction).
+ * `known` is the transactional id in the coordinator's memory, and it is busy while a write or markers are pending. The
+ * result is the response (`answer`) and the state to write before it is sent, if anything changes. `all` is for a real
+ * client's request with several partitions.
+ */
 export function addPartition(
   { known }: TxnDecisionContext,
   identity: ProducerIdAndEpoch,

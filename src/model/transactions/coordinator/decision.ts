@@ -46,7 +46,10 @@ export function preparedResult({ status }: TransactionMetadata): TxnResult | nul
   return status === "PrepareAbort" ? "abort" : null
 }
 
-/** Whether a change is pending. While markers are in flight, that is the change to a Complete state. */
+/**
+ * Whether a change is pending. While markers are in flight, that is the change to a Complete state. `isStuck` marks a
+ * failed write that the coordinator has not dropped.
+ */
 export const isBusy = ({ state, pending, isStuck }: CachedTransaction): boolean =>
   pending !== null || preparedResult(state) !== null || isStuck === true
 
@@ -69,7 +72,10 @@ export function transitionTo(state: TransactionMetadata, change: Partial<Transac
   return { ...state, ...change, previousId: isRotated ? state.producerId : null }
 }
 
-/** The identity of a producer once its prepared transaction is complete. */
+/**
+ * The identity of a producer once its prepared transaction is complete. `nextId` is its new producer id, which is set
+ * only if the epochs of the old one have run out.
+ */
 export const identityAfter = (prepared: TransactionMetadata): ProducerIdAndEpoch =>
   prepared.nextId === null ? identityOf(prepared) : { producerId: prepared.nextId, producerEpoch: 0 }
 

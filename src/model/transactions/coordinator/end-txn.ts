@@ -64,7 +64,10 @@ function endInNextEpoch(context: TxnDecisionContext, known: CachedTransaction, r
   return { answer: { error: null, identity: identityAfter(write) }, write }
 }
 
-/** A request with the identity before the present one counts as a retry of the request that ended the last transaction. */
+/**
+ * A request with the identity before the present one counts as a retry of the request that ended the last transaction.
+ * If the epochs ran out in that request, the earlier identity is the last usable epoch of `previousId`.
+ */
 function isRetry({ rules }: TxnDecisionContext, state: TransactionMetadata, { identity }: EndTxn): boolean {
   if (state.status !== "CompleteCommit" && state.status !== "CompleteAbort") return false
   const isOneBelow = identity.producerId === state.producerId && identity.producerEpoch + 1 === state.producerEpoch
@@ -86,6 +89,7 @@ export const prepareInNextEpoch = (
     nextId: isExhausted(rules, state) ? freshId : null,
   })
 
+/** A mutant: while markers are in flight, every EndTxn except a retry of the last one counts as fenced. */
 const isFencedEarly = ({ rules }: TxnDecisionContext, state: TransactionMetadata, { identity }: EndTxn): boolean =>
   preparedResult(state) !== null &&
   identity.producerEpoch + 1 !== state.producerEpoch &&

@@ -5,8 +5,10 @@ import { failEpochOverflow, type TxnDecision, type TxnDecisionContext, transitio
 import { prepareInNextEpoch } from "./end-txn.ts"
 
 /**
- * The coordinator's own abort of an open transaction, for a successor or after a timeout. It raises the epoch, which fences the
- * producer (TransactionMetadata.prepareFenceProducerEpoch).
+ * The coordinator's own abort of an open transaction, for a successor or after a timeout. It raises the epoch, which
+ * fences the producer (TransactionMetadata.prepareFenceProducerEpoch). `known` is the transactional id in the
+ * coordinator's memory. In the result, `remember` changes that memory at once, `write` is the state to append, and
+ * `answer` is sent once that is committed. `nextId` is the new producer id that follows when the epochs have run out.
  */
 export function fence(context: TxnDecisionContext, known: CachedTransaction, answer: TxnResponse): TxnDecision {
   const { rules } = context
@@ -21,7 +23,10 @@ export function fence(context: TxnDecisionContext, known: CachedTransaction, ans
   return rules.fencingAbort === "likeEndTxn" ? { answer, write } : abortAsOlderRelease(context, known, answer, write)
 }
 
-/** With KIP-98 the producer is fenced before the abort is written. If that write fails, the next attempt keeps the epoch. */
+/**
+ * With KIP-98 the producer is fenced before the abort is written. If that write fails, the next attempt keeps the
+ * epoch. `isFencing` marks that an earlier attempt has already raised it.
+ */
 function raiseEpochInMemory(
   { rules }: TxnDecisionContext,
   { state, isFencing }: CachedTransaction,

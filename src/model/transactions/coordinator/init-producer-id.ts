@@ -26,8 +26,12 @@ const newMetadata = (producerId: number): TransactionMetadata => ({
 })
 
 /**
- * Gives a producer the next epoch of its id. An open transaction is aborted first, and the producer must ask again. No partition
- * learns of the new epoch otherwise (TransactionCoordinator.prepareInitProducerIdTransit).
+ * Gives a producer the next epoch of its id. An open transaction is aborted first, and the producer must ask again. No
+ * partition learns of the new epoch otherwise (TransactionCoordinator.prepareInitProducerIdTransit).
+ *
+ * `identity` is null for a new producer, and is the producer id and epoch of one that asks for its own next epoch
+ * (KIP-360). `known` is the transactional id in the coordinator's memory, and `freshId` is an unused producer id. In
+ * the result, `remember` changes the memory at once, and `answer` is sent once `write` is committed.
  */
 export function initProducerId(context: TxnDecisionContext, { identity }: InitProducerId): TxnDecision {
   const { rules, known, freshId } = context
@@ -69,6 +73,7 @@ function raiseEpoch(
   }
   if (asked !== null && state.producerEpoch >= 0 && asked.producerEpoch !== state.producerEpoch) {
     if (isExhausted(rules, state) && rules.retryAtLastEpoch === "fails") return failEpochOverflow(state, "Empty")
+    // `lastEpoch`, if set, is the epoch before the last bump. A request with it counts as a retry.
     return asked.producerEpoch === state.lastEpoch ? empty({}) : refuse("PRODUCER_FENCED")
   }
   const lastEpoch = asked === null || state.producerEpoch < 0 ? null : state.producerEpoch

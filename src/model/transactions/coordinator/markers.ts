@@ -7,7 +7,11 @@ import { markerCall, type TransactionSetup } from "../transactions.ts"
 import { preparedResult } from "./decision.ts"
 import type { CoordinatorAndId } from "./writes.ts"
 
-/** If a transaction is prepared, sends a marker to each of its partitions (TransactionMarkerChannelManager.addTxnMarkersToSend). */
+/**
+ * If a transaction is prepared, sends a marker to each of its partitions
+ * (TransactionMarkerChannelManager.addTxnMarkersToSend). `decidedAt` is the offset of the decision in the coordinator's
+ * log, by which an unreleased fix recognises a repeated marker. Each marker stays in `calls` until it has its response.
+ */
 export function sendMarkers(
   { rules }: TransactionSetup,
   draft: Draft<TransactionalState>,

@@ -7,8 +7,9 @@ import type { TransactionSetup } from "../transactions.ts"
 import { awaitsMarkers } from "./markers.ts"
 
 /**
- * A marker was in flight when its broker resigned, and that broker is the coordinator again. Older releases then removed the pending
- * markers of the id, although those belonged to the new epoch (KAFKA-16352).
+ * A marker was in flight when its broker resigned, and that broker is the coordinator again. Older releases then
+ * removed the pending markers of the id, although those belonged to the new epoch (KAFKA-16352). `hasGivenUp` means
+ * that the coordinator will not complete the transaction until it loads its log again.
  */
 export function receiveOldMarkerResponse(
   transactions: TransactionSetup,

@@ -65,7 +65,12 @@ export function findRetriableError(
   return log?.highWatermark === log?.entries.length ? null : "COORDINATOR_LOAD_IN_PROGRESS"
 }
 
-/** The coordinator writes first, and remembers once the write is committed (TransactionStateManager.appendTransactionToLog). */
+/**
+ * The coordinator writes first, and remembers once the write is committed
+ * (TransactionStateManager.appendTransactionToLog). A decision without `write` responds at once, and a `write` of null
+ * deletes the id. `remember` is a change that applies to the memory at once, and `illegal` is a transition at which
+ * Kafka would throw, which is recorded for the properties. `call` names the request that waits for the response.
+ */
 export function applyDecision(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,

@@ -57,6 +57,8 @@ export function createArrow({
     return { from: lane(transactions, broker, "coordinator"), to, says: "response" }
   }
   if (call === null) return undefined
+  // `atLeader` is set while a partition leader holds the request. If such a request arrives at a broker, that is the
+  // leader asking the coordinator to verify a record.
   const { request, atLeader } = call
   const sender = senderOf(transactions, request)
   const receiver = receiverOf(request)

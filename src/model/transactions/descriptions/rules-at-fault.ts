@@ -10,7 +10,11 @@ export const hasSpent = (
   ...names: readonly string[]
 ): boolean => names.some((name) => state.budgets[name] !== budgets[name])
 
-/** The rules of this run that explain a violated property, where the logs do not show its cause. */
+/**
+ * The rules of this run that explain a violated property, where the logs do not show its cause. `where` has the details
+ * that the violated property has reported, such as an error or a transactional id. Each sentence is used if its
+ * condition holds.
+ */
 export function explainByRules(
   transactions: TransactionSetup,
   state: TransactionalState,
@@ -19,6 +23,8 @@ export function explainByRules(
 ): readonly string[] {
   const { rules } = transactions
   const spent = (...names: readonly string[]): boolean => hasSpent(transactions, state, ...names)
+  // That id in a coordinator's memory. `isStuck` marks a failed write that still counts as pending, and `hasGivenUp` a
+  // transaction whose markers the coordinator no longer waits for.
   const known = Object.values(state.coordinators)
     .map((one) => one?.ids[String(where.id)])
     .findLast(Boolean)

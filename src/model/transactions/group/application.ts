@@ -13,7 +13,13 @@ interface Choice {
   readonly member: ProducerNumber
 }
 
-/** The application reads one input with each poll, processes it, and commits the offset after it. */
+/**
+ * The application reads one input with each poll, processes it, and commits the offset after it.
+ *
+ * Each `member` is an instance with a consumer and a producer of the same number, which share one slot for a request in
+ * flight (`producerCall`). The consumer's `position` is the next input to poll, or null until it has fetched the
+ * committed offset. `input` is the one that is being processed, and `hasMoved` says that an automatic commit is due.
+ */
 export function applicationActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { rules } = transactions
   const choices = transactions.members.map((member) => ({ member }))

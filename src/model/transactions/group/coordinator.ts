@@ -9,7 +9,12 @@ import { contacts, isIdle, type MemberAndCoordinator } from "./membership.ts"
 import { committedOffset, hasPendingOffset } from "./offsets-log.ts"
 import { validateGroupOffset } from "./responses.ts"
 
-/** What the group coordinator does outside transactions. Like any leader, it responds to a write once that is committed. */
+/**
+ * What the group coordinator does outside transactions. Like any leader, it responds to a write once that is committed.
+ * The group reads one input partition. A member fetches the committed offset when it believes that it owns that
+ * partition and has no `position` yet. With an unreleased fix it remembers the newest `coordinatorEpoch` that it has
+ * seen, and refuses an older coordinator.
+ */
 export function groupCoordinatorActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { logs, rules, calls } = transactions
   return [

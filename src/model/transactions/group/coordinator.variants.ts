@@ -10,6 +10,7 @@ import { offsetIn } from "./responses.ts"
 /** KAFKA-20634: a coordinator whose broker has become a follower keeps its waiting commits until it is unloaded. */
 export function deposedCoordinatorActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { logs, calls } = transactions
+  // Where an offset commit waits, if it was appended in a leader epoch that has ended for that broker. Otherwise null.
   const leftWaiting = (state: TransactionalView, call: CallName) => {
     const { request, atLeader } = state.calls[call] ?? {}
     if (request === undefined || offsetIn(request) === null || atLeader?.stage !== "appended") return null

@@ -47,6 +47,8 @@ export function withMarker<C>(
   store: OffsetStore<C>,
   { producerId, result }: Pick<TxnMarker, "producerId" | "result">,
 ): OffsetStore<C> {
+  // The pending offsets are visited from the newest. A committed one also supersedes the older pending offsets of other
+  // producers for its partition.
   const later: Record<PartitionName, C> = {}
   const pending: PendingOffset<C>[] = []
   for (const one of [...store.pending].reverse())

@@ -19,7 +19,10 @@ export function offsetIn(request: TxnRequest): MemberOffset | null {
 export const isMemberError = (error: TransactionError | null): boolean =>
   error === "UNKNOWN_MEMBER_ID" || error === "ILLEGAL_GENERATION"
 
-/** The group coordinator's refusal of an offset that it would otherwise append. */
+/**
+ * The group coordinator's refusal of an offset that it would otherwise append. Null if it accepts the offset, or if the
+ * request has none. `checkOffsets` is set where the full group coordinator replaces the simplified group.
+ */
 export function validateGroupOffset(
   { logs, rules, checkOffsets }: TransactionSetup,
   state: TransactionalView,
@@ -46,6 +49,7 @@ export function receiveOffsetResponse(
   if (committed === null) return
   const { member, offset } = committed
   const { group } = draft.history
+  // For the properties, the history keeps the acknowledged commit that is last in the log, which must survive.
   if (error === null && atLeader?.stage === "appended" && atLeader.offset > (group.acknowledged?.at ?? -1))
     group.acknowledged = { at: atLeader.offset, leaderEpoch: atLeader.leaderEpoch, offset }
   if (error === null && atLeader) noteCoordinator(transactions, draft, member, atLeader.leaderEpoch)

@@ -72,6 +72,8 @@ export function checkRecord(
   if (isFenced(known, request) && !(lacksGuard && checksGuardFirst(rules))) return { error: "INVALID_PRODUCER_EPOCH" }
   if (lacksGuard) return { error: "INVALID_TXN_STATE" }
   if (kind === "offset") return "append"
+  // `entry` is what the leader remembers of the producer's records that it has asked the coordinator about. A later
+  // batch must not overtake the lowest of them, even if that one's verification has failed.
   if (entry !== undefined && sequence > entry.lowestSequence) return outOfOrder
   const mayStartAnywhere = known === null && (entry?.protocol !== "KIP-890" || acceptsAnyStart(rules))
   const isNext = sequence === nextSequence(known, epoch)

@@ -13,7 +13,11 @@ interface Leader {
   readonly broker: BrokerId
 }
 
-/** A consumer reads all that a leader gives it, from the start of the partition. */
+/**
+ * A consumer reads all that a leader gives it, from the start of the partition. What it gets is stored in
+ * `history.fetched` for the properties. A read is normally one step. With an older rule it waits in `slowReads`, and
+ * FinishRead then ends it at the newer high watermark.
+ */
 export function readActions({ logs, rules, dataPartitions }: TransactionSetup): readonly Action<TransactionalState>[] {
   const choices = dataPartitions.flatMap((partition) => logs.brokers.map((broker) => ({ partition, broker })))
   return [

@@ -37,7 +37,11 @@ export function crashProducer(draft: Draft<TransactionalState>, producer: Produc
   if (isInFlight(draft.calls[producerCall(producer)])) draft.calls[producerCall(producer)] = null
 }
 
-/** What applications and their producers do by themselves. */
+/**
+ * What applications and their producers do by themselves. A transaction is planned whole when it begins, and its
+ * `writes` are those without an acknowledgement yet. Each producer has at most one request in flight, in
+ * `calls[producerCall(producer)]`.
+ */
 export function producerActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const each = transactions.producers.map((producer) => ({ producer }))
   const lists = listSequences(transactions.dataPartitions, transactions.rules.recordsPerTransaction)
@@ -87,6 +91,8 @@ export function producerActions(transactions: TransactionSetup): readonly Action
       cites: ["transactions.refused-record"],
       choices: each,
       guard: (state, { producer }) =>
+        // `committedWith` is set if the application has already called commit, and `wasSent` if the request has left
+        // before.
         state.producers[producer]?.transaction?.writes[0]?.payload.kind === "record" &&
         !state.producers[producer].transaction.committedWith &&
         isInFlight(state.calls[producerCall(producer)]) &&
@@ -110,6 +116,7 @@ export function producerActions(transactions: TransactionSetup): readonly Action
         const own = draft.producers[producer]
         const call = current(callOf(draft, producerCall(producer), "Produce"))
         if (!own || !call) return
+        // The record goes on as a late request. It may still start the transaction, so the producer must send EndTxn.
         includePartition(own, call.request.partition)
         keepAsLateRequest(transactions, draft, producerCall(producer))
         draft.calls[producerCall(producer)] = null

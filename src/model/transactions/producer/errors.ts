@@ -68,7 +68,10 @@ function failRecord(transactions: TransactionSetup, draft: Draft<TransactionalSt
   else failSend(transactions, draft, producer)
 }
 
-/** After a failed send the application can only abort. A producer of KIP-98 then needs a new epoch for its sequence numbers. */
+/**
+ * After a failed send the application can only abort. A producer of KIP-98 then needs a new epoch for its sequence
+ * numbers. `needsEpoch` makes it send InitProducerId after the abort.
+ */
 function failSend(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
   const own = draft.producers[producer]
   if (own && protocolInUse(draft, producer) === "KIP-98" && !cannotRaiseEpoch(transactions, draft, producer))
@@ -76,6 +79,10 @@ function failSend(transactions: TransactionSetup, draft: Draft<TransactionalStat
   abort(transactions, draft, producer)
 }
 
+/**
+ * The application drops its remaining `writes` and aborts, whatever it had planned. So the transaction loses the marks
+ * that its end was still open (`undecided`), or that commit was already called (`committedWith`).
+ */
 function abort(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
   const transaction = draft.producers[producer]?.transaction
   Object.assign(transaction ?? {}, { writes: [], result: "abort" })

@@ -17,7 +17,10 @@ interface Choice {
   readonly producer: ProducerNumber
 }
 
-/** An automatic offset commit uses the call of the producer, so the application waits for its response. */
+/**
+ * An automatic offset commit uses the call of the producer, so the application waits for its response. Returns whether
+ * the application can make its next call. A transaction is `undecided` until commit or abort is called.
+ */
 function awaitsApplication(state: TransactionalView, { producer }: Choice): boolean {
   const transaction = state.producers[producer]?.transaction
   return transaction?.undecided !== undefined && state.calls[producerCall(producer)]?.request.kind !== "OffsetCommit"

@@ -7,7 +7,11 @@ import type { TransactionSetup } from "../transactions.ts"
 import { receiveError, type TxnProducerRequest } from "./errors.ts"
 import { finish, sendNext } from "./next-request.ts"
 
-/** A producer receives a response, and its application continues (the handlers of TransactionManager). */
+/**
+ * A producer receives a response, and its application continues (the handlers of TransactionManager). The transaction's
+ * `writes` are those without an acknowledgement yet. `sendNext` sends the next request, and `finish` returns from the
+ * application's call, after an InitProducerId if the producer `needsEpoch`.
+ */
 export function receiveResponse(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,
@@ -42,5 +46,6 @@ export function includePartition({ transaction }: Draft<TxnProducer>, partition:
     transaction.partitions = [...transaction.partitions, partition].sort()
 }
 
+/** An unreleased fix: a KIP-98 producer asks for its next epoch after every transaction. */
 const raisesOwnEpoch = ({ rules }: TransactionSetup, { protocol }: { readonly protocol: string }): boolean =>
   protocol === "KIP-98" && rules.epochAfterTransaction === "raised"

@@ -27,6 +27,7 @@ export function deletedTopicActions(
 ): readonly Action<ReplicatedTxnState>[] {
   const { rules, budgets } = transactions
   const { markers, producers } = transactions.calls
+  // Whether a topic was deleted in this run, and none of the brokers that are asked still has the partition's replica.
   const seemsDeleted = (
     state: Visible<ReplicatedTxnState>,
     partition: PartitionName,

@@ -87,6 +87,7 @@ export function startServing(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id:
   if (synchronisation === null) return
   if (storesEpochLate(ensemble)) server.currentEpoch = epoch
   sendToLeader(draft, id, { kind: "ACK", zxid: zxid(epoch, 0) })
+  // That ACK responds to UPTODATE. It has the same zxid as the earlier one for NEWLEADER, and the leader ignores it.
   const notLogged = itemsFromDraft(synchronisation.notLogged)
   const committed = [...synchronisation.committed]
   const toAcknowledge = [...synchronisation.toAcknowledge]

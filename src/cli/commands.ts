@@ -6,11 +6,16 @@ export type RunCommand = (args: readonly string[], context: CommandContext) => E
 
 export interface Command {
   load(): Promise<RunCommand>
-  /** The systems of its context: none, or the one that its input names. By default it gets all. */
+  /**
+   * Which systems are loaded for it: none, or the one whose name this function finds in the arguments. By default, all.
+   */
   readonly systems?: "none" | ((args: readonly string[]) => Promise<string | undefined>)
   /** After Ctrl-C, it gets a moment to `report` what it has found, or all the time to `clean up`. By default it ends at once. */
   readonly onStop?: "report" | "clean up"
-  /** How V8 compiles it; see `process/compiler.ts`. By default, quickly. */
+  /**
+   * How V8's optimizing compiler is tuned; see `process/compiler.ts`. By default it inlines less. With `late` it also
+   * starts later.
+   */
   readonly compiler?: "late" | "unchanged"
   /** It reads standard input as a console, or as the file `-`. */
   readonly input?: "console" | "file"
@@ -18,7 +23,7 @@ export interface Command {
   readonly searches?: true
   /** It ends with the program that started it, such as npm. */
   readonly followsLauncher?: true
-  /** An open connection or input, or the compiler, may outlast it. */
+  /** Its thread is ended explicitly, because an open connection, an open input or the compiler could keep it alive. */
   readonly endsThread?: true
   /** Its input is no scenario or trace, so each error points to its help. */
   readonly pointsToHelp?: true

@@ -38,6 +38,8 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
     doJobs({ ...task.plan, system }, task.tallies)
     return
   }
+  // Functions cannot be sent to a thread, so it builds the model and the properties again from their names. `watched`
+  // gives the configuration that also tracks what notices need.
   const { config } = task
   const model = system.model("runs" in task && task.isWatched ? system.watched?.(config) : config)
   const allProperties = [...withConditionalForms(system, config, task.conditional ?? []), noDeadlockIn(model)]
@@ -52,7 +54,10 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
   } else joinSearch(model, properties, { symmetry: task.symmetry, verify: task.verify, heap }, task.memory, task.thread)
 }
 
-/** Does the jobs that arrive at a port. The first thread does a job that fails here in its turn, and reports the error. */
+/**
+ * For the strategy `mixed`: does the jobs that arrive at a port. If one fails, the port is closed. The command's own
+ * thread then does that job itself, and reports the error.
+ */
 function doJobs(plan: SearchPlan, jobs: MessagePort): void {
   const context = newSearchContext(plan)
   jobs.on("message", (job: Job) => {

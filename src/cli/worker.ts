@@ -16,6 +16,8 @@ async function loadAndRun(argv: readonly string[], io: Io): Promise<number> {
   const needed = command === undefined || argv[0] === "help" ? "none" : command.systems
   const model = typeof needed === "function" ? await needed(argv.slice(1)) : undefined
   const systems = needed === "none" ? [] : await loadSystems(model)
+  // Only the models of a cluster or an ensemble have incidents. An input that names no single model may be the files of
+  // a real cluster, which `deployment` reads.
   const isDriven =
     typeof needed === "function" && drivenModelNames.some((name) => systems.some((one) => one.name === name))
   const incidents = isDriven ? await import("../incidents/index.ts") : undefined
@@ -28,6 +30,7 @@ async function loadAndRun(argv: readonly string[], io: Io): Promise<number> {
 
 if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
 
+// Only the thread of a command is started with `workerData`.
 if (workerData) {
   enableCompileCache()
   await work(loadAndRun)

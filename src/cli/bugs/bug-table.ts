@@ -1,3 +1,5 @@
+// The table of a release's known bugs: trigger, fixing release and workaround, grouped by harm. `takes` is a bug's
+// trigger in a few words, and `harm` is its worst impact, such as lost `records` or lost `writes`.
 import { findNextFix } from "../../formats/spec/affected.ts"
 import { harms } from "../../formats/spec/impact.ts"
 import { type CatalogueBug, modeOf, modesIn, type ProductRelease } from "../../formats/spec/release-bugs.ts"
@@ -14,7 +16,9 @@ const workaroundShare = 0.45
 /** With less room for the trigger, a bug is printed as a paragraph instead of a row. */
 const triggerWidthMin = 34
 
-/** The first later release without a bug. Those of ZooKeeper mode end with that mode. */
+/**
+ * The first later release without a bug. An unfixed bug of ZooKeeper mode ends with Kafka 4.0, which has no such mode.
+ */
 export const findFixRelease = (bug: CatalogueBug, { version }: ProductRelease): string | undefined =>
   findNextFix(bug.releases ?? "none", version) ?? (modeOf(bug) === "zookeeper" ? "4.0.0" : undefined)
 
@@ -88,6 +92,7 @@ export function formatBugTable(
     ...(count === 0 ? [] : formatRows(bugs.slice(0, count), release, io)),
     ...formatRemainder(bugs.slice(count), isNamed, io),
   ]
+  // The most rows with which the table fits, if the remaining bugs are named, or if they are only counted.
   const countFor = (isNamed: boolean): number =>
     bugs.findLastIndex((_, at) => at < height && table(at + 1, isNamed).length <= height) + 1
   // The list of names must not crowd out the rows of bugs that lose data.

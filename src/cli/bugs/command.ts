@@ -1,3 +1,6 @@
+// `quorate bugs` looks up the bug catalogue, or reproduces its bugs in the model. To reproduce a bug takes three
+// searches, whose results are its "figures": an exhaustive search with the bug (`before`), one with its fix (`after`),
+// and random runs. The package has the figures of an earlier run, so that a list needs no search.
 import { join } from "node:path"
 import { type BugCatalogue, buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
 import { type BugFigures, type ExaminedBug, examineBug, isAsExpected } from "../../commands/bugs/examine.ts"
@@ -90,6 +93,10 @@ function listAll({ bugs: all, outOfScope }: BugCorpus, isJson: boolean, { io, ro
   return 0
 }
 
+/**
+ * Runs the searches for each named bug. The exit code is 1 if a result differs from what the bug's entry says. Only an
+ * entry with a `document` has a scenario to search. The others are out of scope, and are only printed.
+ */
 function reproduce(
   ids: readonly string[],
   corpus: BugCorpus,
@@ -172,7 +179,7 @@ const formatEvidenceRuns = (entry: Bug | OutOfScopeBug, io: Io): readonly string
 /** The median over ten seeds. */
 const describeRuns = (median: number): string => formatCount(Math.ceil(median), "random run")
 
-/** The rules without the bug: the current ones, unless those still have it. */
+/** Names the rule choices without the bug. An entry has `mended` if the current rules still have the bug. */
 function describeFixedRules({ mended = {} }: Bug): string {
   const set = parseOverrides(mended).map(({ text }) => text)
   return set.length > 0 ? set.join(" and ") : "the current rule"

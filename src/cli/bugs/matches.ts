@@ -1,3 +1,6 @@
+// Answers `quorate bugs WORDS`. The catalogue has three kinds of entries: known bugs, common errors with their usual
+// cause, and public reports of incidents. The "nearest" entries only share some words with the question, and are
+// printed as hints.
 import type { BugCatalogue } from "../../commands/bugs/catalogue.ts"
 import { type CatalogueEntry, findNearestEntries } from "../../commands/bugs/nearest.ts"
 import { searchBugs } from "../../commands/bugs/search.ts"
@@ -40,6 +43,8 @@ function findMatches(catalogue: BugCatalogue, words: readonly string[]): Matches
   const [first] = unknown
   if (first === undefined) return { query, bugs: named, errors: [], reports: namedReports }
   const ids = all.map(({ id }) => id)
+  // A word that looks like a bug id is not searched for in the texts of bugs and reports. Without a match, it is
+  // reported as an unknown id.
   const isLikeId = (word: string): boolean =>
     /^[a-z]*[-_ ]?\d+$/i.test(word) || (/^\S+-\S+$/.test(word) && findNearest(word, ids) !== undefined)
   const found = unknown.every(isLikeId) ? [] : searchBugs(all, query)

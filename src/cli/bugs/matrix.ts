@@ -1,3 +1,6 @@
+// Prints `bugs --matrix`, which verifies the catalogue. Each row is a bug, each column a profile, and each cell the
+// result of a search for that bug with that profile. The result is compared with the affected releases in the bug's
+// entry, whose key `matrix` can explain a difference.
 import {
   type CellAgreement,
   compareWithEntry,
@@ -84,7 +87,11 @@ export function runMatrix(
   return marks.includes("undecided") ? exitCodes.undecided : 0
 }
 
-/** The results that call for a correction of an entry. */
+/**
+ * The results that call for a correction of an entry. The search contradicts the entry without an explanation
+ * (`differs`), the entry explains a difference that does not exist (`needless`), or it names no releases by number
+ * (`unsaid`).
+ */
 const disagreements: readonly CellAgreement[] = ["differs", "needless", "unsaid"]
 
 const columnWidth = 6
@@ -198,6 +205,7 @@ function formatSummary(
   profiles: readonly Profile[],
   marks: readonly CellAgreement[],
 ): readonly string[] {
+  // A cell with `sameAs` has reused the search of another profile.
   const searches = rows
     .flatMap(({ cells }) => cells)
     .filter(({ sameAs, verdict }) => sameAs === null && verdict !== "open" && verdict !== "impossible")

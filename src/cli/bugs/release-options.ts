@@ -67,7 +67,7 @@ const parseMode = (text: string, version: string): ReleaseMode =>
   modesIn(version).find((one) => one === text.toLowerCase()) ??
   refuse(`--mode: expected ${modesIn(version).join(" or ")} for Kafka ${version}, found ${text}`)
 
-/** The last line of each major version of Kafka that has ended. */
+/** The last release line of each finished major version of Kafka. A later number, such as 2.9, was never released. */
 const lastLines = ["0.11.0", "1.1", "2.8", "3.9"]
 
 /** Parses and validates a version. A release line such as 3.9 means its first release, 3.9.0. */

@@ -75,6 +75,10 @@ function insertWaits(events: readonly Event[]): readonly Event[] {
   })
 }
 
+/**
+ * For each row, the bars that pass through it. An event with an end time (`until`) has a bar on each of its lanes. So
+ * has the `life` of an instance, whose bar lasts to the last row if it has no end.
+ */
 function barsByRow(events: readonly Event[]): readonly (readonly TimelineBar[])[] {
   const spans = events.flatMap(({ kind, lanes, until }, first) => {
     if (until === undefined && kind !== "life") return []

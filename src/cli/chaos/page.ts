@@ -25,6 +25,7 @@ import { layOutTimeline } from "./page-rows.ts"
 export function buildChaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
   const { failure, otherFailures = [], doubts } = report
   const { verdict, says } = describeChaosReport(report)
+  // `failure` is the one that does the worst harm.
   const failures = failure ? [failure, ...otherFailures] : []
   return {
     kind: "chaos",

@@ -10,6 +10,7 @@ import { type ChaosValues, toFlagName } from "./flags.ts"
 
 const faultFlags = ["fault", "skip-fault", "keep-going"] as const
 const searchFlags = [...faultFlags, "runs", "budget", "seed", "save"]
+/** The flags that a saved failure does not hold, so its replay command must repeat them. */
 const unsavedFlags = ["config", "port", "parallel", "real", "release", ...unsavedOptions.map(toFlagName)]
 const reportFlags = ["save", "html", "markdown", "junit", "json"]
 /** A replay cannot work without these. The others have substitutes, such as an exported variable. */
@@ -18,11 +19,18 @@ const essentialFlags = ["load", "results", "proxy"]
 const filterFlags = (values: ChaosValues, isKept: (flag: string) => boolean): ChaosValues =>
   Object.fromEntries(Object.entries(values).filter(([flag]) => isKept(flag)))
 
-/** Lets one config file serve both the search and the replay of what it finds. */
+/**
+ * Drops the flags that only a search uses, so that one config file serves both the search and the replay of what it
+ * finds.
+ */
 export const withoutSearch = (values: ChaosValues): ChaosValues =>
   filterFlags(values, (flag) => !searchFlags.includes(flag))
 
-/** The options in the file of `--replay`, if there is one. Names those that the failure needed and `values` lacks. */
+/**
+ * The options in the file of `--replay`, if there is one. The file's `needs` names the options that were set but not
+ * saved, because they may hold a command or a password. If `values` lacks an essential one, that is an error. Any other
+ * gets a note.
+ */
 export function readSavedOptions(values: ChaosValues, note: NoteCallback): UncheckedChaosOptions {
   if (values.replay === undefined) return {}
   const useless = faultFlags.find((flag) => values[flag])

@@ -50,13 +50,17 @@ function combineOptions(
   const file = flags.config?.[0]
   const inFile = flags.replay === undefined ? { ...config?.values } : withoutSearch({ ...config?.values })
   const isForLocks = (flags.zookeeper ?? inFile.zookeeper) !== undefined
+  // The file's values are parsed on their own first, so that an error in them points to its line even if a flag
+  // overrides it.
   const base = withErrorLocation(config, {}, () => parseOptions(inFile, isForLocks, note))
   return withErrorLocation(config, { ...flags, ...(words.length > 0 && { command: words }) }, () => {
     const command = config && words.length === 0 ? config.command() : words
     const values = { ...inFile, ...flags }
     const saved = readSavedOptions(values, note)
     const given = mergeOptions(base, { ...saved, ...parseOptions(flags, isForLocks, note) })
+    // The records are not read yet. The empty list only makes `chooseSystem` reject them together with `--zookeeper`.
     const system = chooseSystem({ ...given, ...((flags.records ?? config?.has("records")) && { records: [] }) })
+    // The config file's records are used only if neither a flag nor the saved failure provides the input.
     const sets =
       flags.records?.map((one) => readRecordSet(one, note)) ??
       (saved.records || flags.load || !config ? [] : config.records(note))

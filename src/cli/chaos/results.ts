@@ -76,7 +76,8 @@ function writeBugReport(
     io.err(`note: ${values.markdown} was not written, because no failure was confirmed`)
     return true
   }
-  // Quoting would change a secret, so it comes last. A whole argument is a value, and so is masked as if after `=`.
+  // The report is meant for a bug tracker, so secrets are masked. That happens before shell quoting, which would change
+  // a secret so that the mask misses it. A whole argument is a value, so it is masked as if it stood after `=`.
   const maskArgument = (word: string): string => mask(`=${word}`).replace(/^=/, "")
   const failures = findings.map((one) => ({
     ...one,

@@ -67,8 +67,8 @@ async function withProgress(command: readonly string[], options: UncheckedChaosO
 }
 
 /**
- * Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose
- * file.
+ * Drops the settings without effect, because a saved failure should not hold the passwords of a Compose file. To find
+ * them, it starts the servers once and stops them again, which also tells the user about them only once.
  */
 async function withEffectiveSettings(options: UncheckedChaosOptions, io: Io): Promise<UncheckedChaosOptions> {
   const { set } = options

@@ -25,6 +25,11 @@ export interface ClusterSubject {
 /** Even on a slow machine, the check of some files ends within two minutes. */
 const secondsMax = 85
 
+/**
+ * Returns a scenario for each search that the files call for. If a search finds no violation, its `checkWith` also runs
+ * a few incidents that weak settings would not survive, such as a lost disk with one replica, and reports the first
+ * loss.
+ */
 export function loadClusterFiles(
   paths: readonly string[],
   request: CheckRequest,

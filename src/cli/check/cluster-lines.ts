@@ -10,7 +10,10 @@ import { partAt } from "../../support/validate.ts"
 import type { Io } from "../io.ts"
 import { formatNameList } from "./name-lines.ts"
 
-/** The sizes, in at most `linesMax` lines, and each written value that some runs did not have. */
+/**
+ * The sizes of the searched clusters, in at most `linesMax` lines. The alternatives under `vary` can replace a value
+ * that the user has written, so it also warns of each such value that only some runs had.
+ */
 export function formatClusterLines({ searched, scenario }: CheckResult, io: Io, linesMax?: number): readonly string[] {
   if (searched === undefined || scenario.variations.length === 0)
     return formatNameList("Searched 1 cluster", listOwnSizes(scenario), io, linesMax, "  ")

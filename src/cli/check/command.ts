@@ -62,6 +62,7 @@ interface Subject {
   readonly scenario: Scenario
   readonly trace?: TraceEvents
   readonly incident?: IncidentToCheck
+  /** For the files of a cluster: wraps the search, and adds the losses that the cluster's settings allow. */
   readonly checkWith?: ClusterSubject["checkWith"]
 }
 
@@ -123,7 +124,10 @@ function writeScenarioFor(model: Model<object>): string {
   return JSON.stringify({ model: name, about })
 }
 
-/** Makes checks one after another, prints and saves their results, and returns the exit code. */
+/**
+ * Makes checks one after another, prints and saves their results, and returns the exit code. `merge` uses it too.
+ * `origin` is given for a shard, whose JSON must hold the scenario for `merge`.
+ */
 export function reportChecks(
   checks: readonly (() => CheckResult)[],
   request: CheckRequest,
@@ -150,6 +154,7 @@ export function reportChecks(
     pages.push(...(drawn.length > 0 ? drawn : [drawInitialState(checked)]))
     codes.push(checked.stopped === "interrupted" ? exitInterrupted : exitCodes[checked.verdict])
     if (checked.stopped === "interrupted") break
+    // The exit code is certain now, so the program may end early if nobody reads its output any more.
     if (checked.verdict === "violated" && !writesFiles(request)) io.settled?.(exitCodes.violated)
   }
   if (request.json) io.out(JSON.stringify(request.scenarios.length === 1 ? results[0] : { results }, null, 2))
@@ -227,7 +232,8 @@ function explainByCatalogue(
   const folder = join(root, "spec/bugs")
   const bugs = existsSync(folder) ? readBugs(folder) : []
   if (violation.unsettledAfter === undefined) return explainViolation(violation, cluster, bugs)
-  // Each fix is tried, and most leave the cluster unsettled. One that helps lets it settle in the usual time.
+  // The cluster never settled in this violation. Most fixes do not change that, and each would run to the full step
+  // limit. A fix that helps lets the cluster settle in the usual number of steps, so that number is the limit here.
   const healingLimit = estimateHealingSteps(cluster.model)
   return explainViolation({ ...violation, healing: [] }, { ...cluster, healingLimit }, bugs)
 }

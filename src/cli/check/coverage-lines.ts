@@ -1,3 +1,4 @@
+// The lines of a report that say how much a check has covered, and the warnings if that is little.
 import type { EngineResult } from "../../commands/check/outcome.ts"
 import { hasVisitedAll } from "../../commands/check/unused.ts"
 import type { Coverage, ExhaustiveReport, Report } from "../../engine/index.ts"
@@ -48,6 +49,8 @@ function formatSearchLines(
   io: Io,
 ): readonly string[] {
   const { outDegree, ends } = graph
+  // The search memoizes guards and effects. It needed `of` results, and had to run the model's code for `asked` of
+  // them.
   const share = learned.of === 0 ? 0 : 1 - learned.asked / learned.of
   const merged =
     symmetry === undefined
@@ -91,6 +94,7 @@ function describeStoredTraces({ replayed, skipped, untried }: NonNullable<Search
 const describeShortSearch = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
   `Searched exhaustively: the scenario as it is written, ${isComplete ? "to completion" : `up to ${formatCount(steps, "step")} and without liveness properties`} (${formatCount(states, "state")}).`
 
+/** `prompt` lists the message types that a sweep delivered at once, so that it has not covered their delays. */
 function describeLeftOut({ prompt: { always, sometimes } = { always: [], sometimes: [] } }: SweepReport): string {
   const groups = [
     ...(always.length === 0 ? [] : [formatList(always)]),
@@ -99,6 +103,10 @@ function describeLeftOut({ prompt: { always, sometimes } = { always: [], sometim
   return groups.length === 0 ? "" : ` Messages never delayed: ${groups.join("; ")}.`
 }
 
+/**
+ * `kinds` lists the fault and request types in the order of the sweep. Every pair among the first `pairsOf` of them was
+ * searched, and `singlesOf` and `triplesOf` count in the same way.
+ */
 function describeSweep(sweep: SweepReport, isInFull: boolean): string {
   const { searches, complete, states, atLeast, kinds, singlesOf = 0, pairsOf, triplesOf, about } = sweep
   const some = (count: number): string => {

@@ -8,7 +8,11 @@ import { listUntestedValues } from "../../search/written-values.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 
-/** Each with the share of the runs that exercised it. An exhaustive search has no runs. */
+/**
+ * The main guarantees that held, which are the properties with a `title`. Properties with the same title share one
+ * entry. It says which share of the runs had the property's situation, except after an exhaustive search, which has no
+ * runs.
+ */
 export function listGuarantees({ properties, report, searched }: CheckResult): readonly string[] {
   const held = properties.flatMap(({ name, title, exercisedBy }) => {
     const result = report.properties.find((one) => one.name === name)

@@ -1,4 +1,10 @@
 // The report of a check of an incident. It says first whether another timing ends worse, and keeps internal properties apart from that.
+//
+// A timing is a map from the index of an event to how that event departs from the settled run, so the empty map is the
+// settled run itself. `incident.worst` is a timing that loses more data than the settled run, or else one that ends in
+// an outage. `incident.findings` has the violated properties, each with a timing, and `incident.shown` is the finding
+// that fails the check. A finding `isVisible` if a client or an administrator sees it, or if the user has named its
+// property. Otherwise the property is "internal".
 
 import type { CheckResult, TimingsReport } from "../../commands/check/outcome.ts"
 import { listCheckedProperties } from "../../commands/check/results.ts"
@@ -65,7 +71,10 @@ function formatHeadline(checked: IncidentCheck): { readonly verdict: string; rea
   }
 }
 
-/** What keeps `replay` from a tick although no record is lost. An exemption counts in any timing. */
+/**
+ * Names a harm that violates no property and loses no record, but still rules out a tick, as it does in `replay`: an
+ * exemption that any timing has needed, or a notice of the settled run.
+ */
 function nameAllowedHarm({ settled, exemptions }: IncidentCheck["incident"]): string | undefined {
   const exemption = exemptions.find(({ isHarmless }) => !isHarmless)
   if (exemption !== undefined) return `a timing violates ${exemption.property}, which is an expected failure here`
@@ -79,7 +88,10 @@ const readCauses = ({ incident: { settled } }: IncidentCheck, { causes }: Advice
 const describeAdvice = (checked: IncidentCheck, advice: Advice | undefined): readonly string[] =>
   advice === undefined ? [] : [...readCauses(checked, advice).flatMap(describeKnownBug), ...advice.sentences]
 
-/** That of the settled run, or of the timing that ends worst. Other timings have none. */
+/**
+ * Advice names the known bugs behind a loss or a stall, and what would have prevented it. Only the settled run and the
+ * worst timing have advice.
+ */
 function findAdvice({ incident: { worst }, advice }: IncidentCheck, { trace, timing }: Witness): Advice | undefined {
   if (trace === worst?.trace) return advice?.worst
   return timing.size === 0 ? advice?.settled : undefined
@@ -183,7 +195,10 @@ function formatTiming(shown: ShownTiming, checked: IncidentCheck, request: Check
   ]
 }
 
-/** How a timing differs from the settled run. */
+/**
+ * Says how a timing differs from the settled run. `within` limits the steps during an event, and `delay` holds back
+ * messages after it.
+ */
 function describeTiming({ trace, timing }: Witness): string {
   if (timing.size === 0) return "The settled run"
   const { events } = trace.incident

@@ -1,3 +1,5 @@
+// The lines of a report about expected failures: known bugs, the faults under the scenario's `allowedLosses`, and
+// notices.
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import type { CheckWithUnlistedBug } from "../../commands/check/unlisted-bugs.ts"
 import { isNotice } from "../../engine/index.ts"
@@ -83,14 +85,20 @@ function formatHits(checked: CheckResult, files: readonly string[], detail: Repo
   ]
 }
 
-/** The faults of a scenario after which some properties are not checked, each with those properties. */
+/**
+ * The faults of a scenario after which some properties are not checked, each with those properties. A fault is named by
+ * its budget. `isUnbudgeted` keys stand for events without one, such as automatic unclean elections.
+ */
 export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config) || isUnbudgeted(budget))
 
 const skipTitle = "Some properties are not checked after these faults"
 const narrowTitle = "Losses that these faults cause are not violations"
 
-/** The faults with an exemption, under a title that says how wide it is. */
+/**
+ * The faults with an exemption, in two lists. A narrow exemption tolerates only what that fault has cost. Any other
+ * skips whole properties for the rest of the run.
+ */
 export function listAllowedLosses(
   checked: CheckResult,
 ): readonly (readonly [title: string, budgets: readonly string[]])[] {

@@ -39,7 +39,11 @@ import {
   formatStateCoverage,
 } from "./summary.ts"
 
-/** The report of a check: each counterexample, or what was covered, and the next commands. */
+/**
+ * The report of a check: each counterexample, or what was covered, and the next commands. A pass has a short report of
+ * its own. Any other report without a counterexample is shortened if it would not fit on one screen. `explained` has,
+ * for each violation, the known bugs that explain it.
+ */
 export function formatCheckReport(
   checked: CheckWithUnlistedBug,
   saved: SavedTraces,
@@ -137,6 +141,7 @@ function formatPassEnding(checked: CheckResult, request: ReportOptions, io: Io):
 
 /** The commands that search further. */
 function formatNextCommands(checked: CheckWithUnlistedBug, request: RerunOptions, io: Io): readonly string[] {
+  // If the search has ended at an unlisted bug, "Skip it" repeats the check with the rule choices that fix that bug.
   const fixes = checked.afterKnownBug ? [] : (checked.unlistedBug?.correction ?? [])
   const withFixes = { ...request, overrides: [...request.overrides, ...fixes] }
   return [
@@ -242,6 +247,7 @@ function formatFlagHints({ steps, changes }: TraceDetail, traceFiles: readonly s
 /** If a smaller share of the steps finds a new state, the state space is probably small enough to visit in full. */
 const newStateShareMax = 0.8
 
+/** Random runs cannot decide a `leadsTo` property, so the report suggests an exhaustive search. */
 const needsSearch = ({ verdict, report }: CheckResult): boolean =>
   verdict === "undecided" && report.engine === "random" && listLeadsTo(report, "undecided").length > 0
 

@@ -1,3 +1,5 @@
+// The sentences that tell the user what a verdict proves, and what it does not. `leadsTo` is a liveness property of the
+// form "whenever A holds, B follows", which only a complete exhaustive search can decide.
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict } from "../../commands/check/results.ts"
 import { skipsAlternatives } from "../../commands/check/unused.ts"

@@ -1,3 +1,6 @@
+// What a report says about the user's module and changed rules. A changed rule is a rule choice from `--set`, or a
+// function that replaces the model's "original" rule. Some built-in properties only restate an original rule, so a run
+// skips them once the user's rule has decided against them (`contradicted`).
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { needsReplacedRules } from "../../commands/check/replaced-rules.ts"
 import type { Violation } from "../../engine/index.ts"
@@ -75,7 +78,11 @@ export const describeOwnViolations = ({ ownViolations = {}, verdict }: CheckResu
       `Your property ${property} is violated by the known bug ${bug}. This verdict assumes that the bug is fixed. To see the counterexample, add --strict`,
   )
 
-/** Why a check without a violation is undecided because of the user's rules or properties, if it is. */
+/**
+ * Why a check without a violation is undecided because of the user's rules or properties, if it is. `idleRules` are
+ * replaced rules that never changed an outcome. `unreadProperties` are the user's properties that no run could check.
+ * `newLosses` are notices that only the changed rules reach.
+ */
 export function describeInconclusive(checked: CheckResult): string | undefined {
   const { idleRules, newLosses, unreadProperties, stopped } = checked
   if (idleRules.length > 0) return describeIdleRules(checked)

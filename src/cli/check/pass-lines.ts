@@ -22,7 +22,10 @@ import {
   warnOfBounds,
 } from "./summary.ts"
 
-/** In terminal rows. The summary is the report without its lines on the user's properties, guarantees, clusters and faults. */
+/**
+ * Limits in terminal rows, for the whole report and for its summary. The summary is the report without its lines on the
+ * user's properties, guarantees, clusters and faults.
+ */
 const rowsMax = { summary: 12, report: 20 } as const
 
 /** Lines for the list of known bugs and for each list in a warning. The first layout that fits is used. */
@@ -69,7 +72,8 @@ export function formatPassReport(
   const countRows = (lines: readonly string[]): number =>
     lines.reduce((rows, line) => rows + Math.ceil(line.length / io.width), 0)
   const room = Math.min(rowsMax.summary, rowsMax.report - countRows(plain))
-  // The notes on the files of a cluster are too many for one line.
+  // A check of a real cluster's files always gets the first layout, because its notes are too many to be joined into
+  // one line.
   const fits = (lines: readonly string[]): boolean =>
     checked.scenario.source !== undefined || countRows([uncoloured, ...lines]) <= room
   return [
@@ -80,6 +84,9 @@ export function formatPassReport(
   ]
 }
 
+/**
+ * The guarantees that held, the clusters searched and the faults injected. These lines are the same in every layout.
+ */
 function formatPlainLines(checked: CheckResult, io: Io): readonly string[] {
   const guarantees = listGuarantees(checked)
   const clusters = formatClusterLines(checked, io, 1)

@@ -1,3 +1,5 @@
+// The parts that the reports of `check` share: the verdict line, the notes, the size of the search, and the limits
+// ("bounds") that cut it short.
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import type { CheckpointStatus } from "../../commands/check/saved-search.ts"

@@ -108,7 +108,10 @@ function formatResultLines({ scenario, report, properties, seconds }: CheckResul
   ]
 }
 
-/** Runs the steps of a violation under the current rule, and says whether they violate the property there too. */
+/**
+ * Runs the steps of a violation under the current rule, and says whether they violate the property there too. Returns
+ * true if they are harmless there. `sound` is the check with the current rule.
+ */
 function showFixedReplay(
   sound: CheckResult,
   { scenario, report, properties }: CheckResult,
@@ -121,6 +124,8 @@ function showFixedReplay(
   if (property === undefined) return false
   const data = traceOf({ ...scenario, properties }, report, violation)
   const { system, file } = scenario
+  // The dummy override tells `judgeTrace` that the configuration has changed, so that it skips the steps that the fix
+  // makes impossible.
   const judgement = judgeTrace({
     file,
     data,

@@ -1,3 +1,5 @@
+// `check` takes scenarios, traces and the files of a real cluster, such as a Compose file or a server.properties. This
+// file tells the last kind from the others by their content.
 import { existsSync, readFileSync, statSync } from "node:fs"
 import { listScenarioNames } from "../../formats/spec/find-scenario.ts"
 import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
@@ -14,14 +16,17 @@ const clusterWord =
 /** Our own files are far smaller. */
 const bytesMax = 16 * 2 ** 20
 
-/** The arguments of `check` that are for the readers of `survive`. A pipe can be read only once, so it counts only beside others. */
+/**
+ * The arguments of `check` that are files of a real cluster. A pipe cannot be inspected, because it can be read only
+ * once, so it counts only if another argument is such a file.
+ */
 export function listClusterInputs(names: readonly string[], root: string): readonly string[] {
   const known = names.filter((name) => isClusterInput(name, root))
   const isPipe = (name: string): boolean => existsSync(name) && statSync(name).isFIFO()
   return known.length === 0 ? [] : names.filter((name) => known.includes(name) || isPipe(name))
 }
 
-/** A damaged scenario is none, so that it gets its own errors. */
+/** A damaged scenario must not count as a cluster's file, so that the user gets the errors of a scenario. */
 function isClusterInput(given: string, root: string): boolean {
   if (given === "-") return true
   try {

@@ -35,6 +35,7 @@ export function readExports(exports: Exports): ModuleExports {
   const isPart = (value: unknown): boolean =>
     model !== undefined && ([value].flat().every(isOfModel) || sameData(value, model.initial))
   const { properties = [], rules = {}, state, actions = [] } = exports as SystemExtension
+  // `state` and `actions` extend a model, unless those actions are just the parts of the module's own model.
   const added = isPart(actions) ? {} : { state, actions }
   const extension = { properties, rules, model, ...added }
   checkExtension(extension)

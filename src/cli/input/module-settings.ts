@@ -1,3 +1,6 @@
+// A user's model can have settings, such as its sizes, which `--set` changes. The module then exports the result of
+// `withSettings`, which has their defaults and a `build` function that returns the model and its properties. This file
+// validates what `build` returns for each set of values, as if the module had exported that.
 import { type ModelWithProperties, type OwnSettings, ownSettingsOf } from "../../formats/spec/own-settings.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError, shouldPropagate } from "../../support/errors.ts"

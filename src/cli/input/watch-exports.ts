@@ -1,3 +1,5 @@
+// Wraps each function of a user's module in `markCalls`, which records its label while it runs. So the main thread can
+// name the function that hangs or calls `process.exit`.
 import { isObject } from "../../engine/data.ts"
 import { isPlainRecord } from "../../engine/intern.ts"
 import { mapValues } from "../../support/collections.ts"

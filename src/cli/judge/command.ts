@@ -79,7 +79,7 @@ function judgeFile(
   return judged
 }
 
-/** A refusal may quote the file. */
+/** Escapes the control characters in an error, because its message may quote the history file. */
 function withPrintableErrors<T>(work: () => T): T {
   try {
     return work()
@@ -94,7 +94,10 @@ function exitCodeOf({ verdict, stoppedAt }: HistoryReport, io: Io): number {
   return verdict === "allowed" ? 0 : exitCodes[verdict]
 }
 
-/** The witness is made only when it is read. */
+/**
+ * `report.witness` is computed when it is read, so it is read only for `--witness`. It is an execution that explains
+ * the responses.
+ */
 function toJson({ history, report }: CheckedHistory, isWitness: boolean): object {
   const keys = Object.keys(report).filter((key) => key !== "violation" && key !== "witness")
   const fields = Object.fromEntries(keys.map((key) => [key, report[key as keyof HistoryReport]]))

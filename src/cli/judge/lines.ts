@@ -64,6 +64,7 @@ function formatViolation(violation: HistoryViolation, place: string, io: Io): re
 /** A long history can leave more operations than anybody reads. The last ones say most. */
 const maxShown = 20
 
+/** `matters` are the few operations that contradict each other. The last ones are shown. */
 const formatContradiction = (matters: readonly ToldOperation[], io: Io): readonly string[] => [
   "",
   matters.length === 1 ? "This response is impossible on its own:" : "These responses contradict each other:",

@@ -59,6 +59,8 @@ function search(
     root,
     settings,
     rules: readRules(join(root, "spec/rules")),
+    // The remaining searches share the remaining time equally. `kept` is the share of the budget that is reserved for a
+    // later phase.
     watch: (searchesLeft, kept) => {
       const now = io.now()
       const until = now + Math.max(end - kept * budget - now, 0) / searchesLeft

@@ -1,3 +1,8 @@
+// Prints the result of `knockout`. Each row is one rule choice with another value. In a row, `here` is the search of
+// the user's scenario, and `broken` lists the properties that the change violates, there or in the smaller scenario of
+// a stored trace (`file`). `together` has the traces in which it violates one only together with other changes, and
+// `why` is the documented reason why it violates none. A "gap" is a change that violates nothing without such a reason,
+// or a property that no change violates.
 import { findGaps } from "../../commands/knockout/gaps.ts"
 import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
 import type { KnockoutRow, KnockoutViolation } from "../../commands/knockout/row.ts"

@@ -1,3 +1,5 @@
+// Collects the data of `quorate list MODEL`. Some actions and properties exist only with certain settings, so the model
+// is built in many configurations ("variants"). An entry's `needs` are the settings of the first variant that has it.
 import type { ActionKind, Property } from "../../engine/index.ts"
 import { isNotice } from "../../engine/property.ts"
 import { addedActions } from "../../formats/spec/extension.ts"
@@ -17,6 +19,7 @@ export interface ListedProperty {
   /** What a scenario needs so that `check` checks it without being asked. Null if there is no such condition. */
   readonly condition: string | null
   readonly isNotice: boolean
+  /** Whether it is a liveness property that must hold even if no fault is repaired. */
   readonly faultsStay: boolean
   readonly needs: readonly string[]
 }

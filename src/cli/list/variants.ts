@@ -92,6 +92,7 @@ export function findInVariants<T extends { readonly name: string }>(
   const everywhere = variants.flatMap((variant) => among(variant).map((one) => ({ one, ...variant })))
   return [...groupBy(everywhere, ({ one }) => one.name).values()].map(([first, ...others]) => {
     const more = others.filter(({ settings }) => settings === first.settings).map(({ grain }) => grain?.split("=")[1])
+    // The grain is named only if some grain lacks the thing with these settings.
     const level = more.length + 1 < levels ? [[first.grain, ...more].join("|")] : []
     return { all: [first.one, ...others.map(({ one }) => one)], needs: [...level, ...first.settings] }
   })

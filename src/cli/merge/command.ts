@@ -17,7 +17,10 @@ import { parseSetOptions } from "../input/set-options.ts"
 import { mergeHelp } from "./help.ts"
 import { readAllShards, readShard, type ShardFile } from "./shard-set.ts"
 
-/** `quorate merge REPORT…`: makes the check of some shards again, with their tallies in place of the runs. */
+/**
+ * `quorate merge REPORT…`: builds the check that the shards ran, and reports it as `check` would. It does not repeat
+ * their runs, but adds up their tallies, which are the counts and findings in each shard's JSON.
+ */
 export function merge(args: readonly string[], context: CommandContext): ExitCode {
   const { positionals: files } = parse("merge", args, mergeOptions)
   const own = parseCheckRequest(args)
@@ -65,6 +68,8 @@ function mergeShards(
       "FILE",
       `${first.file}: its scenario builds a different model here. Merge with the build of Quorate that ran the shards`,
     )
+  // The first shard that ended early decides whether the merged check was cut short by `--budget`, or ended at a
+  // violation (`isBroken`).
   const firstEarlyEnd = shards.find(({ isBroken, stopped }) => isBroken || stopped !== null)
   const merged = {
     settings,
@@ -76,6 +81,10 @@ function mergeShards(
   return reportChecks([() => checkWithProgress(io, scenario, request, merged)], request, context)
 }
 
+/**
+ * Reads the shards a second time, now with their tallies and one at a time, because all tallies together may not fit
+ * into memory.
+ */
 function* readAgain(shards: readonly ShardFile[]): Iterable<ShardJson> {
   for (const { file, version, checksum } of shards) {
     const shard = readShard(file, version)

@@ -1,3 +1,5 @@
+// Reads the JSON reports that `merge` gets, and checks that they are all shards of one check. A shard's `tally` has the
+// counts of its runs and the hashes of its states.
 import { hashData, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
 import { buildId, formatBuild } from "../../support/build-id.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -10,6 +12,7 @@ export interface ShardFile extends Omit<ShardJson, "tally"> {
   readonly file: string
   readonly tallyDigest: string
   readonly steps: number
+  /** Whether the shard has found a violation. */
   readonly isBroken: boolean
 }
 

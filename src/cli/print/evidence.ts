@@ -1,3 +1,5 @@
+// Says how far the rules of a profile can be trusted. The evidence is recordings of real servers (`tapes`), the commit
+// history of the release, or only its known bugs.
 import { listStoredRecordings } from "../../commands/real-replay/recording/stored.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
@@ -6,7 +8,10 @@ import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 
-/** The commits to the functions that the rules cite were read from this release of Kafka on, except those to the log cleaner. */
+/**
+ * From this release of Kafka on, the rules were compared with the commits to the functions that they cite. The log
+ * cleaner, and so the model `compaction`, is an exception.
+ */
 const historyFrom = "3.9"
 
 /** A stored recording that the model follows. */

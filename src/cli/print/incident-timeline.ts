@@ -1,3 +1,5 @@
+// Prints and draws the run of an incident. Usually that is the timeline of its steps. A long run gets only a "digest"
+// of each event, which is one line with its net effect.
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
 import { formatWhere } from "../../formats/trace/where.ts"
 import type { Incident, IncidentTrace } from "../../incidents/load.ts"
@@ -22,6 +24,7 @@ export function describeEarlyEnd({ events }: Incident): string {
     : `${nameEvent(last)} is not possible: ${last.impossible}`
 }
 
+/** A run of more than `shownStepsMax` steps does not keep its states. */
 const isLong = ({ incident }: IncidentTrace): boolean => incident.states === undefined
 
 /** Refuses the outputs that need every state, before anything is printed. */

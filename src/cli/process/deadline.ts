@@ -4,7 +4,10 @@ import { type Command, commands } from "../commands.ts"
 import { stopExitCodes } from "../exit.ts"
 import type { StopSignal } from "./stop-signals.ts"
 
-/** Milliseconds for the report of a stopped command. They count on the clock and as CPU time, so that a busy machine does not lose it. */
+/**
+ * Milliseconds in which a stopped command may print its report. Both the clock and the CPU time must exceed them, so
+ * that a busy machine does not lose the report.
+ */
 const grace = 1500
 
 const onStopOf = ([name = ""]: readonly string[]): Command["onStop"] => commands.get(name)?.onStop
@@ -20,7 +23,10 @@ interface StoppingCommand {
   readonly err: (line: string) => void
 }
 
-/** After a signal: ends a command that does not end on its own in time. */
+/**
+ * After a signal: ends a command that does not end on its own in time. A command that must finish gets all the time it
+ * needs, one that reports gets `grace`, and any other is ended at once.
+ */
 export async function endInTime(
   worker: Worker,
   argv: readonly string[],

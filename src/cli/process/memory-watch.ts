@@ -11,12 +11,16 @@ const measureEvery = 0.02
 const collectEvery = 2
 /** From this share of the limit on, garbage is collected to find out how much memory is really used. */
 const collectAt = 0.9
-/** Where more than this share is needed after a collection, the next one would come too soon. So memory counts as full. */
+/**
+ * If more than this share of the limit is still needed after a collection, the next one would come too soon. So memory
+ * counts as full.
+ */
 const spareFrom = 0.95
 
 /**
- * Measures the memory of the process, as the operating system sees it, and gives the limit. Where less than `needed` is left,
- * garbage is collected first.
+ * Measures the memory of the process, as the operating system sees it, and gives the limit. Where less than `needed` is
+ * left, garbage is collected first. A nearly full JavaScript heap counts as infinite use, so that a search stops before
+ * V8 aborts it.
  */
 export function newMemoryWatch(now: () => number): Io["memory"] {
   const memory = machineMemory()

@@ -12,9 +12,16 @@ import { readOption } from "./read-option.ts"
 export type UserFunction = (...args: unknown[]) => unknown
 
 const { running, calls } = markIndex
+/**
+ * Shared with the main thread, which samples it: the id of the user's function that is running, or 0, and a count of
+ * calls. If both stay the same, a call is stuck.
+ */
 const marks = new Int32Array(new SharedArrayBuffer(8))
-/** By id. The first is for timers and other callbacks. */
+/**
+ * By id, what messages call each piece of the user's code. Id 0 is for code outside any marked call, such as a timer.
+ */
 const labels = ["it"]
+/** Shared by all threads: the time after which the user's code must not be called any more, or 0. */
 const cutOff = new Float64Array(
   (getEnvironmentData(supervisedKey) as SharedArrayBuffer | undefined) ?? new SharedArrayBuffer(8),
 )

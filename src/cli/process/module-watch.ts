@@ -20,6 +20,10 @@ const limits = {
   stopping: { cpu: 1, clock: 3 },
 } as const satisfies Record<string, CallTime>
 
+/**
+ * A thread that has loaded the module. It writes to the shared `marks` which function is running, and how many calls it
+ * has made. `running` and `calls` are those values at the last sample, and `labels` names the functions by id.
+ */
 interface WatchedThread extends CallTime {
   readonly marks: Int32Array
   readonly labels: Map<number, string>
@@ -87,7 +91,11 @@ export function newModuleWatch({ note, fail }: ModuleHandlers): ModuleWatch {
   }
 }
 
-/** Node 20 has no CPU time per thread, so the active threads share that of the process. A suspended process takes no samples. */
+/**
+ * Adds the last interval to each thread that is still in the same call, and resets the others. Node 20 has no CPU time
+ * per thread, so the active threads share that of the process. Time is counted in samples, so a suspended process does
+ * not look stuck.
+ */
 function sample(threads: readonly WatchedThread[], cpu: number): void {
   const active = threads.filter(({ marks, calls, running }) => running !== 0 || marks[markIndex.calls] !== calls)
   for (const thread of threads) {

@@ -15,8 +15,8 @@ export interface SearchThreads {
 }
 
 /**
- * They are started by the thread that is never busy, so that it notices when one of them ends. That ends the search, and the next
- * one gets a new thread in its place.
+ * The main thread starts these threads, because it is never busy, and so notices when one of them ends. The current job
+ * is told of that failure, and the next job gets a new thread. `ahead` threads start at once, before there is a job.
  */
 export function newSearchThreads(ahead: number, onStart?: (worker: Worker) => void): SearchThreads {
   const workers = new Set<Worker>()

@@ -116,9 +116,12 @@ function replayOnModel(
       : original
     if (isIncident(trace)) refuseIfLong(trace, { ...parseTraceDetail(values), form, html })
     const judgement = isIncident(trace) ? judgeIncident(trace) : judgeTrace(trace)
+    // To tell a fix from steps that never violated the property, the trace may be loaded again as it was recorded:
+    // without `--set`, and without the rules that the module has replaced since.
     const asRecorded = systems.map((system) => withoutRules(system, addedRules(original)))
     const recorded = (): Trace => loadTrace(document, asRecorded, { ...how, overrides: [] })
     const { steps, healing = [] } = selectShownParts(trace, judgement)
+    // The lost records and the notices of these steps, whichever property the trace is about.
     const aftermath = findAftermath(trace, [...steps, ...healing])
     const outcome = isIncident(trace)
       ? describeIncident(trace, judgement, recorded)

@@ -19,7 +19,10 @@ export type NoViolationVerdict = "fixed" | "avoided" | "not-reproduced"
 export const addedRules = ({ system, data }: Trace): readonly string[] =>
   replacedRules(system).filter((name) => !data.module?.rules?.includes(name))
 
-/** `recorded` reads the same trace without `--set`, and without those rules. */
+/**
+ * `hasSkipped` says whether some steps were impossible. `recorded` reads the same trace without `--set`, and without
+ * the `addedRules`.
+ */
 export function explainNoViolation(trace: Trace, hasSkipped: boolean, recorded: () => Trace): NoViolationVerdict {
   const hasAddedRules = addedRules(trace).length > 0
   if (trace.overrides.length === 0 && !hasAddedRules) return "not-reproduced"
@@ -28,7 +31,10 @@ export function explainNoViolation(trace: Trace, hasSkipped: boolean, recorded: 
   return !hasSkipped || (!hasAddedRules && hasOnlyFixes(before, trace)) ? "fixed" : "avoided"
 }
 
-/** How good a rule is, by its label. The rules of a user's model have no labels. */
+/**
+ * Each value of a rule choice has a label: deliberately `wrong`, of an `older` release, a `setting` of the real system,
+ * `current`, or a fix that is `unreleased`. A higher rank is better. The rules of a user's model have no labels.
+ */
 const ranks: Readonly<Record<string, number>> = { wrong: 0, older: 1, setting: 2, current: 2, unreleased: 3 }
 
 /** Whether `--set` has only corrected rules, one by one or with a later release. A setting only changes how a system is used. */

@@ -1,4 +1,8 @@
 // The result of a replayed incident, in words.
+//
+// An incident `checksAll` properties unless its file names one. It `isCutShort` if it has ended early, such as at an
+// impossible event or in a cluster that never settles. Its `ending` has the lost records, and the `troubles`: what does
+// not work at the end, such as an offline partition.
 
 import { replacedRules } from "../../formats/spec/extension.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
@@ -20,7 +24,10 @@ import { explainNoViolation } from "./harmless.ts"
 import { describeOutcome, notFixed, type ReplayOutcome, undecidedIfUnexercised } from "./outcome.ts"
 import { findUnexercisedInTrace } from "./unexercised.ts"
 
-/** The run has checked every property already. So only a violation is replayed, with immer, which confirms it. */
+/**
+ * The incident's run has checked every property already. So its steps are replayed only to confirm a violation, or if
+ * the file names one property.
+ */
 export const judgeIncident = (trace: IncidentTrace): Judgement =>
   trace.incident.checksAll && trace.incident.violations.length === 0
     ? { kind: "fixed", leftOut: [] }
@@ -135,7 +142,10 @@ function findDoubts(trace: IncidentTrace): readonly Doubt[] {
   ]
 }
 
-/** Real servers must show something. For an incident that violates nothing, that is its allowed loss. */
+/**
+ * Chooses what `--real` reproduces. For an incident that violates nothing, that is its first notice, such as an allowed
+ * loss. `obstacle` says why there is nothing to reproduce.
+ */
 export function chooseRealSubject(trace: Trace & { readonly incident?: Incident }): {
   readonly trace: Trace
   readonly obstacle?: string

@@ -1,3 +1,5 @@
+// Turns the judgement of a replayed trace into its verdict, exit code, sentences and JSON. The `aftermath` is what the
+// steps have cost, whichever property the trace is about: lost records and notices.
 import { type Aftermath, explainRefusedEvent, isUnsettled } from "../../commands/replay/aftermath.ts"
 import type { LoadedTrace } from "../../commands/replay/load.ts"
 import type { Refusal, Verdict } from "../../engine/index.ts"
@@ -50,6 +52,7 @@ export function markOf({ verdict, exitCode }: ReplayOutcome): "✓" | "✗" | "-
   return ["fixed", "reached", "passed"].includes(verdict) ? "✓" : "-"
 }
 
+/** The warning that follows each verdict without a violation. */
 export const notFixed = {
   fixed: [],
   avoided: [
@@ -74,6 +77,7 @@ export function describeReplay(
   const outcome = undecidedIfUnexercised(trace, describeOutcome(trace, judgement, recorded))
   const allowed =
     judgement.kind === "violated" ? [] : aftermath.allowed.filter(({ name }) => name !== trace.property.name)
+  // A trace that no search has `found` was written by hand, and may lack the protocol steps between its events.
   const mayNeedSettling =
     trace.data.found === undefined && ["not-reproduced", "undecided", "unreached"].includes(outcome.verdict)
   const sentences = [

@@ -1,3 +1,6 @@
+// The output of `replay --real`. A plan is a list of moves, each of which is one server event, such as a kill, or some
+// client requests. A round is a move with Kafka's responses and the state of the cluster afterwards. An obstacle is the
+// reason why a trace has no plan.
 import type { TopicDeviation } from "../../commands/real-replay/reproduce/expectation.ts"
 import {
   isObstacle,
@@ -58,6 +61,7 @@ function describeRequest(topic: string, request: TopicRequest): string {
   }
 }
 
+/** A move with a `timer` only waits. `isInPause` is set while a paused broker still has its session. */
 export function formatPlannedMove({ move: { server, requests }, timer, isInPause }: PlannedMove): string {
   if (timer !== undefined)
     return `wait until broker ${timer.broker} ${timer.of === "lag" ? "is too slow for the ISR" : "loses its session"}`
@@ -67,6 +71,10 @@ export function formatPlannedMove({ move: { server, requests }, timer, isInPause
     : describeServer(server)
 }
 
+/**
+ * `answers` has the error name for each request of this round. `late` has the responses to writes that earlier rounds
+ * left open.
+ */
 function formatResponses({ answers = {}, late = {} }: ReproductionRound): readonly string[] {
   const errors = Object.values(answers).filter((answer) => answer !== "NONE")
   return [

@@ -64,7 +64,10 @@ export async function replayReal(
   return realExitCodes[result.answer]
 }
 
-/** No server outlives the run. */
+/**
+ * No server outlives the run. `sessionFactor` lengthens the brokers' sessions. It grows with each retry, after a busy
+ * machine has made a healthy broker lose its session.
+ */
 async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
   const { ReproductionRunner } = await import("../../commands/real-replay/pauses/plan-runner.ts")

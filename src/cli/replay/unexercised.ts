@@ -14,7 +14,10 @@ export function findUnexercisedInTrace(
   return doubtUnexercised(properties, watch.listUnexercised(), exerciseAdvice.events)
 }
 
-/** The same for the property that a file names. A saved counterexample is exempt, because its fix may rule out that situation. */
+/**
+ * The same for the property that a file names. A counterexample that Quorate has saved is exempt, because its fix may
+ * rule out that situation. Such a file is recognized by the keys `found`, `module` or `baseline`.
+ */
 export function doubtNamedProperty(trace: LoadedTrace): readonly Doubt[] {
   const { found, baseline, module } = trace.data
   const isSaved = [found, module, trace.incident === undefined ? baseline : undefined].some((one) => one !== undefined)

@@ -1,3 +1,6 @@
+// Puts the advice of `survive` into words: a change to the cluster that was tried in the model. Its `gains` and `costs`
+// are the cells of the failure table that get better or worse, each with its row (`fails`) and its column (`what`).
+// `meets` lists the failed requirements that the change satisfies.
 import type { CellDifference, SurvivalAdvice } from "../../commands/survive/advice.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { groupBy } from "../../support/collections.ts"

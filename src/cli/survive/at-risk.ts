@@ -11,7 +11,10 @@ const harms: Readonly<Record<TopicImpact, string>> = {
   writes: "writes stop",
 }
 
-/** What can happen to a topic, a sentence for each kind of failure and harm. With a limit, only the worst are left. */
+/**
+ * What can happen to a topic: a sentence for each kind of failure and harm, worst first. `limit` shortens the lists in
+ * a sentence, and the number of sentences. The cause `nothing` means that the harm exists already.
+ */
 export function describeRisk({ partitions: count, risks }: TopicAtRisk, limit: number): string {
   const sentences = [...groupBy(risks, ({ cause, harm }) => `${cause} ${harm}`).values()].map((same) => {
     const [first] = same

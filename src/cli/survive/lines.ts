@@ -85,7 +85,11 @@ function formatTableLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io):
   ]
 }
 
-/** Every cluster loses a record if enough brokers fail before a disk does. Here the disk alone is enough, or no disk is needed. */
+/**
+ * Whether the short report shows the timeline of a loss. Every cluster loses a record if enough brokers fail before a
+ * disk does. So it is shown only if no disk is lost (`failures`), or if the timeline is so short that the disk alone is
+ * enough.
+ */
 const isNoteworthy = ({ kind, story }: LossResult): boolean => kind === "failures" || (story?.length ?? 0) <= 3
 
 function formatLossesLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {

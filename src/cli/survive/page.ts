@@ -31,6 +31,7 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
   const { cluster, rows, losses, atRisk, requirements, advice } = survival
   const { heads, cellsOf } = columnsBySystem[survival.system]
   const subject = survival.system === "kafka" ? "cluster" : "ensemble"
+  // `table` and `finding` add their timelines to this list, and refer to them by index.
   const stories: SurvivalTimeline[] = []
   const table = (
     says: string,
@@ -41,6 +42,7 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
     says,
     rows: some.map((row, index) => {
       const [fails, ...cells] = cellsOf(row, replicas)
+      // An indented label, such as "without waiting for the ISR", continues the last row above it that is not indented.
       const before = some.slice(0, index).findLast((one) => !one.fails.startsWith(" "))
       const title = fails.startsWith(" ") ? `${before?.fails ?? ""} ${fails.trim()}`.trim() : fails
       const ending = cells.map((cell, at) => `${heads[at + 1]}: ${cell}`).join(" · ")

@@ -1,3 +1,5 @@
+// The sentences about a cluster that the text report and the page share. `layout` has its servers and topics as the
+// input describes them. A server has a `seat` if it votes in the quorum.
 import type { OtherTopics } from "../../commands/survive/survival.ts"
 import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import type { ClusterSummary, ReplicationSettings } from "../../deployment/cluster.ts"

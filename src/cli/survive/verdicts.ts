@@ -1,3 +1,6 @@
+// Puts two results of `survive` into words: whether a requirement is met, and whether each cause of data loss can lose
+// a record. In both, `story` is the counterexample, or null, and `covers` lists the topics that were checked. A
+// requirement's `breaches` are its violations, and `broken` is the kind of the worst one.
 import type { LossKind, LossResult } from "../../commands/survive/losses.ts"
 import type {
   RequirementVerdict,
@@ -51,7 +54,10 @@ export const searchesAllOrders = ({ kind }: LossResult): boolean => kind === "fa
 /** A write, a failure and a return. */
 const shortestLossLength = 3
 
-/** Why a search that found no loss is inconclusive. Undefined if it is conclusive. */
+/**
+ * Why a search that found no loss is inconclusive. Undefined if it is conclusive. A doubt's `gap` is the fact that the
+ * input leaves open, such as whether the voters reach each other.
+ */
 export function whyInconclusive(
   loss: LossResult,
   { survival: { events }, doubts, layout }: ClusterAnalysis,
@@ -130,7 +136,10 @@ function formatViolation(
   return `${violationsBySystem[system][what]}${of}${where}${isBrokenAlready ? ", even before anything fails" : ""}`
 }
 
-/** Kafka's defaults are certain if the input has the brokers' settings. A tick names the other assumptions, and the most important default. */
+/**
+ * The assumptions that a ✓ names. Those of the form NAME=VALUE are Kafka's defaults, which are certain if the input has
+ * the brokers' settings. So they are left out, except for the most important one, min.insync.replicas.
+ */
 const listAssumptions = ({ assumed }: InputSummary): readonly string[] =>
   assumed
     .filter((one) => !one.includes("=") || one.startsWith("min.insync.replicas"))

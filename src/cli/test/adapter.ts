@@ -55,6 +55,8 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
   function onLog(line: string): void {
     if (values.verbose) io.err(escapeControlCharacters(line))
   }
+  // The adapter declares its subject, which is the kind of system that it drives. Only the subject `nodes` shows
+  // messages, which a diagram needs.
   function onSubject(subject: string): void {
     const picture = form ?? (values.html && "html")
     if (picture && subject !== "nodes")
@@ -81,7 +83,10 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
   }
 }
 
-/** The program may have a flag of the same name, so this is no error. */
+/**
+ * Warns of Quorate's flags that stand after `--`, where they go to the user's program. That is no error, because the
+ * program may have a flag of the same name.
+ */
 function listLateFlags(command: readonly string[]): readonly string[] {
   const late = [...sharedFlags, ...Object.keys(adapterFlags)].filter((name) =>
     command.some((word) => word.split("=")[0] === `--${name}`),

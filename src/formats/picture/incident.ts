@@ -26,6 +26,7 @@ export function drawWholeIncident<S extends object>(model: Model<S>, parts: Inci
 export function drawIncident<S extends object>(model: Model<S>, parts: IncidentParts): TraceDiagram {
   const { steps, later = [], events = [], isBroken } = parts
   const whole = drawDiagram(model, { ...parts, steps: [...steps, ...later] })
+  // The steps before the first event only set up the cluster. They are hidden, unless the violation is among them.
   const hidden = isBroken && steps.length <= (events[0]?.after ?? 0) ? 0 : (events[0]?.after ?? 0)
   const matters = (step: DiagramStep): boolean =>
     isMarked(step, parts) || (step.number > hidden && (!step.isMinor || step.arrows.some(({ late }) => late)))

@@ -23,6 +23,8 @@ export interface ItfMeta {
 export function formatItf<S extends object>(model: Model<S>, parts: ItfParts, meta: ItfMeta): string {
   const { steps, healing = [], loop = [] } = parts
   const all = [...steps, ...healing, ...loop]
+  // A model with several initial states begins in an artificial root state, from which the first step picks one. The
+  // root is left out.
   const roots = all.length === 0 ? 0 : countRoots(model)
   const states = replay(model, all).states.slice(roots)
   const vars = Object.keys({ ...model.components, ...model.initial }).filter((name) => name !== rootKey)

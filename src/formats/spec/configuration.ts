@@ -98,10 +98,13 @@ function readWithProfile(
   const notes = [...(document.notes ?? []), ...ofOverrides, ...describeUnused(given)]
   const at = profilePath(system)
   const setsProfile = at !== undefined && overrides.some((one) => covers(one, at))
+  // If `--set` gives a stored trace another profile, the trace's values for these rules are forgotten.
   const ofVersions = isComplete && setsProfile ? namedByProfiles(system, root) : []
   const setFor = (path: DataPath) => findSetter(overrides, path)?.text
   const isWritten = (path: DataPath): boolean =>
     partAt(written, path) !== undefined && !overrides.some((one) => covers(one, path))
+  // Whether the profile may decide a value: no override sets it, and the document does not either, or its value is
+  // forgotten.
   const isFree = (path: DataPath): boolean =>
     setFor(path) === undefined && (ofVersions.includes(formatPath(path)) || !isWritten(path))
   const changed = applyOverrides(system, config, overrides, {

@@ -35,7 +35,11 @@ export const isSetBy = ({ correction }: KnownBug, set: readonly Override[]): boo
     ),
   )
 
-/** The properties of a configuration, plus those that it would guarantee without its known bugs or with fewer faults. */
+/**
+ * The properties of a configuration, plus those that it would guarantee without its known bugs or with fewer faults.
+ * `unpromised` are the properties that the configuration does not guarantee, and `conditional` has their conditional
+ * forms.
+ */
 export function listGuaranteedProperties(
   bugs: readonly KnownBug[],
   system: System,

@@ -67,6 +67,8 @@ function findHiddenBugs(
   system: System,
 ): readonly ProfileOmission[] {
   const { profileAt, profileDecides = profileAt === undefined ? [] : [profileAt] } = system
+  // The first word of a rule's id names its section of the configuration. A hidden bug without a `system` counts only
+  // if this model's profiles decide that section.
   const subject = rule.id.split(".")[0]?.replace("groups", "group")
   const parts = profileDecides.map(([part]) => part)
   // A model that is named after one subject only borrows a few rules from the others.

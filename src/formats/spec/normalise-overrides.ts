@@ -205,6 +205,7 @@ class OverrideReader {
     return { ...one, value: meant }
   }
 
+  /** Records each earlier override whose value `later` undoes, so that the user can be told. */
   #noteReplaced(before: readonly Translated[], later: Override): void {
     for (const earlier of before.filter(({ path }) => covers(later, path) && findSetter(before, path)?.path === path)) {
       const value = partAt(later.value, earlier.path.slice(later.path.length))
@@ -221,6 +222,7 @@ class OverrideReader {
     ensureFieldsAt(this.#config, one.path.slice(0, -1))[String(one.path.at(-1))] = value
   }
 
+  /** Sets the neighbouring keys that a real setting `implies`, unless they have a value. */
   #applyImplied({ text, path, value, setting }: Translated): void {
     for (const [key, implied] of Object.entries(setting?.implies?.(value) ?? {})) {
       const beside = [...path.slice(0, -1), key]

@@ -6,7 +6,11 @@ import { hasOptionalPart, isOptional } from "./optional-part.ts"
 import { type Override, toOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 
-/** For `otherBudgets`: how often the faults and requests that a scenario does not name may happen. Later budgets get 0. */
+/**
+ * The overrides for the scenario key `otherBudgets`, which gives `times` to each budget that the scenario does not
+ * name. A budget that was added to the model later is not covered and gets 0, so that a new fault does not join
+ * existing scenarios.
+ */
 export function otherBudgets({ data }: SpecDocument, system: System, times: number): readonly Override[] {
   const shape = shapeOf(system.config)
   const all = keysAt(shape, ["budgets"])

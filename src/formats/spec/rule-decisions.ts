@@ -4,7 +4,10 @@
 // innermost `collectDifferences` that is running. Rules are pure, so what a step collects depends only on its state and its choice.
 import { type Action, enabledSteps, type Model, type Property, unless, type Where } from "../../engine/index.ts"
 
-/** One call of a replaced rule whose result differs from the original's. */
+/**
+ * One call of a replaced rule whose result differs from the original's. A "restated" property only repeats what the
+ * original rule does, so any other rule would violate it.
+ */
 export interface RuleDifference {
   readonly rule: string
   readonly result: unknown

@@ -52,6 +52,8 @@ export function readVariations(
   { written, config, set, profile, defaults, given }: ResolvedConfiguration,
 ): Variations {
   const problems: InputProblem[] = []
+  // Each alternative is read twice. An error in the configuration as the file has it is the author's, and is reported.
+  // One that only appears after `--set` and the profile just drops the alternative.
   const checkAsWritten = (settings: VaryAlternative, at: DataPath): void => {
     const result = attempt(() => {
       const {
@@ -88,6 +90,8 @@ export function readVariations(
     (!ignoresSet(changed) || ignoresSet(config)) &&
     set.every(({ path }) => isDeepStrictEqual(partAt(changed, path), partAt(config, path))) &&
     (profile === undefined || findUnsupportedFeatures(profile, system, changed, () => false).refused.length === 0)
+  // `idle` counts the overrides of `--set` that have no effect with an alternative. Only the alternatives with the
+  // fewest are kept.
   const usable = (list: readonly VaryAlternative[]): readonly VaryAlternative[] => {
     const allowed = list.flatMap((settings) => {
       const changed = tryOverrides(system, config, settings)

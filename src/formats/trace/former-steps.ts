@@ -11,7 +11,10 @@ interface Upgrade {
   readonly notes: readonly string[]
 }
 
-/** `recorded` is the trace without overrides. */
+/**
+ * `recorded` is the trace without overrides. `replace` is the model's function that gives the steps which now stand for
+ * a refused one. All but the last of those may be impossible.
+ */
 export function upgradeSteps(recorded: Trace, replace: FormerSteps<object>): Upgrade {
   const { model, data } = recorded
   const upgrade = replaceRefusedSteps(model, data.steps, replace)

@@ -86,6 +86,8 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
   const { steps, where, loop = [], later = [], property = "", events } = parts
   const healing = (parts.healing ?? []).slice(0, loop.length > 0 ? undefined : healingMax)
   const isStall = parts.healing !== undefined || loop.length > 0
+  // Whether the last step gets a line even if it is minor. It does, except in an incident in which that step violates
+  // nothing.
   const needsLast = events === undefined || (parts.isBroken !== false && !isStall)
   const all = withLateMessages(model, splitTrace(model, [...steps, ...healing, ...loop, ...later], where), where)
   const moments = events === undefined ? all : withoutRoutine(all, needsLast ? steps.length : undefined)
@@ -117,7 +119,10 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
     }),
   ]
   const [first = { after: 0 }] = events ?? []
+  // The steps before an incident's first event only set up the cluster. They are hidden, unless the violation is among
+  // them.
   const hidden = first.after < steps.length || !needsLast ? first.after : 0
+  // The events up to the violation, and those after it.
   const early = events?.filter(({ after }) => after < steps.length || !needsLast) ?? []
   const late = events?.slice(early.length) ?? []
   const wait = describeEndlessWait(where, loop.length > 0)

@@ -1,3 +1,6 @@
+// Reproduces one bug of the catalogue for `quorate bugs ID`. It searches the bug's scenario exhaustively with the rule
+// that has the bug (`before`) and with its fix (`after`), and measures how many random runs find it. The bug's entry
+// gives the expected `length` of a shortest trace, and the most `runs` to try for one seed.
 import {
   type ExhaustiveReport,
   exhaustive,

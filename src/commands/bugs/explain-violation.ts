@@ -26,9 +26,10 @@ export interface BugExplanation {
 }
 
 /**
- * The known bugs that explain a violation. A bug explains it if the configuration has the rules of the bug, and if the same
- * steps break nothing once these rules are corrected. A bug that older versions had must break the same property. One that
- * the current rules have can break others too.
+ * The known bugs that explain a violation. A bug explains it if the configuration has the rules of the bug, and if the
+ * same steps break nothing once these rules are corrected. A bug that older versions had must break the same property.
+ * One that the current rules have can break others too. The entry of such a bug has `mended`, the rule choices that fix
+ * it.
  */
 export function explainViolation(
   violation: ViolationSteps,
@@ -70,6 +71,8 @@ function isHarmless(
   const trace = { file: "", notes: [], system, data, property, overrides: fixes }
   const model = withHealingLimit(system.model(changed), healingLimit)
   if (judgeTrace({ ...trace, config: changed, model }).kind !== "fixed") return false
-  // A correction that only adds messages leaves a trace of single messages stuck, and removes no harm.
+  // `judgeTrace` skips the steps that are impossible. If a fix only adds messages, the rest of the trace gets stuck
+  // without them, and would look harmless. `retrace` inserts the missing protocol steps, so it shows whether the harm
+  // remains.
   return retrace(model, [property], { property: name, steps }) === undefined
 }

@@ -1,3 +1,6 @@
+// Verifies the affected releases in the bug catalogue, for `bugs --matrix`. It searches a bug's scenario with the
+// profile of each release, and compares the result with the bug's entry. Releases that agree in every rule that a
+// search has read share that search.
 import { type ExhaustiveOptions, exhaustive } from "../../engine/index.ts"
 import { findMatrixReason, hasBug, parseAffected } from "../../formats/spec/affected.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
@@ -36,7 +39,10 @@ export interface MatrixCell {
   readonly because: string | null
 }
 
-/** How a cell compares with the entry of the bug. */
+/**
+ * How a cell compares with the entry of the bug. A difference is `explained` if the entry gives a reason for it, and a
+ * reason without a difference is `needless`. `unsaid` means that the entry names no releases by number.
+ */
 export type CellAgreement = "agrees" | "differs" | "explained" | "needless" | "unsaid" | "undecided"
 
 /** A bug under the rules of every version. */

@@ -1,3 +1,5 @@
+// The "figures" of a bug are the results of searching for it: with the bug, with its fix (`after`), and in random runs.
+// Those searches take minutes, so the figures of the whole catalogue (the "corpus") are stored in a file.
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Bug } from "../../formats/spec/bugs.ts"

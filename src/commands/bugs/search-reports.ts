@@ -1,3 +1,5 @@
+// Matches the words of `quorate bugs WORDS` against the bundled public reports of incidents. `about` and `happened` are
+// a report's descriptions.
 import type { ReportedIncident } from "../../formats/spec/reported-incidents.ts"
 import { sharesSubjects } from "./subjects.ts"
 import { newOverlapScorer, stemWords } from "./words.ts"

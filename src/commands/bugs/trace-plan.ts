@@ -1,3 +1,6 @@
+// Decides which files in `traces/` the script `write-traces.ts` writes. That folder has a counterexample for each known
+// bug and for each mutant. A mutant is a model with a deliberately wrong rule, which shows that a property can fail.
+// Its `wrong` says what that is.
 import { existsSync, readdirSync } from "node:fs"
 import { join, posix } from "node:path"
 import { QuorateError } from "../../support/errors.ts"

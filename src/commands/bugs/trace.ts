@@ -1,3 +1,6 @@
+// Produces the text of `traces/bugs/ID.yaml`, the stored counterexample of a known bug. Existing steps are kept as long
+// as they still show the bug, so that the files change as little as possible. `side` is the bug's scenario with the
+// rule that has the bug. A bug `isCurrent` if the latest release still has it.
 import { type Bug, isCurrent } from "../../formats/spec/bugs.ts"
 import { ruleChoicesLabelled } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
@@ -59,8 +62,9 @@ export function rewriteBugTrace(bug: Bug, side: BugScenario, recorded: string): 
 }
 
 /**
- * The text of a bug's trace, with as few changes as possible. The trace of a fixed bug keeps the former values of choices that were added
- * after it, if its steps lead to the bug with and without them.
+ * The text of a bug's trace, with as few changes as possible. The trace of a fixed bug keeps the former values of
+ * choices that were added after it, if its steps lead to the bug with and without them. The former value (`before`) is
+ * what the model did before that choice existed.
  */
 function refreshStoredTrace(bug: Bug, side: BugScenario, recorded: string): string | null {
   const again = rewriteBugTrace(bug, side, recorded)

@@ -52,11 +52,14 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     })
     met.push(...more)
     if (more.length > 0) continue
+    // No further known bug was hit. Random runs are repeated with the same seed, now with shrinking, to get a short
+    // trace.
     const mustShrink = outcome.report.violation !== undefined && settings.engine !== "exhaustive" && !watch.shouldStop()
     const shrunk = mustShrink ? runWith(fixedBugs) : outcome
     const result = { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
     if (met.length === 0 || result.report.violation !== undefined) return result
-    // A search ends at a bug's first violation, and the user's property may be violated only later.
+    // The user should learn whether a known bug violates their own properties too. The searches above ended at each
+    // bug's first violation, so each of those properties gets a search of its own, without any fix.
     const ownViolations: Record<string, string> = {}
     for (const name of listOwnProperties(scenario, request)) {
       const unfixed = runWith([], noShrinking, [name])

@@ -72,6 +72,7 @@ export function check(
   const verdict = isGoalSearch
     ? decideGoalVerdict(report, stopped !== undefined)
     : decideVerdict(readEngineVerdict(report, stopped, request), doubts)
+  // Rare rules are changed rules that made a difference in too few runs for a pass.
   const hasRareRules = outcome.searched?.report.rareRules !== undefined
   // Input without effect may be the cause of these doubts.
   const hasIdleChecks = hasRareRules || doubts.some(({ kind }) => kind === "unexercisedProperty")
@@ -116,6 +117,8 @@ function runSafetyFirst(scenario: Scenario, context: CheckContext): EngineResult
     return run(scenario, context)
   const hasSafety = (): boolean => selectProperties(scenario, request.properties).some(isSafety)
   let safety: (EngineResult & Pick<CheckResult, "stalled">) | undefined
+  // Called for a violation before it is shrunk. One with `healing` is a stall, and starts the safety-only runs, once.
+  // Returns whether those have found a violation to report instead.
   function isSuperseded({ property, healing }: Violation): boolean {
     if (safety === undefined && healing !== undefined && hasSafety() && !watch.shouldStop()) {
       context.host.err(`… ${property} is violated. Looking for a violation of safety too`)

@@ -37,8 +37,8 @@ export function selectProperties(
 }
 
 /**
- * The names that the user has asked for. The property of a trace is not among them, because its fix may rule out its
- * situation.
+ * The names that the user has asked for. A pass must have reached the situations of these properties. The property of a
+ * trace is not among them, because its fix may rule out its situation.
  */
 export const listNamedProperties = (scenario: Scenario, { properties, trace }: CheckOptions): readonly string[] =>
   properties ?? (trace === undefined ? scenario.propertyNames : null) ?? []

@@ -49,7 +49,7 @@ const statesMax = 20_000
 
 /**
  * An exhaustive search keeps its states small, so its model does not remember what some notices need. Looks for those
- * that it has not seen, in a short search of a model that does.
+ * that it has not seen, in a short search of a model that does. `system.watched` gives the configuration of that model.
  */
 export function withUnseenNotices(scenario: Scenario, properties: readonly Property<object>[], report: Report): Report {
   const { system, config } = scenario

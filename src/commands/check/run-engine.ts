@@ -57,6 +57,8 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const known = request.known === undefined ? undefined : loadKnownStates(host, request.known, scenario)
   const watch = { shouldStop: context.watch.shouldStop, onProgress: context.watch.onProgress }
   const saving = newCheckpointWriter(host, request)
+  // The worker threads of random runs. They get only names and data, from which each builds the same model and
+  // properties.
   const crew = newRunPool(host, request, {
     ...referToSystem(given.system),
     config: given.config,
@@ -83,6 +85,8 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
   const isWhole = goal === undefined && context.watch.stopped() === undefined
   const report = isWhole ? withUnseenNotices(scenario, properties, proved) : walked
   const workers = report.engine === "random" ? threads : report.workers
+  // A pass must have reached the situations of these properties. An exhaustive search does not count situations, so a
+  // proof is followed by a second search for them.
   const demanded = selectDemanded(scenario.system, properties, named)
   const unexercised = isProof(report) ? searchSituations(context, scenario, demanded) : []
   return { scenario, properties, report, workers, known, unexercised, checkpoint: saving?.result() }
@@ -100,6 +104,11 @@ function searchSituations(
   return new SituationWatch(properties).search(model, omitUndefined<ExhaustiveOptions>(options)).listUnexercised()
 }
 
+/**
+ * Runs the exhaustive search, and resumes a saved search if its file exists. If an older or another build has saved
+ * this same search, and it cannot be resumed, the search begins again. Any other unusable file is an error, and is not
+ * overwritten.
+ */
 function searchAll(
   { host, settings, request, watch }: CheckContext,
   scenario: Scenario,

@@ -1,4 +1,8 @@
 // Checks other timings of an incident, and reports them like the random runs of any check.
+//
+// The "settled" run is the timing in which the cluster settles after each event. A finding is a property that some
+// timing violates. Its `causes` are the known bugs that explain it, and it `isVisible` if a client or an administrator
+// sees it. `worst` is a timing that loses more data than the settled run, or else one that ends in an outage.
 
 import { isNotice, type Property, type RandomReport, SituationWatch } from "../../engine/index.ts"
 import { buildRandomReport } from "../../engine/random/count/random-report.ts"
@@ -20,7 +24,9 @@ import { planSearch } from "./run-mixed.ts"
 import { TimingCounts } from "./timing-counts.ts"
 import { toTimingsScenario } from "./trace-events.ts"
 
-/** The cluster of an incident as a scenario. */
+/**
+ * The cluster of an incident as a scenario. `plan.ample` is that cluster with larger budgets than its events can spend.
+ */
 export function toIncidentScenario({ incident, property }: IncidentTrace): Scenario {
   const about = `Other timings of the incident's ${formatCount(incident.events.length, "event")}`
   const scenario = toTimingsScenario(incident.plan.ample, about, incident.checksAll ? undefined : property)
@@ -87,8 +93,8 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
 }
 
 /**
- * What clients see comes first, and above all in the timing that ends worst. A known bug that they do not see fails no
- * check.
+ * Chooses the finding that fails the check: that of the worst timing, or else a visible one, or else one that no known
+ * bug explains. With `exemptsKnown`, a known bug that clients do not see fails no check.
  */
 function chooseViolation({ findings, worst }: TimingResults, exemptsKnown: boolean): Finding | undefined {
   const ofWorst = findings.find(({ violation }) => violation.property === worst?.violation?.property)

@@ -17,6 +17,7 @@ export function runMixed(scenario: Scenario, context: CheckContext): EngineResul
   const { host, request, watch, shards, isSuperseded } = context
   const { goal, shard } = request
   const plan = planSearch(scenario, context)
+  // Called only to reject an invalid shard before any work starts.
   if (shard !== undefined) computeShardRange(shard, plan.runs)
   host.prepareRuns?.()
   const pool = newJobPool(host, request, plan)
@@ -40,6 +41,7 @@ export function runMixed(scenario: Scenario, context: CheckContext): EngineResul
 /** The plan for the options of a check. */
 export function planSearch(scenario: Scenario, { settings, request }: CheckContext): SearchPlan {
   const { goal, properties: names, isEndless, isSafetyOnly = false } = request
+  // Called only to reject an unknown goal.
   if (goal !== undefined) negateGoal(scenario, goal)
   const propertyNames = names === undefined ? null : isNone(names) ? [] : resolvePropertyNames(scenario, names)
   return createPlan(scenario, { ...request.run, seed: settings.seed, isEndless, isSafetyOnly, goal, propertyNames })

@@ -1,4 +1,8 @@
 // Checks other timings of a saved trace: the same faults and requests, with the protocol steps in random orders.
+//
+// The scenario's `prompt` setting lists the channels that deliver at once. Most timings "lift" it, so that every
+// message can be late. Timing 0 is the trace as it is written. A `Retimer` runs and checks the timings of one model,
+// and there is one model for each combination of `prompt` and the known bugs that were fixed so far.
 
 import { type Chance, isNotice, type Model, retrace, type Step } from "../../engine/index.ts"
 import type { EventScript } from "../../engine/random/generate/retime.ts"
@@ -65,6 +69,7 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const isOwn = number === 0 || chance.happens(probabilities.ownPrompt)
     const { spec, cluster, retimer } = prepare(liftsPrompt && !isOwn)
     const kept = number === 0 ? trace.steps.length : isOwn ? drawKeptLength(trace, chance) : 0
+    // The replaced rules that decided differently from the original in this timing.
     const differingRuns: Record<string, number> = {}
     const timing = observeCalls(
       ({ rule, differs }) => differs && Object.assign(differingRuns, { [rule]: 1 }),
@@ -78,7 +83,8 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     counts.tried += 1
     counts.complete += Number(timing.isWhole && missed.length === 0)
     counts.settled += Number(timing.isWhole && missed.length === 0 && timing.isSettled)
-    // The healing of a stored stall may need its own order.
+    // A violation is confirmed by a replay if the cluster never settled. Timing 0 also replays the trace's own
+    // violation, because a stored stall may need its recorded order of healing steps.
     const suspected = timing.violation ?? (number === 0 ? trace : undefined)
     const isCertain = timing.violation !== undefined && timing.violation.unsettledAfter === undefined
     const violation = isCertain ? timing.violation : suspected && retrace(cluster.model, cluster.properties, suspected)

@@ -1,3 +1,7 @@
+// Saves an exhaustive search in a checkpoint file, and decides whether an existing file belongs to the search that is
+// asked for. The file's `of` is its identity, as `formatIdentity` writes it. A model's `revision` goes up when a fix
+// changes its states. A "later choice" is a rule choice that was added after the first version, and `before` is the
+// value that keeps the earlier behaviour.
 import { sameData } from "../../engine/data.ts"
 import { type Checkpoint, type KnownStates, readKnownStates } from "../../engine/index.ts"
 import { dropIneffectiveChoices } from "../../formats/spec/configuration.ts"

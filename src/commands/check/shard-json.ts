@@ -1,3 +1,6 @@
+// The JSON in which a shard hands its result to `merge`, and its conversion. The `tally` has the counts of the shard's
+// runs, the hashes of its states in base64, and its violation (`broken`). The strategy `mixed` has another kind of
+// tally than the other strategies.
 import { createHash } from "node:crypto"
 import { endianness } from "node:os"
 import * as z from "zod"

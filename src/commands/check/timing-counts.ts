@@ -22,12 +22,17 @@ export class TimingCounts {
   constructor({ incident: { events, steps }, model }: IncidentTrace) {
     this.#taken = new Map(model.actions.map(({ name }) => [name, 0]))
     this.#events = events.map(({ event, number, effect, stepsBefore }, index) => {
+      // The report identifies an event by its first step in the settled run, or by its text if it has no step there.
       const hasStep = effect === "happened" && stepsBefore < (events[index + 1]?.stepsBefore ?? steps.length)
       const { action = event, choice = {} } = (hasStep && steps[stepsBefore]) || {}
       return { action, choice, event, number, impossible: 0, withoutEffect: 0 }
     })
   }
 
+  /**
+   * Counts one timing. `hashes` are those of its states. A timing is complete if every event was possible, and settled
+   * if also no event came before the cluster had settled (`isEarly`).
+   */
   add(run: IncidentRun, hashes: readonly number[]): void {
     const count = (counts: Map<string, number>, name: string): unknown => counts.set(name, (counts.get(name) ?? 0) + 1)
     for (const { action } of run.steps) count(this.#taken, action)

@@ -49,6 +49,8 @@ export function checkPastUnlistedBugs(
   // A violation is waiting to be printed, so this search neither uses up a long budget, nor adds runs for goals.
   const run = { ...request.run, runs: createPlan(scenario, request.run).runs }
   const second = check({ ...scenario, knownDefects }, { ...request, run, budget, isEndless: false })
+  // `met` lists the known bugs that a check has hit, and `hit` comes first. If that bug stays the reported violation,
+  // it is taken off the list.
   const hits = [hit, ...(first.met ?? []), ...(second.met ?? [])]
   const met = hits.filter(({ id }, index) => hits.findIndex((one) => one.id === id) === index)
   const seconds = first.seconds + second.seconds

@@ -62,7 +62,10 @@ export function findDoubts(scenario: Scenario, request: CheckOptions, found: Fin
   ]
 }
 
-/** A shard is only a part, so `merge` decides for it. */
+/**
+ * Doubts about properties that passed although their situation never occurred. A shard has only a part of the runs, so
+ * `merge` decides that for it.
+ */
 function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
   const { report, properties, unexercised = [] } = found
   if (report.engine === "exhaustive")
@@ -79,7 +82,10 @@ function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findi
   )
 }
 
-/** Here too, `merge` decides for a shard. */
+/**
+ * Doubts about values that the user has written, but that had no effect in any run, for example because the
+ * alternatives under `vary` replaced them. Here too, `merge` decides for a shard.
+ */
 function findUnusedValues(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
   const { system, config, chosen: { values = [] } = {} } = scenario
   const { report, searched, properties } = found
@@ -104,6 +110,7 @@ function findSettingsIdleEverywhere(scenario: Scenario, searched: EngineResult["
   let idle = findIdleSettings(system, config)
   for (const cluster of Object.keys(searched?.tally.clusters ?? {})) {
     if (idle.length === 0) break
+    // The key of a cluster has the index of its alternative in each list of `vary`.
     const picks = cluster === "" ? [] : cluster.split(",").map(Number)
     const varied = tryOverrides(system, config, listClusterSettings(scenario, { picks, fixedBugs: [] }))
     const idleThere = findIdleSettings(system, varied ?? config)

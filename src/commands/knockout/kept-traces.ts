@@ -54,8 +54,9 @@ export function readMutantTraces(root: string, systems: readonly System[]): read
 }
 
 /**
- * An old trace has the former value of each choice that was added after it. Most of these have no part in its violation. They get
- * their current value, so that they count as changed rules only if the trace needs them.
+ * An old trace has the former value of each choice that was added after it. Most of these have no part in its
+ * violation. They get their current value, so that they count as changed rules only if the trace needs them. `before`
+ * is that former value, and `values[0]` is the current one.
  */
 function withoutLaterChoices(trace: Trace): Trace {
   const later = listLaterChoices(trace.system).filter(

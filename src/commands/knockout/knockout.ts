@@ -1,3 +1,7 @@
+// `quorate knockout` has three sources for each change of a rule choice. It searches the user's scenario with the
+// change. It looks up the stored traces in `traces/` that have the change, whose changed rules are in `set`. If neither
+// shows a violation, and the rule's entry does not say why (`unnoticed`), it tries the change in the small scenarios of
+// all stored traces.
 import type { Property } from "../../engine/index.ts"
 import type { SpecRule } from "../../formats/spec/rules.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"

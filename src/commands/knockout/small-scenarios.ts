@@ -8,7 +8,10 @@ import { findViolations } from "./violations.ts"
 /** The settings of runs in a small scenario: enough to find most violations. */
 const settings = { engine: "random", runs: 300, depth: 80, seed: 1, healEvery: 1 } as const
 
-/** Tries a change in the small scenarios of the kept traces. Those that change the same rule come first. */
+/**
+ * Tries a change that has violated nothing so far in the small scenarios of the stored traces, each with the current
+ * rules otherwise. Scenarios whose trace changes the same rule come first. `names` are the properties to check.
+ */
 export function trySmallScenarios(
   row: KnockoutRow,
   mutantTraces: readonly MutantTrace[],
@@ -26,6 +29,7 @@ export function trySmallScenarios(
     const current = withCurrentRules(scenario)
     const breaks = findViolationsWith(system, current, change, names, watch)
     const suspects = new Set(breaks.map(({ property }) => property))
+    // A property that the scenario violates without the change says nothing about the change.
     const alwaysBroken = new Set(
       suspects.size === 0
         ? []

@@ -16,6 +16,7 @@ export interface Aftermath extends RunLosses {
 export function findAftermath(trace: LoadedTrace, steps: readonly Step[]): Aftermath {
   const { system, config, model, incidents, incident } = trace
   if (incident !== undefined) return { ...incident.ending, last: incident.last.state, allowed: incident.notices }
+  // Some notices need history that the model tracks only in this configuration.
   const watched = system.watched?.(config) ?? config
   const { states } = replay(sameData(watched, config) ? model : system.model(watched), steps)
   const last = states.at(-1) as object

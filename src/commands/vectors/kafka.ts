@@ -1,3 +1,6 @@
+// Generates Kafka's test vectors for `quorate vectors`. The responses come from the strict model, with which `quorate
+// test` checks a live server. Its operations are generators that yield requests, and `simulate` answers those from the
+// model itself, without a server.
 import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
 import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/simulate.ts"
 import { kafkaModel } from "../../oracle/strict/kafka/index.ts"

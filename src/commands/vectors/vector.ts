@@ -5,7 +5,9 @@ export type VectorResponse = Fields & { readonly type: "ok" | "fail" }
 
 /** A request of a client, with every response that a correct system can give. */
 export interface RequestVector extends Fields {
+  /** The client, as in Jepsen's histories. */
   readonly process: number
+  /** The name of the operation, such as `fetch`. */
   readonly f: string
   readonly allowed: readonly VectorResponse[]
 }

@@ -1,3 +1,6 @@
+// Generates ZooKeeper's test vectors for `quorate vectors`. The responses come from the strict model, with which
+// `quorate test` checks a live server. Its operations are generators that yield requests, and `simulate` answers those
+// from the model itself, without a server.
 import { toCanonicalJson } from "../../engine/data.ts"
 import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
 import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
@@ -14,6 +17,7 @@ import { drawRequest } from "./zookeeper-requests.ts"
 
 const paths = ["/a", "/b", "/a/x"]
 const clients = [0, 1]
+/** The ensemble's size, and the optional requests that the imagined server supports. */
 const offer = { servers: 3, create2: true, getChildren2: false, setWatches: false, addWatch: false }
 
 /**

@@ -19,7 +19,8 @@ export function newSearchPool(
   if (startSearch === undefined) return undefined
   const start: Crew["start"] = (memory, properties) =>
     startSearch({ ...referToSystem(system), config, properties, allowedLosses, memory, ...how }, threads)
-  // Each thread memoizes the stages of effects again, so it would slow down a short search.
+  // An effect can consist of memoized stages, and each thread has to fill that cache again. So for such a model the
+  // others do not join at a large level, but only once the search is overdue.
   const hasStages = model.actions.some(({ effect }) => programOf(effect) !== undefined)
   const joinsAt = hasStages && !how.verify ? Number.POSITIVE_INFINITY : largeLevel
   const overdueAt = now() + soloSecondsMax

@@ -48,13 +48,14 @@ export function readInputs(
   return unused.length > 0 ? [...state.described, { unused, notes }] : state.described
 }
 
-/** A script or a resource may quote the output of a tool. */
+/** Whether an input is the saved output of a tool, and not a script or a YAML file that only quotes such output. */
 const isOutput = ({ text }: InputSource): boolean =>
   text !== undefined && !/^#! ?\//.test(text) && isToolOutput(text) && !/^(?:services|apiVersion):/m.test(text)
 
 /**
- * Beside a Compose project, the files that it does not use describe no further server, unless they are named
- * properties.
+ * Reads the files of single servers, such as `server.properties`, among the inputs that are still unused. Beside a
+ * Compose project, such a file counts only if the user has named it. `foundIn` is set for a file that was only found in
+ * a folder.
  */
 function readServers(
   sources: readonly InputSource[],
@@ -89,6 +90,7 @@ function readOutputs(sources: readonly InputSource[], { described, used, errors 
   if (read.length > 0) described.push(shown)
 }
 
+/** Throws if a file that the user has named was not used, or if a folder gave no usable input at all. */
 function refuseUnread(left: readonly InputSource[], { used, errors }: InputReadState): void {
   const named = left.find(({ foundIn }) => foundIn === undefined)
   if (named !== undefined) throw errors.get(named.identity) ?? newUnsupportedFileError(named.text ?? "", named.file)

@@ -92,7 +92,8 @@ export function groupClusters(processes: readonly ConfiguredProcess[]): readonly
 }
 
 /**
- * An ensemble that no address leads to belongs to the clusters that lack one, as `zoo.cfg` does to `server.properties`.
+ * If exactly one cluster lacks a quorum, it gets an ensemble that no address leads to: the one that lists the most
+ * servers. That joins a `zoo.cfg`, which has no host name, to a `server.properties`.
  */
 function withSpare(clusters: readonly ClusterProcesses[], ensembles: Sets): readonly ClusterProcesses[] {
   const spare = ensembles.filter((ensemble) => !clusters.some((cluster) => cluster.ensembles.includes(ensemble)))

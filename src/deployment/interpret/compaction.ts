@@ -42,8 +42,9 @@ function readValue(
 }
 
 /**
- * The limits that the bug `returning-key` sets, shortest first. Each broker cleans by its own defaults, so the worst
- * one counts.
+ * Groups the replicated, compacted topics by their `delete.retention.ms`, shortest first. A replica that is away for
+ * longer can miss a tombstone, and bring a deleted key back (the known bug `returning-key`). Each broker cleans by its
+ * own defaults, so the worst one counts.
  */
 export function computeDowntimeLimits(
   layout: ClusterLayout,

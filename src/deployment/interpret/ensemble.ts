@@ -50,7 +50,8 @@ export function inferEnsemble(
     listed.length > 0 ? withVotes(listed, own, interpretation) : inferFromCount(first, count, interpretation)
   if (listed.length > 0 && count > listed.length) noteUnlisted(listed, own, interpretation)
   const running = new Set(own.flatMap(serverIds))
-  // All servers with the network of their machine are at localhost.
+  // A listed server is down if its host is a service that the files do not start. All servers on the host network share
+  // the name localhost, so there the id decides.
   const down = listed
     .filter((line) => {
       const { host } = parseAddress(line.value)

@@ -51,6 +51,7 @@ export class Interpretation {
     return this.#extremeCase?.rack
   }
 
+  /** Records that an assumption leaves a gap. `says` tells the user what to add to close it. */
   guess(gap: InputGap, says: string): void {
     this.guesses.set(escapeControlCharacters(says), gap)
   }
@@ -66,7 +67,10 @@ export class Interpretation {
     return [...this.#assumed].sort(([, a], [, b]) => rank(a) - rank(b)).map(([says]) => says)
   }
 
-  /** A default of an image or a chart is in no file, so its source is named too. */
+  /**
+   * Lists a setting in the report as read from the input. A default of an image or a chart is in no file, so its source
+   * is named too.
+   */
   take(
     { written, name, file, line, suppliedBy, isAssumed }: InputSetting,
     value: string,

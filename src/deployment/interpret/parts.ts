@@ -70,6 +70,8 @@ export function splitIntoClusters(
   const shown = [...topics.filter(({ cluster }) => cluster === undefined), ...observed, ...defaults]
   const ids = [...replicaIds(topics), ...observed.map(({ id }) => id)]
   const fitting = clusters.filter(({ kafka }) => ids.length > 0 && ids.every((id) => kafka.flatMap(idsOf).includes(id)))
+  // Finds the cluster of a topic, an observed process or a default that names none: by the service that creates it, or
+  // as the only cluster, or as the only one that has all ids in the tools' output.
   const ownerOf = (place: InputLocation): Named | undefined => {
     // A service of a Compose file may create topics.
     const creator = processes.findLast(({ file, line }) => file === place.file && line <= place.line)

@@ -35,9 +35,12 @@ export function buildServers(
 ): ClusterServers {
   const described = buildNodes(parts, interpretation)
   const stated = chooseEnsemble(described, parts, overrides, release, interpretation)
+  // The number of voters in the best or the worst case. It replaces the number that was inferred.
   const other = interpretation.pickExtreme(["voters"], { best: modelSizeMax, worst: 1 })
   const ensemble = stated && other !== undefined ? plainEnsemble(other) : stated
   const controllers = overrides.controllers ?? other
+  // Voters with known ids are placed before brokers are added, so that no assumed broker takes their ids. Other voters
+  // are added afterwards.
   const isShown = ensemble === undefined && showsKraft(described, parts)
   const withQuorum = isShown && hasVoters(described, parts) ? withVoters(described, parts, interpretation) : described
   const sized = withBrokerCount(withQuorum, parts, overrides, interpretation)
@@ -69,6 +72,7 @@ export function buildServers(
     controllers: voters.length,
     onBrokers: voters.some((one) => one.isBroker),
   }
+  // The KRaft configuration is checked for errors only if the files alone decide the quorum.
   const isChecked = (ensemble ?? controllers) === undefined && !isRunning(parts)
   const shared = sharedProcesses(parts)
   const members = isChecked ? checkKraftMembers(parts.kafka.filter((one) => !shared.includes(one))) : []

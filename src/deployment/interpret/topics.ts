@@ -101,6 +101,7 @@ export function buildTopics(
     const { name, partitions = [] } = topic
     const present = own(topic.replicationFactor, parseCount) ?? partitions[0]?.replicas.length
     const replicationFactor = options.replicationFactor ?? present ?? standard.replicas()
+    // A listed topic may have a minimum of its own that the input does not show, as with the output of kcat.
     const hidden =
       topic.file === undefined
         ? undefined
@@ -185,7 +186,10 @@ export function mergeTopics(topics: readonly ConfiguredTopic[]): ReadonlyMap<str
   return new Map(entries)
 }
 
-/** With fewer brokers than the input has, the partitions must be elsewhere. */
+/**
+ * Whether the replica assignments of the input can be used. They cannot if `--brokers` has removed a broker with a
+ * replica.
+ */
 function fitsPlacement({ parts, nodes, overrides }: TopicContext, interpretation: Interpretation): boolean {
   const brokers = new Set(nodes.flatMap(({ id, isBroker }) => (isBroker ? id : [])))
   if ([...replicaIds(parts.topics)].every((id) => brokers.has(id))) return true

@@ -77,6 +77,10 @@ export const stoppedVoters = (nodes: readonly KafkaNode[], { stopped }: ClusterP
 
 const toListVoters = "Add the output of kafka-metadata-quorum describe --status, or --controllers N"
 
+/**
+ * The ids of the voters, from the best evidence: a tool's output, then `controller.quorum.voters`, and then the
+ * processes with the controller role and the number of bootstrap servers. Without any of these, three are assumed.
+ */
 function inferVoterIds(
   nodes: readonly KafkaNode[],
   { observed, kafka }: ClusterParts,
@@ -103,6 +107,7 @@ function inferVoterIds(
     return listed
   }
   const described = nodes.filter(({ isController }) => isController)
+  // Whether the files describe the whole deployment, and not single servers, so that their controllers can be counted.
   const isWhole = described.length > 0 && kafka.some(({ isAlone, count }) => !isAlone && count > 0)
   const addresses = longest === undefined ? 0 : Math.max(voters.length, controllersOf(longest).length - voters.length)
   const count = Math.max(described.length, isWhole && addresses < 2 ? 0 : addresses) || 3

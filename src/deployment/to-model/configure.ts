@@ -27,10 +27,15 @@ export interface OwnSettings {
   readonly preset?: Settings
 }
 
+/**
+ * Builds the model's configuration for a cluster, in which the user's own settings replace what was read. `source` has
+ * the notes and the doubts that the report prints with the result.
+ */
 export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, own: OwnSettings): ConfiguredCluster {
   const { model, config, notes, doubts } = toModelCluster(cluster, use)
   const system = findBuiltInSystem(model)
   const [written, set] = [listSetKeys(system, own.config), listOverriddenKeys(system, own.overrides)]
+  // The part of a configuration that the user has not replaced. Only there can a gap still matter.
   const open = (some: Settings): Settings => dropReplaced(system, some, [...written, ...set], [])
   const read = dropReplaced(system, mergeConfigs(config, own.preset ?? {}), written, set)
   /** As for a requirement of `survive`, a gap matters if the worst cluster that it allows is another one. */

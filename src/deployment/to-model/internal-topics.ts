@@ -10,7 +10,10 @@ import { orderReplicas } from "./reduce.ts"
 import { findModelledValue, type Settings } from "./settings.ts"
 import type { ClusterUse, ConfigPart } from "./use.ts"
 
-/** A model with transactions deletes no records. */
+/**
+ * Whether the model gets group and transaction coordinators. It cannot have them together with events that delete
+ * records.
+ */
 const hasCoordinators = ({ internalTopics, events = [] }: ClusterUse): boolean =>
   internalTopics === "coordinators" && !hasEvent(events, /^(delete-records|apply-retention)$/)
 

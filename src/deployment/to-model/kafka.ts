@@ -39,12 +39,14 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
   const internal = Object.values(internalTopicsOf(layout)).flat()
   // The output of a tool may have only internal topics.
   const own = layout.topics.map((one) => (internal.includes(one) ? { ...one, name: null, partitions: undefined } : one))
+  // A topic without a name stands for those that clients will create with the brokers' defaults.
   const unlisted = own.find(({ name }) => name === null)
   const listed = (unlisted ? [unlisted] : own).map(withinLimits)
   const isNew = (topic: NamedTopic): boolean =>
     !listed.some(
       (one) => one.replicationFactor === topic.replicationFactor && one.minInsyncReplicas === topic.minInsyncReplicas,
     )
+  // In a search, an internal topic is modelled as an ordinary one, if no other topic has its replication settings.
   const asTopics = internal.filter((one) => use.internalTopics === "topics" && canExist(layout, one)).map(withinLimits)
   const { topics, uncleanElection, others } = chooseElection([...listed, ...asTopics.filter(isNew)], events)
   const named = unlisted ? dropTopics(events) : (events ?? [])
@@ -141,8 +143,8 @@ function readTopicDefaults(
 }
 
 /**
- * The model has one setting for all topics: that of a topic which the events name, or else the one that can lose
- * records.
+ * Chooses `unclean.leader.election.enable`, which the model has once for all topics: the value of a topic that the
+ * events name, or else the value that can lose records. `others` has the topics that are left out because they differ.
  */
 function chooseElection(all: readonly NamedTopic[], events: ClusterUse["events"] = []) {
   const words = events.flat()

@@ -23,6 +23,8 @@ export function doubtPresentState(
   const servers = layout.servers.filter(({ kind, seat }) => kind === "broker" || seat !== undefined)
   const texts = events?.map((words) => words.join(" ")) ?? []
   const end = texts.findIndex((text) => !/^(crash|stop|hold)\b/.test(text))
+  // The crashes, stops and holds at the start of an incident can reproduce the present state. `hold` keeps a follower
+  // from fetching.
   const opening = end < 0 ? texts : texts.slice(0, end)
   const opensWith = (server: LayoutServer, ...names: readonly string[]): boolean =>
     names.some((name) => opening.includes(formatEvent(layout, server, name)))
@@ -51,7 +53,10 @@ export function doubtPresentState(
   ]
 }
 
-/** Whether some event may stop a server, which then does not come back with an empty disk. */
+/**
+ * Whether the events may stop a server without a `lose-disk` for it. The model then keeps a disk that an ephemeral
+ * server would lose.
+ */
 function keepsDisk(layout: ClusterLayout, server: LayoutServer, events: readonly EventWords[]): boolean {
   const texts = events.map((words) => words.join(" "))
   const as = (name: string): string => formatEvent(layout, server, name)

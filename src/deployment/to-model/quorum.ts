@@ -53,7 +53,7 @@ export function convertQuorum(
   return { config, notes: [...notes, ...ofRelease], doubts }
 }
 
-/** The events of a broker that hit its controller too, and those that say so. */
+/** Each failure of a broker, with the event that an incident must add to fail the controller of the same node. */
 const combinedFailures = [
   { ofBroker: /^lose-disk$/, ofController: /^lose-controller-disk$/, example: ["lose-disk", "lose-controller-disk"] },
   {

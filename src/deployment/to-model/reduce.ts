@@ -67,6 +67,7 @@ export function reduceCluster(
   const namedBrokers = brokers.filter(({ id, rack }) => words.has(String(id)) || words.has(rack ?? ""))
   const kept = new Set<Partition>()
   const ids = new Set([...namedBrokers.map(({ id }) => id), ...needed])
+  // Adds a partition and its brokers. False if the limits leave no room. The first partition is always kept.
   const keep = (one: Partition): boolean => {
     const added = one.observed?.replicas.filter((id) => !ids.has(id)) ?? []
     const isWithin = kept.size < limits.partitions && ids.size + added.length <= limits.brokers
@@ -82,6 +83,7 @@ export function reduceCluster(
   const leaders = words.has("leader") ? named.map(({ observed }) => observed?.leader) : []
   const distinct = new Set([...namedBrokers.map(({ id }) => id), ...leaders])
   const weakestFirst = all.toSorted((a, b) => countCopies(a) - countCopies(b))
+  // The first pass keeps one partition for each set of settings, and the second one for each placement of them.
   for (const kindOf of [settingsOf, (one: Partition) => `${settingsOf(one)} ${placementOf(one, distinct)}`])
     for (const same of groupBy(weakestFirst, kindOf).values())
       if (!same.some((one) => kept.has(one)) && !same.toSorted((a, b) => a.index - b.index).some(keep))

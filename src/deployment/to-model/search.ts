@@ -34,7 +34,7 @@ const ofBrokers = {
   cuts: 3,
 }
 
-/** How often each may happen in one run. */
+/** How often each fault or client action may happen in one run. */
 const budgets: Readonly<Record<ModelCluster["model"], Settings>> = {
   kraft: { ...ofBrokers, controllerCrashes: 3, controllerStops: 1, electionTimeouts: 2 },
   cluster: { ...ofBrokers, serverCrashes: 2 },

@@ -19,6 +19,7 @@ export interface BuiltImage {
   /** The files that it copies from the context. */
   readonly copies: ComposeMount[]
   readonly notes: InputNote[]
+  /** The current `WORKDIR`, against which the target of a `COPY` is resolved. */
   folder: string
   entrypoint?: readonly string[]
   command?: readonly string[]
@@ -81,6 +82,7 @@ interface Instruction extends InputLocation {
   readonly context: string
 }
 
+/** Applies an instruction other than `FROM` and `ARG` to the current stage. */
 function apply(
   stage: BuiltImage,
   { key, rest, file, line, words, context }: Instruction,
@@ -128,7 +130,10 @@ function parseJsonList(text: string): readonly string[] | undefined {
   }
 }
 
-/** A backslash at the end of a line continues it, also across comments. */
+/**
+ * Splits a Dockerfile into instructions. `shift` is added to their line numbers, for a Dockerfile inside a Compose
+ * file. A backslash at the end of a line continues it, also across comments.
+ */
 function parseInstructions(text: string, shift: number): readonly { key: string; rest: string; line: number }[] {
   const instructions: { key: string; rest: string; line: number }[] = []
   let isContinued = false

@@ -18,8 +18,9 @@ export interface ComposeService extends InputLocation {
 }
 
 /**
- * The server that a service runs, if any. It is ephemeral only with its data in memory: a restart keeps a container's
- * disk.
+ * The server that a service runs, if any. It is ephemeral only with its data in memory, because a restart keeps a
+ * container's disk. `storage` names the volume and the path of its data, so that the caller can find two ZooKeeper
+ * servers that share one data folder.
  */
 export function readServer(
   { name, file, line, layers }: ComposeService,

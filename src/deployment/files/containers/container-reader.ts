@@ -55,7 +55,10 @@ export class ContainerReader {
   readonly inlinedScripts = new Set<readonly string[]>()
   /** The paths at which the server looks for a configuration file. */
   readonly searched = new Set<string>()
-  /** The mounted files with the name `server.properties`, outside the usual folder of Kafka. */
+  /**
+   * The mounted files with the name `server.properties`, outside the usual folder of Kafka. If there is one,
+   * `start-kafka.sh` is assumed to be the user's own script, and not that of wurstmeister's image.
+   */
   readonly strayFiles: readonly string[]
   /** Why a variable that was not used has no effect. */
   whyIgnored: string

@@ -57,12 +57,15 @@ export function readContainer(container: Container): ContainerServer | undefined
     "words" in start ? readDirectSettings(reader, start) : readImageSettings(reader, start, kind)
   const dynamic = kind === "zookeeper" ? [...readDynamicSettings(reader, drafts), ...readMountedId(reader, drafts)] : []
   const last = new Map([...drafts, ...dynamic].map((draft) => [draft.name, draft]))
-  // A setting that is taken as not set has the default of the image. Ids have none that fits several servers.
+  // A setting with an unknown value is treated as unset, so the image's default for the internal topics applies again.
+  // The default id is not restored, because it would give several servers the same id.
   const defaults = drafts.filter(
     ({ name, suppliedBy }) => suppliedBy && /^(offsets|transaction)\./.test(name) && last.get(name)?.isUnknown,
   )
   if (kind === "broker") settleRoles(reader, last)
   noteSources(reader, start, last, kind)
+  // Two checks cover the commands before the start. The first finds named settings whose edits were not applied, and
+  // the second finds code that may change any setting.
   const edited = findEditedNames(start.before, followed)
   const lost = [...edited].filter(isRelevant)
   if (lost.length > 0)

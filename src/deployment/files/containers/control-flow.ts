@@ -43,8 +43,11 @@ export function findUncertainCommands(commands: readonly ShellCommand[]): Readon
   const blocks: { readonly start: number; readonly isOptional: boolean }[] = []
   const optionalEnds = new Map<number, number>()
   const lastChain = commands.findLastIndex((words, at) => !isJoint(words) && !isJoint(commands[at - 1]))
+  // The caller leaves out the server's start. If the list then ends with `&&`, the server starts only if that last
+  // chain succeeds, so `&&` does not make its commands uncertain.
   const isChainNeeded = commands.at(-1)?.[0] === "&&"
   let depth = 0
+  // Whether the current `&&` chain has had a command that may fail.
   let isTested = false
   for (const [at, words] of commands.entries()) {
     const [first = ""] = words
@@ -75,6 +78,7 @@ export function findUncertainCommands(commands: readonly ShellCommand[]): Readon
   return unsure
 }
 
+/** Whether a command is `|`, `||` or `&&`. The parser returns these operators as commands of their own. */
 const isJoint = (words: ShellCommand = []): boolean => /^(\|\|?|&&)$/.test(words[0] ?? "")
 
 /** The `NAME=value` words with which a command sets variables. */

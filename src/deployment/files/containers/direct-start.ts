@@ -44,6 +44,7 @@ export function readDirectSettings(reader: ContainerReader, start: Direct): Star
   const format = start.before.find((command) => command.some((word) => word.includes("kafka-storage"))) ?? []
   const id = format.filter((_, index) => /^(-t|--cluster-id)$/.test(format[index - 1] ?? ""))
   const ids = id.map((word) => expandVariables("cluster.id", word, reader)).filter(({ isUnknown }) => !isUnknown)
+  // The command may call the image's setup script itself. The file then has the settings that this script writes.
   const isConfigured = start.before.some(([program = ""]) => /\/docker\/configure$|\/setup\.sh$/.test(program))
   if (!isConfigured) reader.whyIgnored = "the command starts the server without the image's script"
   const edits = new FileEdits(reader, start.before, (source) =>
@@ -83,6 +84,7 @@ function readOriginal(reader: ContainerReader, { by, before }: Direct, path: str
     /(config|etc\/kafka)\/(kraft\/)?(server|broker|controller|zookeeper)\.properties$/.exec(path) ?? []
   const isSample = name !== undefined && !isMounted
   const isCopied = before.some((words) => words[0] === "cp" && words.some((word) => /^-\w*[raR]|\*/.test(word)))
+  // The file at this path may not be Kafka's untouched sample, so the only mounted `server.properties` is tried.
   const isOpen = by === "broker" && (!isSample || isCopied || reader.image.family === "unknown")
   const found = reader.lines(...paths) ?? (isOpen ? reader.onlyFile() : undefined)
   if (found !== undefined) return found

@@ -38,6 +38,7 @@ export class FileEdits {
   #folder = "/opt/kafka"
   #work = 0
 
+  /** `original` gives the lines of a file before any command has written it. */
   constructor(reader: ContainerReader, commands: readonly ShellCommand[], original: (path: string) => Lines) {
     this.#reading = reader
     this.#original = original
@@ -83,6 +84,10 @@ export class FileEdits {
     return this.#files.get(this.#path(word)) ?? (() => this.#original(expandVariables("", word, this.#reading).value))
   }
 
+  /**
+   * Records the new content of a file. `output` is undefined if the command's output is unknown. Reading the file then
+   * reports it as missing, or adds a note if the command only appended to it.
+   */
   #write(word: string, output: (() => Lines) | undefined, mode: "add" | "replace" | "edit", edit: EditCertainty): void {
     const path = this.#path(word)
     const before = this.#file(word)

@@ -23,7 +23,8 @@ export function detectServerKind(reader: ContainerReader, start: ServerStart): "
   const names = `${name} ${container.name ?? ""}`.toLowerCase()
   if (ofTools.test(names)) return undefined
   const variables = [...reader.variables.values()].filter(({ value }) => value !== "ignored")
-  // A file of variables is often shared by all services, so it counts only if a name fits too.
+  // Counts the variables that are typical of a kind of server. An `env_file` is often shared by all services, so its
+  // variables count only if the name of the image or the container fits too.
   const countMarks = (isMark: (variable: ContainerVariable) => boolean, fitting: RegExp): number => {
     const fits = fitting.test(names)
     return variables.filter((one) => isMark(one) && (fits || /\.ya?ml$/.test(one.file) || one.file === container.file))

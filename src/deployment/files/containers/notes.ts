@@ -13,7 +13,7 @@ const isKafka4 = ({ family, tag, title }: ContainerImage): boolean =>
 const needsZooKeeper = (settings: ReadonlyMap<string, DraftSetting>): boolean =>
   settings.has("zookeeper.connect") && !settings.has("process.roles")
 
-/** Says where the image, the command or a mount hides settings. */
+/** Says where the image, the command or a mount hides settings. `last` has the final draft of each setting, by name. */
 export function noteSources(
   reader: ContainerReader,
   start: ServerStart,
@@ -65,7 +65,10 @@ export function noteSources(
       )
 }
 
-/** The names with dots in the commands that may edit a file in a way that is not followed. */
+/**
+ * The words that may be names of settings, in those commands before the server's start that edit a file and are not in
+ * `followed`. The values that were read for these settings may be outdated.
+ */
 export function findEditedNames(
   before: readonly ShellCommand[],
   followed: ReadonlySet<ShellCommand> = new Set(),

@@ -26,7 +26,8 @@ export function mayNameFile(reader: ContainerReader, word: string, path: string)
 
 /**
  * Names the first shell code before a start that may change any setting, and whose effect is not known. `path` is the
- * server's file.
+ * server's file. `before` has the commands before the start, and `followed` those whose edits are already applied.
+ * `followed` is undefined if the image's script starts the server, because no edits are applied then.
  */
 export function findOpaqueCode(
   reader: ContainerReader,

@@ -17,7 +17,10 @@ import { parseCommands } from "./shell.ts"
 /** A simple command. */
 export type ShellCommand = readonly string[]
 
-/** How a container starts its server, if it starts one. */
+/**
+ * How a container starts its server, if it starts one. `before` has the commands that run first, and may edit its
+ * configuration.
+ */
 export type ServerStart =
   /** It runs the image's own script. */
   | { readonly by: "image"; readonly before: readonly ShellCommand[] }
@@ -95,14 +98,21 @@ export function readCommands(reader: ContainerReader): readonly ShellCommand[] {
   return commands
 }
 
-/** A script is judged by its name, and an entry point also by the program that it gets. */
+/**
+ * Whether a command only prepares or uses a cluster, and so starts no server. A script is judged by its name, and an
+ * entry point also by the program that it gets.
+ */
 function isHelping([program = "", next = ""]: ShellCommand): boolean {
   const name = posix.basename(program)
   if (name === "" || (/entrypoint/.test(name) && helping.test(posix.basename(next)))) return true
   return helping.test(name) && !/^(start|run|launch)[-_.](?!.*(topic|connect|mirror|consum|produc|test))/.test(name)
 }
 
-/** A command, with the commands of `sh -c` and of mounted scripts in its place. */
+/**
+ * A command, with the commands of `sh -c` and of mounted scripts in its place. `scripts.unread` collects the calls of
+ * scripts that are not among the inputs, since one of them may start the server. `scripts.seen` keeps a script from
+ * being inlined twice.
+ */
 function inlineScripts(
   all: ShellCommand,
   reader: ContainerReader,
@@ -205,11 +215,15 @@ function forgetUnexported(before: readonly ShellCommand[], reader: ContainerRead
     if (/^(KAFKA|ZOO)/.test(name)) forget(name, reader)
 }
 
+/** Marks the value of a variable as unknown. */
 function forget(name: string, reader: ContainerReader): void {
   reader.variables.set(name, { ...expandVariables(name, "", reader), isUnknown: true })
 }
 
-/** A word of a command, with the values of the container's variables in it. */
+/**
+ * A word of a command, with the values of the container's variables in it. `name` only labels the result, and is empty
+ * where the caller needs just the value.
+ */
 export function expandVariables(
   name: string,
   text: string,

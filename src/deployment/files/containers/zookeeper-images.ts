@@ -5,7 +5,10 @@ import type { ImageFamily } from "../../../formats/spec/images.ts"
 import type { ContainerReader } from "./container-reader.ts"
 import { type DraftSetting, isCountable } from "./environment.ts"
 
-/** The lines of `zoo.cfg` that a list in a variable stands for. */
+/**
+ * The lines of `zoo.cfg` that a list in a variable stands for. If the list is unknown, the result is one unknown
+ * `server.1`, so that the report gets a note about the variable.
+ */
 function expandList(
   reader: ContainerReader,
   variable: string,

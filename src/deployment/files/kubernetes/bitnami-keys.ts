@@ -52,6 +52,11 @@ const foreignKeys =
   words(`apiVersion services replicas brokers configurationOverrides imageTag controller.replicas broker.replicas
   bookkeeper nodePools kafkaConfig cluster statefulset strimzi shards kafkaHeapOptions envOverrides`)
 
+/**
+ * Whether a mapping has values for Bitnami's Kafka chart. Bitnami's image proves that, and another chart's key or image
+ * rules it out. Otherwise it takes one key that only this chart has, or several weaker signs. `isNested` says that the
+ * mapping is under the key `kafka`, which is such a sign.
+ */
 function fits(root: YamlPart, isNested: boolean): boolean {
   const has = (path: string): boolean => valueAt(root, path) !== undefined
   const image = valueAt(root, "image.repository")?.text ?? root.at("image")?.text

@@ -31,6 +31,7 @@ export function readConfluent(inventory: ResourceInventory): void {
   const kafkas = inventory.of(kafkaType)
   const regions = findRegions(kafkas, inventory)
   const [first] = regions
+  // The name of the one cluster that spans several regions, if there is one.
   const stretched = first && inventory.clusterOf(first)
   if (first !== undefined)
     inventory.note(
@@ -55,6 +56,7 @@ export function readConfluent(inventory: ResourceInventory): void {
     const cluster = joined(controller)
     if (cluster !== undefined && !inventory.taken.has(controller)) addControllers(controller, cluster, inventory)
   }
+  // If every Kafka uses KRaft alone, the Zookeeper resources belong to no cluster, and are not read.
   const isLeftOver = kafkas.length > 0 && kafkas.every((kafka) => controllerOf(kafka, inventory) && !endpointOf(kafka))
   for (const servers of isLeftOver ? [] : inventory.of(zooKeeperType)) {
     const list = servers.root.at("spec", "peers") ?? servers.root.at("spec", "configOverrides", "peers")

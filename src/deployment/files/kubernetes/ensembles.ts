@@ -5,7 +5,7 @@ import { type ConfiguredProcess, type InputNote, type InputSetting, isRelevant, 
 import type { ResourceInventory } from "./inventory.ts"
 import { parseSettings, resolveSettings } from "./parts.ts"
 
-/** The note for a `zookeeper.connect` with one name, which is usually that of a Service. */
+/** The note for a `zookeeper.connect` with one name. That is usually a Service, which hides the number of servers. */
 export const newSingleAddressNote = (at: InputSetting): InputNote => ({
   ...locationOf(at),
   says: "zookeeper.connect has one name, and any number of servers may be behind it. Pass ZooKeeper's resources too, or --zookeeper N",

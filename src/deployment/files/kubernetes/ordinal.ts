@@ -29,12 +29,15 @@ export function withOrdinal(script: string, pod: string, variables: readonly Con
   const ordinal = /-(\d+)$/.exec(pod)?.[1]
   if (ordinal === undefined) return script
   const known = variables.filter(({ isUnknown }) => !isUnknown)
+  // The script is rewritten statement by statement. `names` has the variables that hold the pod's name, `derived` those
+  // that hold a number computed from its ordinal, and `constants` those with another known value.
   const names = new Set(["HOSTNAME", ...known.filter(({ value }) => value === pod).map(({ name }) => name)])
   const constants = new Map(known.map(({ name, value }) => [name, value]))
   const derived = new Map<string, string>()
   const normalized = normalizeDefaults(withoutDetours(script))
   const { conditional, computed } = classifyVariables(normalized)
   const assigned = new Set(variables.map(({ name }) => name))
+  // Set after `eval` or `source`, which may have assigned any variable.
   let hasHiddenCode = false
   for (const name of computed) constants.delete(name)
   const assign = (name: string, text: string, isDerived: boolean): void => {

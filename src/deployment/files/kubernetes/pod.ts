@@ -70,7 +70,9 @@ export class Pod {
   }
 
   /**
-   * The file that the only init container with the same volume writes. The functions of a script may run in any order.
+   * The lines that an init container writes to a path of the container `part`, through a shared volume. Undefined if
+   * several init containers mount that volume, or if the script defines functions, because the order of the edits is
+   * then unknown.
    */
   #prepared(part: YamlPart, path: string): readonly ContainerFileLine[] | undefined {
     const mount = this.volumes.mountAt(part, path)

@@ -101,7 +101,10 @@ function slim(resource: KubernetesResource): KubernetesResource {
   return { ...resource, root: new YamlPart(file, line, { entries }) }
 }
 
-/** The pods of an operator get their settings in ways that their own resources do not show. */
+/**
+ * Rejects input that has an operator's broker pods without the operator's own resource, such as `Kafka`. The pods alone
+ * do not show their settings.
+ */
 function refuseWithoutOperator(inventory: ResourceInventory): void {
   if (inventory.clusters.size > 0) return
   const isBroker = (one: KubernetesResource): boolean =>

@@ -43,6 +43,7 @@ export function readStrimzi(inventory: ResourceInventory): void {
     if (kafkas.length === 0) throw newInputError(pool, `expected ${missing}, found none. Pass it too: ${getAll}`)
     if (ofKafka === undefined) inventory.note(pool, `${missing} is not in the files, so the pool is ignored`)
     const twin = ofKafka?.get(pool.name)
+    // This call is made only for its error: it throws if two pools of one cluster have the same name and both fit.
     if (twin !== undefined) resolveReference([twin, pool], { ...pool, namespace: undefined })
     ofKafka?.set(pool.name, pool)
   }
@@ -185,8 +186,8 @@ function addGroup(
 }
 
 /**
- * A controller uses one volume: that with `kraftMetadata`, or that with the lowest id
- * (`con-config-storage-kraft.adoc`).
+ * The place that declares a volume of the pods as ephemeral, if any. A controller uses one volume: that with
+ * `kraftMetadata`, or that with the lowest id (`con-config-storage-kraft.adoc`).
  */
 function ephemeralIn(
   storage: YamlPart | undefined,

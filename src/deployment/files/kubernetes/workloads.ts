@@ -71,6 +71,7 @@ function isCovered(resource: KubernetesResource, inventory: ResourceInventory): 
 
 const isRack = (name: string): boolean => /^broker\.rack$|_RACK$|^RACK_/.test(name)
 
+/** Whether several ZooKeeper pods have no `server.N` lines, so that nothing shows that they form one ensemble. */
 const isUnlisted = ({ pods, contained: { kind, settings } }: WorkloadServer): boolean =>
   kind === "zookeeper" && pods.length > 1 && !settings.some(({ name }) => name.startsWith("server."))
 
@@ -136,12 +137,15 @@ function addServer(
     ...(version && { version }),
     ...(ephemeral && { ephemeral: locationOf(ephemeral) }),
   }
-  // A cluster's id is a Secret in most charts, and the addresses show as well which pods belong together.
+  // A note that a value is unknown is dropped if the value is not needed: the pods' ids were inferred, a broker with
+  // ZooKeeper has no voters, or it is the cluster's id. That id is a Secret in most charts, and the addresses also show
+  // which pods belong together.
   const isResolved = (name: string): boolean =>
     /CLUSTER_ID$|^cluster\.id$/.test(name) ||
     (ids !== undefined && (isId(name) || /(BROKER|NODE|SERVER|MY)_ID(_COMMAND)?$/.test(name))) ||
     (id === "broker.id" && name.endsWith("QUORUM_VOTERS"))
   const notes = [...pod.notes, ...contained.notes, ...edited]
+  // A rack with an unknown value means that the brokers get it from their nodes. `assignZones` takes over that note.
   const awareness = notes.find((note) => note.names?.some(isRack) && !note.isIgnored)
   for (const note of notes) {
     const { names = [] } = note

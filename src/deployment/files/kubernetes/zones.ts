@@ -75,7 +75,11 @@ export interface PodPlacement {
   readonly awareness?: (InputLocation & { readonly labels?: readonly string[] }) | undefined
 }
 
-/** Gives processes their zones, from the nodes of their pods or from the zone that they are pinned to. */
+/**
+ * Gives processes their zones, from the nodes of their pods or from the zone that they are pinned to. The process is
+ * split into one for each zone. The zone becomes `broker.rack` if the brokers are rack-aware, and otherwise the setting
+ * `zone`, which Kafka does not see.
+ */
 export function assignZones(
   process: ConfiguredProcess,
   placement: PodPlacement,

@@ -40,7 +40,10 @@ export class ClusterCollector {
     if (!this.#notes.has(says)) this.#notes.set(says, { file, line, says, ...(gap && { gap }) })
   }
 
-  /** Takes the brokers' value that the output for a topic shows. The brokers' own output wins over it. */
+  /**
+   * Records a broker default that `kafka-configs` shows among the synonyms of a topic's setting. The output for the
+   * brokers themselves wins over it.
+   */
   behindTopic(setting: InputSetting): void {
     const { name, value } = setting
     if ((this.#behindTopics.get(name)?.value ?? value) !== value)

@@ -68,8 +68,8 @@ export class ConfigsReader {
   }
 
   /**
-   * `grep` drops the headings. A value that comes from a broker is the brokers' default, also in the output for a
-   * topic.
+   * Records a setting that has no heading before it. `grep` drops the headings. A value that comes from a broker is the
+   * brokers' default, also in the output for a topic.
    */
   #takeLoose(setting: InputSetting, source: string): void {
     const { name, value, file, line } = setting

@@ -60,7 +60,7 @@ export class KcatReader {
     this.#brokerCount = brokerCount
   }
 
-  /** The output is cut off until it has counted its topics. */
+  /** Starts a listing in text form. It counts as truncated until the line with the number of topics is read. */
   #beginText(brokerCount: number, place: InputLocation): void {
     this.#begin(brokerCount)
     this.#topicsLeft = { count: 1, place }
@@ -110,6 +110,7 @@ export class KcatReader {
     return true
   }
 
+  /** Builds a partition from kcat's fields. Undefined if they are inconsistent, as in a truncated line. */
   #whole(index: number, leader: number, all: string, inSync: string): ObservedPartition | undefined {
     const replicas = this.#collector.topics.ids(all)
     const isr = this.#collector.topics.ids(inSync)
@@ -124,6 +125,7 @@ export class KcatReader {
         place,
         "kcat may leave out replicas that are down. Pass the output of kafka-topics --describe instead",
       )
+    // A replica on a broker that is not listed is down, but only a complete list of brokers proves that.
     if (this.#brokers.size !== this.#brokerCount) return
     for (const id of partition.replicas) {
       if (this.#brokers.has(id) || this.#down.has(id)) continue

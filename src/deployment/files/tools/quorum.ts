@@ -148,8 +148,8 @@ export class QuorumReader {
 }
 
 /**
- * A voter that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node
- * lags.
+ * Whether a node counts as up: an observer has fetched, or a voter has caught up, within the fetch timeout. A voter
+ * that is far behind cannot help to commit, even if it runs. Undefined if the table has no times and the node lags.
  */
 export function keepsUp(replica: VoterProgress, leader: VoterProgress): boolean | undefined {
   if (replica === leader) return true

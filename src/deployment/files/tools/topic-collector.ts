@@ -34,6 +34,9 @@ interface Topic extends InputLocation {
   readonly partitions: ObservedPartition[]
   /** From `kafka-configs`. */
   settings?: readonly InputSetting[]
+  /**
+   * Set if Confluent's observers were removed from the replicas, so that the heading's replication factor is too high.
+   */
   hasObservers?: true
 }
 

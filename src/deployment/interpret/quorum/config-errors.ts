@@ -1,4 +1,8 @@
 // Finds the voters that cannot join their quorum because of a configuration error, such as a wrong id, host or port.
+//
+// A member is a process with its own list of voters (`entries`). A link is one member's address for one voter. An error
+// is certain if nothing outside the input, such as DNS or a script, can make the configuration work. Otherwise it is
+// only suspected.
 
 import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { LayoutServer } from "../../layout.ts"

@@ -1,4 +1,8 @@
 // Checks whether the address that one quorum member has for another really leads to that member.
+//
+// An error is certain if the input proves it, and suspected if something outside the input, such as DNS, can make the
+// address work. In a member's `network`, `joined` has its Compose networks, and `published` maps each port of the
+// machine to a port of the container. A process that only a server's own file describes has no `network`.
 
 import { joinTruncated } from "../../../support/nearest.ts"
 import type { Interpretation } from "../interpretation.ts"
@@ -18,7 +22,7 @@ export function leadsTo(from: QuorumMember, { host }: VoterEntry, to: QuorumMemb
   return from === to || (from.process !== to.process && !isApart(from.process, to.process))
 }
 
-/** Why a member does not reach a voter at the address in its list. */
+/** Why a member does not reach a voter at the address in its list. Undefined if no error is found. */
 export function checkLink(
   from: QuorumMember,
   entry: VoterEntry,
@@ -42,6 +46,7 @@ export function checkLink(
   }
   const other = members.find((one) => leadsTo(from, entry, one))
   if (other !== undefined) return newCertainError(entry, describeWrongTarget(entry, other))
+  // The host names no container. It may be the machine, which forwards its published ports to the voter.
   const isOfMachine = /[.:]/.test(host) || own.extraHosts?.has(host)
   const inner = network.stack === "host" ? ports : ports.map((port) => network.published?.get(port))
   if (!isOfMachine || !inner.every(Boolean)) return newSuspectedError(entry, describeUnknownHosts(from, members))

@@ -1,5 +1,8 @@
 // A broker picks one address of `zookeeper.connect` at random. Unless all of them lead to one ensemble, each group of
 // brokers elects its own controller before anything fails. The model has one ensemble, so these notes prevent a ✓.
+//
+// `parts.ensembles` has the ensembles that the brokers use. If no address leads to any, one was chosen among
+// `parts.candidates`.
 import { joinTruncated } from "../../../support/nearest.ts"
 import { type ConfiguredProcess, sampleDataDir } from "../../files/setting.ts"
 import { type PeerAddress, serverLines, zooKeeperOf } from "../addresses.ts"

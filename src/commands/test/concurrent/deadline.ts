@@ -59,7 +59,7 @@ export class PhaseDeadline {
   }
 }
 
-/** Says whether so many milliseconds have passed since this call. */
+/** Returns a function that says whether so many milliseconds have passed since this call. */
 export function startTimer(milliseconds: number): () => boolean {
   const end = performance.now() + milliseconds
   return () => performance.now() > end

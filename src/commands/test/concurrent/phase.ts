@@ -44,7 +44,11 @@ const faultTimeouts = 12
 /** Request timeouts left after an interrupt or a failure. Recovery gets more, because the cleanup needs the servers. */
 const graceTimeouts = { recovery: 3, finish: 0.3 }
 
-/** Lets clients work at once, during the user's faults if there are any, and then reads all that they wrote. */
+/**
+ * Lets clients work at once, during the user's faults if there are any, and then reads all that they wrote. The history
+ * has two size limits: at `isLong` the clients stop, which leaves room for the final reads, and at `isEnded` it takes
+ * no more lines.
+ */
 export class WorkloadRunner {
   readonly #outcome: PhaseOutcome = { recoveries: 0 }
   readonly #workload: ConcurrentWorkload
@@ -63,6 +67,7 @@ export class WorkloadRunner {
     this.#faultTimeout = faultTimeouts * options.timeout
   }
 
+  /** Runs all stages. If they did not finish for no known reason, `isAlive` tells whether a server has died. */
   async run(isAlive: () => Promise<boolean>): Promise<PhaseOutcome> {
     const outcome = this.#outcome
     try {

@@ -38,7 +38,10 @@ export function createUncheckedResults(properties: LiveProperties, reason: strin
   return { row, divergences: [], requests: 0, isUndecided: false }
 }
 
-/** Checks a history, and counts the responses that each rule was checked against. */
+/**
+ * Checks a history, and counts the responses that each rule was checked against. The first of `lines` is the header. A
+ * checker without `judgesAll` stops at its first violation, so later lines do not count as checked.
+ */
 export function createConcurrentResults(
   properties: LiveProperties,
   lines: readonly string[],
@@ -114,6 +117,10 @@ const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
 /** A text of the checker, with `…` for the prefix that all names of a test have. */
 const abbreviate = (text: string): string => printable(text.replaceAll(prefixes, "…"))
 
+/**
+ * Turns a violation into a divergence. `promise` is the violated property, `operation` has the impossible response, and
+ * `matters` has the operations that conflict with it.
+ */
 function describeViolation(
   { promise, operation, matters, allowed }: HistoryViolation,
   { rules }: LiveProperties,

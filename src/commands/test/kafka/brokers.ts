@@ -74,7 +74,10 @@ export class TestedBrokers {
     }
   }
 
-  /** No name of one link begins with the topic of another one. `isOver` ends its waiting. */
+  /**
+   * Creates the link of one run. Its topic ends with `t`, so that no name of one link begins with the topic of another,
+   * and a run can remove its own names by prefix. `isOver` ends the link's waiting.
+   */
   newLink(isOver: () => boolean = () => false, without: readonly string[] = []): KafkaRunLink {
     this.#links += 1
     return new KafkaRunLink(this, `${this.prefix}-${this.#links}t`, isOver, without)
@@ -111,6 +114,7 @@ export class TestedBrokers {
 
   /**
    * Whether the next request will arrive well before the login ends, and before the broker calls the connection idle.
+   * `loginAge` is the share of the SASL session's lifetime that has passed.
    */
   isFresh({ isOpen, loginAge, idleTime }: KafkaConnection): boolean {
     return (

@@ -35,7 +35,10 @@ export class ConnectionPool {
     return connection
   }
 
-  /** A quota holds for all connections of a user, and old versions and writes with acks=0 do not announce its delay. */
+  /**
+   * Set if any request of the test was throttled during this run. A quota holds for all connections of a user, and old
+   * versions and writes with acks=0 do not announce its delay.
+   */
   get throttling(): BlockedError | undefined {
     return this.#brokers.throttledUntil > this.#start ? new BlockedError("a quota delayed the response") : undefined
   }
@@ -53,6 +56,10 @@ export class ConnectionPool {
     for (const connection of this.#all) connection.close()
   }
 
+  /**
+   * The setting that explains why a broker closed a connection, if any. `loginAge` is the share of the SASL session's
+   * lifetime that has passed, and `idleTime` the milliseconds since the last response.
+   */
   #closing({ loginAge, idleTime }: KafkaConnection): BlockedError | undefined {
     if (loginAge >= 1)
       return new BlockedError("the SASL session expired while the request was in flight (connections.max.reauth.ms)")
@@ -65,6 +72,7 @@ export class ConnectionPool {
     )
   }
 
+  /** Waits for the throttle time that the broker has announced, because it reads no request before then (KIP-219). */
   async #obey(connection: KafkaConnection): Promise<void> {
     if (this.waited + connection.throttleTime > maxThrottleTimeouts * this.#brokers.timeout)
       throw new BlockedError(`a quota throttles the client for more than ${maxThrottleTimeouts} times --timeout`)

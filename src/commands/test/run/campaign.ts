@@ -49,6 +49,10 @@ export class TestCampaign {
     this.#options = options
   }
 
+  /**
+   * Generates and runs cases until the runs or the budget are used up. Later runs leave out the `spoilers`, which are
+   * commands that end most runs early, and the API versions that never got a response.
+   */
   async explore(): Promise<void> {
     const { features, seed, runs, parallel } = this.#options
     const suites = createSuites(this.#target, features)

@@ -16,6 +16,7 @@ const shrinkingTime = 15_000
 export interface ExamineLimits {
   /** Milliseconds that a read may lag. */
   readonly lagTimeout: number
+  /** Whether the test has already found a violation of this rule, so that a read need not wait long for it again. */
   readonly isBroken: (rule: string) => boolean
   readonly isOver: () => boolean
 }

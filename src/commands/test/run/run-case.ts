@@ -129,6 +129,7 @@ export class CaseRunner {
     return next.value
   }
 
+  /** Sends one request and checks its response. Undefined if there is no response to hand back, which ends the call. */
   async #exchange(exchange: StrictExchange, age: number): Promise<ExchangeFields | undefined> {
     try {
       const { answer, via, checks, surplus = [] } = await this.#settled(exchange, age)
@@ -151,6 +152,7 @@ export class CaseRunner {
           })
       }
       this.#lines.push(lineAbout())
+      // If a write fails its first check, the model no longer knows whether it took effect.
       this.#isStateUnknown = exchange.writes === true && checks[0]?.isKept === false
       return answer
     } catch (error) {
@@ -199,6 +201,7 @@ export class CaseRunner {
     this.#isStateUnknown = !blocker.isHarmless
   }
 
+  /** Checks that a response has no surplus `bytes` after its last field. */
   #checkEnd({ request }: DivergenceLine, via: string, bytes: number): void {
     const rule = surplusRules["answers-end-with-their-last-field"]
     this.#listener.onMessage?.(via, true)

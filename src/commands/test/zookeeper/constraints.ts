@@ -29,8 +29,8 @@ export const createUpgradeRequest = (path: string): ZooKeeperWireRequest =>
   requests.operation({ f: "create", path, value: "", ephemeral: true })
 
 /**
- * ZooKeeper does not tell. But only the end of a global session takes a zxid. `path` must exist. Throws
- * `ConnectionError`.
+ * Finds out whether the servers use local sessions. No request shows that, but only closing a global session takes a
+ * zxid. `path` must exist. Throws `ConnectionError`.
  */
 export async function probeSessionKind(dialer: EnsembleDialer, path: string): Promise<SessionKind> {
   const endAfter = async (request: ZooKeeperWireRequest) => {

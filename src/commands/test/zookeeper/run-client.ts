@@ -28,6 +28,7 @@ export class ZooKeeperRunClient implements TestRunClient {
   readonly #root: string
   /** The opcodes that all runs have used. */
   readonly #used: Set<string>
+  /** The sessions of this run, by the numbers that the model gives them. */
   readonly #lines = new Map<number, TestSession>()
   /** The zxid of the last write that succeeded. */
   #lastWrite = 0
@@ -115,12 +116,16 @@ export class ZooKeeperRunClient implements TestRunClient {
     return this.#lines.get(session) as TestSession
   }
 
+  /** Remembers the zxid of a successful write, so that a later sync can wait until its server has applied it. */
   #written(reply: ZooKeeperWireReply): ZooKeeperWireReply {
     if (reply.error === undefined) this.#lastWrite = Math.max(this.#lastWrite, reply.zxid)
     return reply
   }
 
-  /** Most calls use create and getChildren2. The usual clients never put a create2 into a multi. */
+  /**
+   * Sends an operation on the tree. An odd `age` selects create2 and getChildren, and an even one create and
+   * getChildren2, as far as the server offers them. The usual clients never put a create2 into a multi.
+   */
   async #operate(
     { session, operation }: StrictZooKeeperOperations["get"]["request"],
     age: number,
@@ -159,7 +164,10 @@ export class ZooKeeperRunClient implements TestRunClient {
     )
   }
 
-  /** A server that closes the connection has refused too. */
+  /**
+   * Tries to resume a session in a way that the server must refuse, such as with a wrong password. A server that closes
+   * the connection has refused too.
+   */
   async #resumeInVain({
     session,
     server,

@@ -52,8 +52,8 @@ export class TestSession {
   }
 
   /**
-   * It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the
-   * cut.
+   * Whether the session was disconnected for so long that the server may have ended it. Its last ping was up to a sixth
+   * of the timeout before the cut.
    */
   get mayHaveExpired(): boolean {
     return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.handshake?.timeout ?? 0)) / 3
@@ -79,6 +79,10 @@ export class TestSession {
     }
   }
 
+  /**
+   * Waits briefly for the `awaited` watch events, and returns all events so far. They are then forgotten, unless `keep`
+   * is set. `late` has the awaited events that arrived only after the session's last response.
+   */
   async events({
     awaited,
     keep,
@@ -94,6 +98,7 @@ export class TestSession {
     return { events, late: without(notYet, without(awaited, events)) }
   }
 
+  /** Drops the connection and leaves the session open, so that it can be resumed. */
   cut(): void {
     this.#greeted?.connection.close()
     this.#cutAt = performance.now()

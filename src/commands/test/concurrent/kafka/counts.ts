@@ -51,7 +51,10 @@ export function countProgress(operations: readonly RecordedKafkaOperation[]): {
   }
 }
 
-/** For each property, the number of responses that could have violated it. */
+/**
+ * For each property, the number of responses that could have violated it. The second argument is the configuration in
+ * the history's header. `gaps` is set there if the first phase has already found gaps in the offsets.
+ */
 export function countChecks(
   operations: readonly RecordedKafkaOperation[],
   { uncleanElection, gaps }: Readonly<Record<string, unknown>>,

@@ -38,6 +38,8 @@ export class KafkaWorkload implements ConcurrentWorkload {
     const { history, hasFaults, isViolated, note } = this.#assignment
     this.#created = await createTopics(this.#brokers, this.#admin, deadline)
     const { config } = this.#created
+    // If the first phase has found gaps in the offsets, the checker is told to accept them, so that the report does not
+    // show the same difference twice.
     const gaps = isViolated("offsets-have-no-gaps") && { gaps: true, compaction: false }
     history.describe({ config: { ...config, ...gaps, reset: "earliest" } })
     if (hasFaults && config.replicationFactor === 1) note(oneReplica)

@@ -66,7 +66,10 @@ export async function createTopics(
   return { partitions: [...inSync.keys()] as unknown as WorkloadPartitions, inSync, config }
 }
 
-/** With ZooKeeper, only the controller creates topics. So each try goes to the next broker. */
+/**
+ * Creates a topic, at first with settings that keep every record. Each time the server rejects the settings, the next
+ * attempt asks for less. With ZooKeeper, only the controller creates topics. So each try goes to the next broker.
+ */
 async function create(router: KafkaRouter, topic: string, form: TopicTemplate, deadline: PhaseDeadline): Promise<void> {
   const durable = {
     "min.insync.replicas": `${Math.min(2, form.replicationFactor)}`,

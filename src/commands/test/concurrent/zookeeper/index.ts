@@ -29,7 +29,8 @@ const oneServer =
   "nothing, unless it runs with forceSync=no and its machine loses power."
 
 /**
- * The fields of responses, with the rules of the first phase about them. The checker stops at the first wrong field.
+ * The fields of responses, each with the rules of the first phase about it. If one of these rules was violated, the
+ * field is left out of the history, because the checker would stop at that known difference and check nothing else.
  */
 const rulesAbout = {
   zxid: ["answers-carry-the-newest-zxid", "multi-has-one-zxid", "zxids-rise"],

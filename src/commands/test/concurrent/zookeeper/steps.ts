@@ -64,6 +64,10 @@ export const steps: fc.Arbitrary<ZooKeeperClientStep> = fc.record({
   pause: fc.integer({ min: 5, max: 60 }),
 })
 
+/**
+ * The request of a step, on a node below `root`. A multi sets no watch, so it reuses the random flag `watch` to choose
+ * among its variants.
+ */
 export function createOperation(
   { f, path, other, version, ephemeral, sequential, watch, own }: ZooKeeperClientStep,
   root: string,

@@ -27,13 +27,19 @@ export interface ZooKeeperClientWork {
   readonly isOver: () => boolean
 }
 
-/** One client at work. If it loses its server, it tries one after the other. */
+/**
+ * Runs the generated steps of one client until the work is over. If the client loses its server, it tries one after the
+ * other. `move` drops the connection and keeps the session, `expire` also stays away until the session has expired, and
+ * `close` ends the session.
+ */
 export async function work(
   client: ZooKeeperClient,
   { seed, name, servers, root, uses, mayExpire, isOver }: ZooKeeperClientWork,
 ): Promise<void> {
   let written = 0
+  // A step with `isCut` drops its connection before the response arrives, and is then repeated with a new value.
   let unanswered: ZooKeeperClientStep | undefined
+  // The pipelined requests that still wait for their responses.
   const open: Promise<unknown>[] = []
   for (const generated of generateForever(steps, seed)) {
     const next: ZooKeeperClientStep = unanswered ?? restrictToFeatures(uses, generated)

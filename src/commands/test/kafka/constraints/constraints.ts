@@ -55,7 +55,10 @@ const activities: Readonly<Record<string, readonly Activity[]>> = {
 const findFeatureBlocker = ({ blockers }: ClusterConstraints, feature: string): string | undefined =>
   blockers.creation ?? (activities[feature] ?? ["records"]).map((activity) => blockers[activity]).find(Boolean)
 
-/** Each run of the first phase has a topic of its own. The second phase needs only one, so it may leave that. */
+/**
+ * What keeps the test from a feature. Each run of the first phase creates a topic, so it also needs the right to delete
+ * topics. The second phase creates so few that it may leave them behind.
+ */
 export const findTestBlocker = (constraints: ClusterConstraints, feature: string): string | undefined =>
   findFeatureBlocker(constraints, feature) ?? (feature === "concurrency" ? undefined : constraints.blockers.deletion)
 

@@ -55,6 +55,7 @@ async function tryCoordinator(
   if (isRetriable(await write()) && cause !== undefined) throw cause
 }
 
+/** The first of `timeouts` that does not get the error `refused`. `limits` names the settings for the message. */
 async function findAcceptedTimeout(
   refused: string,
   limits: string,

@@ -26,6 +26,8 @@ export async function probeConstraints(brokers: TestedBrokers, shouldStop: () =>
   }
   try {
     await findBlocker(() => readSettings(link))
+    // Deleting a topic that does not exist shows whether the user may delete. If not, the probe only validates its
+    // requests, so that it leaves no topic behind.
     await tryDeleting("missing")
     const creates = blockers.deletion === undefined
     blockers.creation = await findBlocker(async () => {
@@ -94,7 +96,10 @@ async function deleteTopic(link: KafkaRunLink, calls: KafkaCalls, other: string 
     throw new BlockedError("delete.topic.enable=false")
 }
 
-/** A write with acks=0 cannot show why it is refused, so this must be known before. */
+/**
+ * Throws `BlockedError` if new topics would drop or reject records, or if an ACL forbids writing or reading. A write
+ * with acks=0 cannot show why it is refused, so this must be known before.
+ */
 async function tryRecords({ brokers: { constraints, hasAuthorizer } }: KafkaRunLink, calls: KafkaCalls): Promise<void> {
   const { unsuited } = constraints
   const stays = "and the server does not let the test change it"

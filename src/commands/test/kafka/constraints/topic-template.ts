@@ -61,7 +61,10 @@ function listTemplates(usual: TopicTemplate, brokers: number): readonly TopicTem
   )
 }
 
-/** The form with the numbers that the server chose, or its refusal. */
+/**
+ * Sends CreateTopics. With `other`, it only validates the request. Returns the form with the numbers that the server
+ * chose, or the blocker, or the name of another error.
+ */
 async function attempt(
   link: KafkaRunLink,
   form: TopicTemplate,

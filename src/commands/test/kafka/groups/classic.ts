@@ -42,6 +42,8 @@ async function list(
 export function createClassicCalls(link: KafkaRunLink, registry: GroupRegistry): KafkaCalls<keyof ClassicOperations> {
   return {
     async openGroup({ group }) {
+      // Kafka delays the first join of a group, so the run takes a new group whose first member may have joined
+      // already.
       const opening = link.brokers.prejoinedGroups.take(link.without)
       link.cleanups.push(() => closePrejoinedGroup(opening))
       registry.add(group, opening.group)

@@ -39,7 +39,10 @@ export class TestedGroup {
     return link.atCoordinator("group", this.id, send)
   }
 
-  /** Lets all members leave, so that the group can be deleted. */
+  /**
+   * Lets all members leave, so that the group can be deleted. It does so twice, because a join that still waited may
+   * add a member after the first pass.
+   */
   async empty(link: KafkaRunLink): Promise<void> {
     for (const exit of this.exits.values()) await exit(link)
     await Promise.allSettled(this.joins)

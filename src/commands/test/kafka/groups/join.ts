@@ -68,7 +68,10 @@ function join(
   return joined
 }
 
-/** Merges the JoinGroup responses of one rebalance. */
+/**
+ * Merges the JoinGroup responses of one rebalance. It lists the distinct generations, leaders and protocols, so that
+ * the model can check that all members got the same ones.
+ */
 async function mergeJoinResponses(
   group: TestedGroup,
   joins: readonly Promise<StrictResponse<Joined>>[],
@@ -98,7 +101,10 @@ async function mergeJoinResponses(
   }
 }
 
-/** One member joins, and the others when a heartbeat tells them to. */
+/**
+ * Runs one rebalance. `member` joins, and the `others` rejoin once a heartbeat in the old `generation` gets an error.
+ * `othersAlerted` in the result says whether that error came.
+ */
 export async function joinRound(
   link: KafkaRunLink,
   group: TestedGroup,

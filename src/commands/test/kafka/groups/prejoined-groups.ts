@@ -37,6 +37,10 @@ export class PrejoinedGroupPool {
     this.#brokers = brokers
   }
 
+  /**
+   * Gives a run a spare group, or else a new one. A spare group whose member has used a third of its session is set
+   * aside, because that member could expire during the run.
+   */
   take(without: readonly string[]): PrejoinedGroup {
     const isOld = (one: PrejoinedGroup): boolean => ageOf(one) > this.#brokers.constraints.sessionTimeout / 3
     this.#expired.push(...this.#spare.splice(0, this.#spare.filter(isOld).length))

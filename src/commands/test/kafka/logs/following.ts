@@ -32,6 +32,8 @@ export function createWaitingCalls(link: KafkaRunLink): KafkaCalls<"startFetch" 
     async awaitFetch() {
       invariant(open !== undefined, "no fetch was started")
       const { answer, start, wait } = open
+      // The model has sent other requests since `startFetch`. If they took over a quarter of the wait, an early
+      // response cannot be told from a timeout, so the result has nothing to check.
       const isConclusive = performance.now() - start < wait / 4
       const { error, records = [] } = await answer
       if (error !== undefined) return { error }

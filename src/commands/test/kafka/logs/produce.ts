@@ -106,8 +106,9 @@ async function send(
 }
 
 /**
- * Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is
- * cut.
+ * Sends a write whose response is not read, on a connection of its own. With `isCut`, the client closes the connection
+ * as soon as the request has left. Otherwise the write has acks=0, and `answered` says whether the broker wrongly
+ * responded.
  */
 async function sendOnly(
   link: KafkaRunLink,

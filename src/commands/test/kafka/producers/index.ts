@@ -18,10 +18,15 @@ interface Unfinished {
 /** The calls of producers. They keep track of transactions, so that a run leaves none open. */
 export function createProducerCalls(link: KafkaRunLink): ProducerCalls {
   const requests = createProducerRequests(link)
+  // The latest producer id and epoch of each transactional id. The cleanup needs them, because a run also sends
+  // requests as producers that are fenced.
   const newest = new Map<string, StrictProducerIdentity>()
   const unfinished = new Map<string, Unfinished>()
 
-  /** A request without a response may have begun a transaction too. */
+  /**
+   * Wraps a request that may open a transaction, so that the cleanup aborts it. The transaction is noted before the
+   * request is sent, because a request without a response may have opened it too.
+   */
   function opening<Request extends Unfinished, Given>(send: (request: Request) => Given): (request: Request) => Given {
     return (request) => {
       const { by, partition = unfinished.get(by.name)?.partition } = request

@@ -16,7 +16,9 @@ import { isRetriable, toRejection } from "../refusal.ts"
 
 export type ProducerCalls = KafkaCalls<keyof ProducerOperations>
 
-/** The versions that tell a broker which protocol a producer follows. */
+/**
+ * The versions that tell a broker which transaction protocol a producer follows: the `first` one, or that of KIP-890.
+ */
 function selectVersions(api: Api, { protocol }: StrictProducerInstance): KafkaSendOptions {
   const last = firstProtocol[api] ?? 0
   return protocol === "first" ? { maxVersion: last } : { minVersion: last + 1 }

@@ -66,6 +66,7 @@ export function startClients(context: KafkaWorkloadContext, seed: number, isOver
     return one
   }
   const group = (name: string, some: readonly TopicPartitionName[]): ProbedGroup => {
+    // Before a group's offsets are read, a commit for its `spare` partition proves that the coordinator is current.
     const one = { id: uses.committedOffsets ? context.group(name) : name, spare: output }
     if (uses.committedOffsets) groups.set(one, some)
     return one

@@ -26,6 +26,9 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
   /** Whether the consumer has passed inputs whose outputs may not be committed. */
   let isAhead = false
 
+  /**
+   * Seeks back to the group's committed offsets, so that the inputs of a failed or aborted transaction are read again.
+   */
   const rewind = async (): Promise<boolean> => {
     for (const partition of work.partitions) {
       const response = await fetchLatestCommitted(router, group, partition)

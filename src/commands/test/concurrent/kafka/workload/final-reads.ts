@@ -45,6 +45,8 @@ export async function readPartition(
 ): Promise<void> {
   let { offset: last } = await writeOne(router, partition, deadline)
   const what = `a read of ${partition}`
+  // Whether both fetches have reached the last record. Only then is the partition read once more, by a consumer's
+  // polls.
   let isWhole = true
   for (const isolation of ["read_uncommitted", "read_committed"] as const) {
     const { next } = await deadline.retry(what, () =>
@@ -72,7 +74,8 @@ export async function readPartition(
 }
 
 /**
- * A server may answer in pages. The history gets them as one read, so that the checker sees a hole between two pages.
+ * Fetches from offset 0 until it has passed `last`, or has made no progress for `lag` milliseconds. A server may answer
+ * in pages. The history gets them as one read, so that the checker sees a hole between two pages.
  */
 async function fetchAll(
   router: KafkaRouter,

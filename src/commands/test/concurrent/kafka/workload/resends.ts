@@ -49,8 +49,9 @@ class IdempotentProducer {
   }
 
   /**
-   * Sends a new batch until it is acknowledged. To give up would leave a gap in the sequence, so that takes a new
-   * epoch.
+   * Sends a new batch until it is acknowledged. After `maxTries` it returns false and raises the epoch, because the
+   * next batch would otherwise leave a gap in the sequence. With a timeout of 0 in `firstTry`, the first response is
+   * lost.
    */
   async write(partition: TopicPartitionName, count: number, firstTry: CallOptions): Promise<boolean> {
     const sequence = this.#sequences.get(partition) ?? 0

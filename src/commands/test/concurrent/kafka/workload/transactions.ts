@@ -21,11 +21,14 @@ export async function runTransactions([first, second]: Pair, work: KafkaClientWo
     for (const { partition, count } of batches)
       if (!(await producer.produce(pick(work.partitions, partition), count))) return false
     if (ending === "commit" || ending === "abort") return producer.end(ending)
+    // A timeout of 0 drops the first response, so the coordinator gets the same commit twice.
     if (ending === "lose the answer") {
       await producer.end("commit", { timeout: 0 })
       return producer.end("commit")
     }
 
+    // The other two endings leave the transaction open, for the successor's `init` to abort. With "get fenced", the old
+    // producer then tries to continue, which the server must reject.
     const replaced = producer
     producer = successor
     successor = replaced

@@ -32,7 +32,8 @@ export interface KafkaClientWork {
 export const batchSize = fc.integer({ min: 1, max: 3 })
 
 /**
- * Runs generated steps until the work is over. It never stops at a step that fails, but waits longer after each one.
+ * Runs generated steps until the work is over. `run` returns false if its step failed. The loop then continues, but
+ * waits longer after each failure in a row.
  */
 export async function repeat<Step>(
   { seed, isOver }: KafkaClientWork,

@@ -46,6 +46,7 @@ const kindOf = ({ topics }: ClusterLayout): TopicClass => classifyTopics(topics)
 /**
  * The smallest change that repairs the first weakness of one kind of topic: a loss of records, or the first failure of
  * the table after which something stops. Each change is tried in the model, from the smallest on. Null if none helps.
+ * `events` is the length limit of the search for lost records.
  */
 export function findAdvice(whole: ClusterLayout, kind: TopicClass, events: number): SurvivalAdvice | null {
   const layout = { ...whole, topics: kind.topics }

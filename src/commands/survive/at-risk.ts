@@ -47,7 +47,10 @@ interface Weakness extends Pick<TopicRisk, "cause" | "harm"> {
   readonly position: number
 }
 
-/** A broker without a replica cannot stop a partition, and neither can its rack. */
+/**
+ * The harm that a placement has now, and each other harm that the failure of one broker or rack causes. Only the
+ * replicas' brokers and racks are tried, because a broker without a replica cannot stop a partition.
+ */
 function findWeaknesses(layout: ClusterLayout, placement: PartitionPlacement): readonly Weakness[] {
   const racks = racksOf(layout)
   const harmBy = (failure: ClusterFailure): TopicImpact | undefined => {

@@ -21,6 +21,7 @@ export function runFailureCases(
 ): readonly FailureCase[] {
   const start = startCurrentRun(layout, placement)
   return cases(start).map((outageEvents) => {
+    // The model has a single ZooKeeper server, which is faster, unless a case needs the whole ensemble.
     const needsEnsemble = outageEvents.some(({ servers }) => servers.some(({ kind }) => kind === "zookeeper"))
     const first = needsEnsemble ? startCurrentRun(layout, placement, true) : start
     const run = outageEvents.reduce((now, outageEvent) => applyOutageEvent(now, outageEvent) ?? now, first)

@@ -55,6 +55,7 @@ export function searchLosses(
     if (kind === "power" || kind === "acks1") return start.isPresent && lengths.length === 0 ? 1 : 0
     return start.isPresent ? Math.min(events + 1, ...lengths) - 1 : 0
   }
+  // Of the present partitions, those with the smallest ISR come first. Their short timelines limit the later searches.
   const rank = ({ isPresent, run }: Start): number =>
     isPresent ? run.placement.copies.filter(({ state }) => state === "inSync").length : 0
   for (const start of starts.toSorted((a, b) => rank(a) - rank(b)))
@@ -81,6 +82,7 @@ const isHealthy = ({ copies, hasLeader }: PartitionPlacement): boolean =>
 interface Start {
   readonly run: PartitionRun
   readonly topics: TopicClass["topics"]
+  /** True for partitions as they are now, and false for a healthy placement that the topics may get later. */
   readonly isPresent: boolean
 }
 

@@ -160,6 +160,7 @@ function listPossibleReplicas(
     const shapes = copies.map((replica) => shapeOf([replica])).sort()
     for (const replica of copies) contents.set(replica, shapes.join())
   }
+  // Placements grow by one replica at a time. After each step, only one of those with the same key is kept.
   const longer = (copies: readonly PlacedReplica[]): readonly (readonly PlacedReplica[])[] => {
     const free = [...racks.values()]
       .map((inRack) => ({ left: inRack.filter((one) => !copies.includes(one)), size: inRack.length }))

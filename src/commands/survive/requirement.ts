@@ -62,6 +62,7 @@ export function checkRequirement(layout: ClusterLayout, requires: string, failur
       .filter(({ members }) => members.length > 0)
     const missing = what === "records" ? [] : [...topics].filter((topic) => !canExist(layout, topic))
     if (harmed.length + missing.length === 0) return []
+    // A group that is harmed before anything fails is listed apart, and gives no counterexample.
     const isOld = ({ example }: PartitionGroup): boolean => runFailureCases(layout, example, noFailure).some(isBroken)
     const newlyHarmed = harmed.filter((one) => !isOld(one))
     const story = findWorstCase(newlyHarmed.flatMap(({ ways }) => ways.filter(isBroken)))?.run.story ?? []

@@ -10,7 +10,8 @@ import { applyOutageEvent, locateQuorum, modelIds, type OutageEvent, type Partit
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
 /**
- * The shortest timelines that lose an acknowledged record: one in which no disk fails, and one in which a disk does.
+ * The shortest timelines that lose an acknowledged record: `withDisks` if all disks stay intact, and `withoutDisk` if a
+ * broker comes back with an empty one.
  */
 export interface LossTimelines {
   readonly withDisks?: readonly SurvivalEvent[]
@@ -39,12 +40,14 @@ export function findShortestLosses(
   takesShortcuts = true,
 ): LossTimelines {
   const known = new Set<string>()
-  // Without a quorum, a broker can come back empty and still be in the ISR.
+  // Whether `countOutageEventsNeeded` may prune the search. Its bound holds only while every replica reaches a quorum
+  // that no event can end. Without a quorum, a broker can come back empty and still be in the ISR.
   const isOrderly =
     takesShortcuts &&
     locateQuorum(start) === "outside" &&
     start.replicas.every(({ seat, unknownSeats }) => (seat ?? unknownSeats) === undefined)
-  // An unclean election goes by the order of the replicas.
+  // Whether replicas in the same state are interchangeable. They are not with unclean elections, which go by the order
+  // of the replicas.
   const isSymmetric = isOrderly && !start.placement.uncleanElection
   const limits = { ...most }
   let found: LossTimelines = {}

@@ -22,6 +22,9 @@ export function decideRequirement(
   const usual = checkLayout(layout, requires, failure)
   const towards = usual.isMet ? "worst" : "best"
   const known = new Map<string, boolean>()
+  // Whether these gaps can change the verdict. The gap `anything` always can. An `unseen` part of the cluster, or
+  // servers that may not form one quorum (`unity of voters`), always prevent a ✓. Otherwise the requirement is checked
+  // again on the best or the worst cluster that the gaps allow.
   const changes = (gaps: readonly InputGap[]): boolean =>
     cached(known, gaps.join(), () => {
       if (gaps.includes("anything") || (usual.isMet && gaps.some(preventsPass))) return true
@@ -33,6 +36,7 @@ export function decideRequirement(
   const all = [...new Set(doubts.map(({ gap }) => gap))]
   // The reach of the voters is also tried alone, because assuming another number of voters would hide that gap.
   if (!changes(all) && !changes(all.filter((gap) => gap === "reach of voters"))) return usual
+  // A gap is named if it changes the verdict alone, or if the others do not change it without that gap.
   const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))
   const named = (decisive.length > 0 ? decisive : doubts).map(({ says }) => says)
   return { ...usual, isMet: false, doubts: named, broken: null, topics: [], story: null, breaches: [] }

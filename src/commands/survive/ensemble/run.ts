@@ -121,6 +121,7 @@ function takeIfEnabled(run: Run, wanted: Step): Run {
   return step && isEnabled(state, step) ? { ...run, state: take(state, step), steps: [...steps, step] } : run
 }
 
+/** Whether a step elects a server with an empty disk, which has the epoch 0. Such an election can lose every write. */
 const isElectionWithoutData = ({ action, choice }: Step, { servers }: ZooKeeperState): boolean =>
   action === "ElectZooKeeperLeader" && servers[(choice as ElectionResult).leader]?.currentEpoch === 0
 

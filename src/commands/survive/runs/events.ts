@@ -19,7 +19,10 @@ export interface PartitionEvent {
   readonly emptied?: readonly BrokerId[]
   /** ZooKeeper servers. */
   readonly servers?: readonly number[]
-  /** `inside`: the majority of the controllers is among the processes that are cut off. */
+  /**
+   * What the event does to the KRaft quorum. `none` means no change, and `inside` that the majority of the controllers
+   * is among the processes that are cut off.
+   */
   readonly quorum?: QuorumChange | "inside"
 }
 
@@ -121,6 +124,7 @@ const effects = {
     return written && settle(driver, written)
   },
 
+  /** Writes a record with acks=1, and stops before any follower has it, so that the next event can lose it. */
   writeEarly(driver, driverState) {
     const written = writeToLeader(driver, driverState)
     return written && { ...written, early: [...written.early, written.state.counters.records] }

@@ -92,6 +92,9 @@ export function startCurrentRun(
   const { copies, hasLeader } = placement
   const ids = (isWanted: (replica: PartitionPlacement["copies"][number]) => boolean): readonly BrokerId[] =>
     copies.flatMap((replica, index) => (isWanted(replica) ? [index + 1] : []))
+  // The model starts healthy, so events rebuild the present state. Each replica outside the ISR leaves, and a record is
+  // written without it. If there is a leader, those that run then come back without catching up. Otherwise the ISR
+  // fails too.
   const leaving = ids(({ state }) => state !== "inSync").flatMap((id): readonly PartitionEvent[] => [
     { does: copies[id - 1]?.state === "eligible" ? "shutDown" : "fail", brokers: [id] },
     { does: "write" },
@@ -142,6 +145,7 @@ export function applyOutageEvent(run: PartitionRun, outageEvent: OutageEvent): P
   const { does, servers, says, losesDisk } = outageEvent
   const isStop = does === "fail" || does === "shutDown"
   const isReturn = returns.includes(does)
+  // A return affects only servers that are down, and any other event only those that run.
   const changing = servers.filter((server) => run.down.includes(server) === isReturn)
   if ((isStop || isReturn) && changing.length === 0) return undefined
   const down = isStop ? [...run.down, ...changing] : run.down.filter((one) => !isReturn || !changing.includes(one))

@@ -70,6 +70,7 @@ export async function fetchBrokerSettings(
   const missing = (): Running => running.filter(({ nodeId }) => !found.has(nodeId))
   const known = [...resolveAddresses(running, options.given, false).addresses]
   for (const { address, connection } of options.greetings) {
+    // The broker at this address, if the metadata shows which one it is.
     const id = known.find(([, at]) => at === address)?.[0]
     // Behind a load balancer it is any broker, and it refuses the ids of the others.
     await ask(connection, id === undefined ? missing().map(({ nodeId }) => nodeId) : [id])

@@ -66,7 +66,8 @@ export function searchPauses(
 }
 
 /**
- * The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later.
+ * The key of a draft, and its keys without each pause. If a draft with fewer pauses has had one of the latter keys,
+ * that pause has had no effect so far. The search then drops the draft, because the pause can as well begin later.
  */
 function keysOf({ dryRun, events, placed, kills }: PartialPlan): readonly [string, ...string[]] {
   const { paused, held } = pausesIn(dryRun)

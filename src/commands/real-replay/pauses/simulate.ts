@@ -120,9 +120,12 @@ function addTiming(
   const { state, trail } = after.driverState
   const { paused, held } = pausesIn(after)
   const wasHeld = pausesIn(before).held.length > 0
+  // A resume counts as part of the pause, unless the model needed a timer to settle after it. The runner then waits
+  // only for the expected state.
   const endsAtOnce = wasHeld && event.action === "Resume" && !hasTimerFired(trail, before.driverState.trail)
   const isInPause = held.length > 0 || endsAtOnce
   const timer = wasHeld ? timerOf(event) : undefined
+  // The broker is already paused, so the move is empty, and only waits for the timer.
   const move = timer === undefined ? plannedMove.move : { requests: {} }
   const how = { step: plannedMove.step, move, ...(isInPause && { isInPause }), ...(timer && { timer }) }
   if (plannedMove.expected === undefined) return how

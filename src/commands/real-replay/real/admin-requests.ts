@@ -75,9 +75,9 @@ async function sendBatch<One extends { readonly name: string }>(
 }
 
 /**
- * With ZooKeeper, a broker delays some responses until the partitions have leaders, which may never happen, so the timeout
- * is short. A request can then time out although it succeeds. `resolveEarlyTimeouts` changes such a response to `NONE` if
- * the settled cluster shows the request's result.
+ * With ZooKeeper, a broker delays some responses until the partitions have leaders, which may never happen, so the
+ * timeout is short. A request can then time out although it succeeds. `resolveEarlyTimeouts` changes such a response to
+ * `NONE` if the settled cluster shows the request's result.
  */
 const timeoutOf = ({ plan }: RealKafkaCluster): number => (usesZooKeeper(plan) ? 1000 : responseTimeoutMs)
 

@@ -41,7 +41,10 @@ export class MetadataBarrier {
     return (await ask(this.#kafka, admin, "ListPartitionReassignments", { topics: null }))?.errorCode === 0
   }
 
-  /** Like `pass`, but it also waits for the open fetches to end, so that leaders know their followers' offsets. */
+  /**
+   * Like `pass`, but it also waits for the open fetches to end, so that leaders know their followers' offsets. The
+   * second pass then covers the metadata changes that these fetches have caused, such as a larger ISR.
+   */
   async drain(snapshot: ClusterSnapshot): Promise<boolean> {
     if (!(await this.pass(snapshot))) return false
     await sleep(2 * fetchWaitMs)

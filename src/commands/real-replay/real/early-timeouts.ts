@@ -19,6 +19,7 @@ export function resolveEarlyTimeouts(
   return Object.fromEntries(resolved)
 }
 
+/** Whether the metadata of the controller's broker shows the result of a request. Always false with KRaft. */
 function isDone(
   topic: string,
   request: TopicRequest,

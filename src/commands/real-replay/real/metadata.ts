@@ -17,7 +17,10 @@ export function findDisagreement(brokerMetadata: MetadataByBroker, controller?: 
   return undefined
 }
 
-/** The partitions of which a broker has other metadata than the controller. */
+/**
+ * The partitions of which a broker has other metadata than the controller. It skips brokers that a cut separates from
+ * the controller, and partitions that never had a leader (epoch -1).
+ */
 export function findStaleMetadata(
   { topics, brokerMetadata, controller }: ClusterSnapshot,
   cut: ActiveCut,

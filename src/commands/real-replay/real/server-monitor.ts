@@ -34,6 +34,9 @@ export class ServerMonitor {
     this.#logs = new ServerLogs(servers)
   }
 
+  /**
+   * Records an event of this round, so that the sessions and ISR changes that it causes do not count as disturbances.
+   */
   note(event: ServerEvent): void {
     if (event.role === "broker") this.#events.push(event)
   }

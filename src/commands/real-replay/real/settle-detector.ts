@@ -60,6 +60,8 @@ export class SettleDetector {
       if (text !== same.text) same = { text, since: now(), flushes: 0 }
       const [open] = typeof seen === "string" ? [seen] : seen.unfinished.filter((work) => !this.#stuck.includes(work))
       reason = open ?? "its state keeps changing, or a server does not keep up"
+      // New unfinished work is waited for until it has stood still for `stuckMs`. After that, or if there is none, the
+      // state must stay the same across the flushes, because work in a server's queue could still change it.
       if (typeof seen === "string" || (open !== undefined && now() - same.since < this.#times.stuckMs))
         await sleep(pauseMs)
       else if (same.flushes < (open === undefined ? 1 : flushesIfStuck)) {

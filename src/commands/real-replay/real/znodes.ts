@@ -17,7 +17,10 @@ interface StateNode {
   readonly isr: readonly number[]
 }
 
-/** Reads what Kafka keeps in ZooKeeper. A topic that is marked for deletion is gone for clients, so it is left out. */
+/**
+ * Reads what Kafka keeps in ZooKeeper. A topic that is marked for deletion is gone for clients, so it is left out. `up`
+ * has the brokers that should be registered. A string says why the cluster has not settled yet.
+ */
 export async function readZnodes(
   session: ZooKeeperWireSession,
   up: readonly number[],

@@ -41,6 +41,7 @@ export class ZooKeeperQuorum implements RealQuorum {
     this.#ensemble.links.healAll()
   }
 
+  /** A server reports its mode only while it serves clients. */
   async isServing(id: number): Promise<boolean> {
     const server = this.#ensemble.servers[id - 1]
     return server !== undefined && (await modeOf(server)) !== undefined

@@ -36,7 +36,10 @@ function violatesWhenSettled(
   return property.kind === "afterHealing" && property.broken(heal(model, state, stepsMax, property).state) !== null
 }
 
-/** Bisects for the step that needs exact timing. Undefined if the violation survives settling after each event. */
+/**
+ * Bisects the first `length` steps of a trace for the one that needs exact timing. Undefined if the violation also
+ * occurs when the cluster settles after each event.
+ */
 export function findTimingObstacle(trace: Trace, length: number): ReproductionObstacle | undefined {
   const steps = trace.data.steps.slice(0, length)
   const { name, kind } = trace.property
@@ -48,6 +51,7 @@ export function findTimingObstacle(trace: Trace, length: number): ReproductionOb
         ? `${name} is violated only if the messages after the last step arrive in a certain order.`
         : `${name} is violated only for a moment. The violation is gone once the cluster has settled.`,
     )
+  // With the first `gone` steps run as written the violation is absent, and with the first `shown` it occurs.
   let gone = 0
   let shown = length
   while (shown - gone > 1) {

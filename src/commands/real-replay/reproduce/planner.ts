@@ -128,6 +128,10 @@ function assemblePlan(
   )
 }
 
+/**
+ * Explains why there is no plan: a client cannot see the violation, a step needs exact timing, or the real cluster
+ * lacks a rule or a setting of the trace. `length` is the number of steps up to the violation.
+ */
 function whyNotShown(
   trace: Trace,
   releaseModel: ReleaseModel,

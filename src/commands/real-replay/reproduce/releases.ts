@@ -49,8 +49,9 @@ export function chooseRelease(trace: Trace, wanted: string | undefined): string 
 }
 
 /**
- * The newest release that lacks the fewest rules of a trace. Rules that the trace has chosen count first. Those that it
- * has only as defaults, today's or those of its baseline, break ties.
+ * The newest release that lacks the fewest rules of a trace. Rules that the trace has chosen count first. Rules that it
+ * has only as defaults break ties: today's defaults, or those of the baseline, which is the frozen copy of the defaults
+ * against which traces are saved.
  */
 function findNearestRelease(trace: Trace, releases: readonly string[]): string {
   const defaults = new Map(ruleChoices(trace.system).map(({ id, values }) => [id, values[0]]))

@@ -69,6 +69,7 @@ const isUnclean = ({ config }: ReleaseModel): boolean => config.kafka.uncleanEle
 export function planSetup(releaseModel: ReleaseModel): PlanProgress {
   const driverState = settleWithSchedule(releaseModel, releaseModel.atRest, { winner: undefined })
   const { state } = driverState
+  // Brokers that the trace adds later. The real cluster starts all brokers, so the setup stops these again.
   const spares = Object.keys(state.brokers)
     .map(Number)
     .filter((id) => state.brokers[id]?.status === "absent")
@@ -101,6 +102,8 @@ export function simulateEvent(
       begun,
       settleWithSchedule(releaseModel, begun.driverState, { ...waiting, ...schedule }),
     )
+  // The default order of steps comes first. With ZooKeeper, `winner` lets the broker that became the real controller
+  // win that race in the model too. If the real round differs, each set of steps is tried with a delay.
   const fair = rest({ winner: real[before.plannedMoves.length]?.controller })
   const round = real[fair.plannedMoves.length - 1]
   const agrees = ({ plannedMoves }: PlanProgress): boolean =>

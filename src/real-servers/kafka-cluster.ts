@@ -1,3 +1,7 @@
+// Starts and controls a real Kafka cluster from a `RealClusterPlan`, which names the release and the ids of the brokers
+// and controllers. With `hasRelays`, the servers reach each other through TCP proxies, so that `links` can cut them
+// off.
+
 import { existsSync, rmSync } from "node:fs"
 import { delimiter, join } from "node:path"
 import { type CallOptions, KafkaConnection } from "../wire/kafka/connection.ts"
@@ -28,6 +32,7 @@ export class RealKafkaCluster {
   readonly #java: readonly string[]
   readonly #ports: ClusterPorts
   readonly #links = new ServerLinks()
+  /** With KRaft: the `directory.id` of each server's log directory. */
   #disks = new Map<number, string>()
 
   private constructor(

@@ -33,7 +33,8 @@ export async function formatDisks(
   const { isOk } = await processes.run("format", [...java, ...tool, ...levels, ...quorum, ...users])
   if (!isOk) throw new Error("kafka-storage format has failed.")
 
-  // A format costs seconds, and the results differ in two lines. So the others get copies.
+  // Formatting takes seconds, and its results differ only in `node.id` and `directory.id`. So only the first server is
+  // formatted, and the others get copies with these two lines replaced.
   const meta = readFileSync(join(home(first), "data/meta.properties"), "utf8")
   for (const server of servers) {
     if (others.includes(server)) cpSync(join(home(first), "data"), join(home(server), "data"), { recursive: true })

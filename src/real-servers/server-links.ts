@@ -1,3 +1,6 @@
+// Simulates network partitions between real servers. Each connection between two servers passes through a relay, which
+// is a TCP proxy in this process. To cut a link, the relays of its connections stop forwarding.
+
 import type { RelayConnection } from "../wire/relay.ts"
 
 /** A server's id. In a Kafka cluster, `zookeeper` stands for all ZooKeeper servers. */
@@ -64,6 +67,10 @@ export class ServerLinks {
     this.#update()
   }
 
+  /**
+   * Pauses the connections that are now cut or held, and resumes the others. A connection that one side has ended
+   * meanwhile is closed instead, so that its waiting bytes are not delivered.
+   */
   #update(): void {
     for (const [connection, { from, to, isReplication }] of this.#routes) {
       if (this.isCut(from, to) || (isReplication && this.#held.has(`${from}>${to}`))) {

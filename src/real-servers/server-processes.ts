@@ -37,6 +37,7 @@ function createEnvironment({ env } = process): NodeJS.ProcessEnv {
 /** Servers in a temporary folder, each with a name. None of them outlives Node. */
 export class ServerProcesses {
   readonly folder: string
+  /** Kills the servers if Node ends without `close`. They run detached, so they would otherwise stay. */
   readonly #guard: OrphanGuard
   readonly #running = new Map<string, ChildProcess>()
   readonly #paused = new Set<string>()

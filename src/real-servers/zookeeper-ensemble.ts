@@ -17,6 +17,10 @@ export class ZooKeeperEnsemble {
   readonly processes: ServerProcesses
   readonly #classpath: string
   readonly #links = new ServerLinks()
+  /**
+   * With relays, which are TCP proxies: for each server id, the ensemble with the relay ports that this server must
+   * dial.
+   */
   #relayedViews: ReadonlyMap<number, readonly RealZooKeeperServer[]> | undefined
 
   private constructor(servers: readonly RealZooKeeperServer[], processes: ServerProcesses, classpath: string) {
@@ -74,6 +78,7 @@ export class ZooKeeperEnsemble {
     startZooKeeper(this.processes, this.#classpath, server, this.#relayedViews?.get(server.id) ?? this.servers)
   }
 
+  /** The process name of a server that reports this mode, such as `leader`. */
   async serverWith(role: string): Promise<string | undefined> {
     const modes = await Promise.all(this.servers.map(modeOf))
     const server = this.servers.find((_, index) => modes[index] === role)

@@ -52,8 +52,8 @@ export async function startEnsembleRelays(
 }
 
 /**
- * The server with the higher id hangs up and calls back at the address in the first message, which would bypass the
- * relay.
+ * Puts the relay's address into the first message of an election connection. A server with a higher id than the caller
+ * hangs up and calls back at that address, which would otherwise bypass the relay.
  */
 function replaceCallbackAddress(bytes: Buffer, relayPort = 0): Buffer {
   const start = addressLengthOffset + 4

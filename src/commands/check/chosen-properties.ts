@@ -1,5 +1,6 @@
 // Resolves `--property` and a scenario's own list into the properties to check. "Notices" are included: outcomes that
-// Kafka allows but that a report mentions, such as the loss of a record with acks=1.
+// Kafka allows but that a report mentions, such as the loss of a record with acks=1. An "exception" is an entry
+// `except NAME`, which leaves that property out.
 
 import { isNotice, type Property } from "../../engine/index.ts"
 import {
@@ -21,6 +22,7 @@ export function selectProperties(
   scenario: Scenario,
   names: readonly string[] | undefined,
 ): readonly Property<object>[] {
+  // `unexcusedDefects` are listed known bugs that still fail the check, for example with `--strict`.
   const { allProperties, properties, system, config, knownDefects, unexcusedDefects = [] } = scenario
   if (names === undefined) {
     const possible = system.properties(config).map(({ name }) => name)

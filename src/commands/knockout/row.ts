@@ -5,7 +5,7 @@ import type { FoundViolations, ViolationSummary } from "./violations.ts"
 
 /** A property that a changed rule violates, and where that was found. */
 export interface KnockoutViolation extends ViolationSummary {
-  /** In the scenario itself (`here`), by replaying a kept trace (`trace`), or in runs of a trace's small scenario (`runs`). */
+  /** In the scenario itself (`here`), by replaying a stored trace (`trace`), or in random runs of the small scenario that a stored trace has in its file (`runs`). */
   readonly by: "here" | "trace" | "runs"
   /** The trace, unless it was found in the scenario itself. */
   readonly file: string | null
@@ -21,7 +21,7 @@ export interface KnockoutRow {
   readonly broken: readonly KnockoutViolation[]
   /** How many of the small scenarios were tried. They are tried if neither the scenario nor a trace violates a property. */
   readonly small: { readonly tried: number; readonly of: number }
-  /** Traces in which this change violates a property together with others. */
+  /** Traces in which this change violates a property together with changes of other rules. */
   readonly together: readonly MutantTrace[]
   /** Why no property notices the change, from the rule's entry; null if the entry does not say. */
   readonly why: string | null

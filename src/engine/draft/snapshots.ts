@@ -2,6 +2,9 @@ import { current as immersCurrent, original as immersOriginal, isDraft } from "i
 import { isObject } from "../data.ts"
 import { backingOf, DraftNode } from "./draft-node.ts"
 
+// Our `original` and `current`. The "backing" of a draft is the object behind its proxy: usually a `DraftNode`, or else
+// a `DraftStandIn`, which takes the place of a draft.
+
 /** In an effect, returns the frozen value that a draft (Quorate's or immer's) had before the effect. Other values pass through. */
 export function original<T>(value: T): T {
   if (!isObject(value)) return value
@@ -28,6 +31,7 @@ function snapshotOf(node: DraftNode): unknown {
   if (Array.isArray(latest)) return latest.map((item, index) => (item === base[index] ? item : current(item)))
   const copy = { ...latest }
   for (const name of node.assigned ?? []) if (Object.hasOwn(copy, name)) copy[name] = current(copy[name])
+  // The drafts of the record's parts form a linked list, which is read from its end.
   for (let part = node.lastPart; part !== null; part = part.previous)
     if (part.name !== null) copy[part.name] = snapshotOf(part)
   return copy

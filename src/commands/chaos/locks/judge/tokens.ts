@@ -21,6 +21,7 @@ function isNewLeader(
 ): boolean {
   const { term, token, at } = report
   if (isReleased(term, at) || (previous?.term === term && previous.token === token)) return false
+  // An instance that repeats its token may not have heard yet that it has lost the lock, for example after a pause.
   return previous?.token !== token || !mayBeUnaware(term, at, events, limits)
 }
 

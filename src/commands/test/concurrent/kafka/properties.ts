@@ -38,6 +38,10 @@ const rules = Object.entries(sources).map(([name, source]): [string, StrictRule]
   return [name, { name, kind, says: firstSentence(properties[name as CheckedProperty]), source }]
 })
 
+/**
+ * What `quorate test` needs to judge concurrent Kafka clients. Kafka's checker goes on after a violation (`judgesAll`).
+ * `progress` counts the acknowledged writes and the reads with data, and `counts` how often each rule was checked.
+ */
 export const kafkaLiveProperties: LiveProperties<KafkaLine> = {
   rules: Object.fromEntries(rules),
   judgesAll: true,

@@ -1,4 +1,4 @@
-// The functions that the kernel calls in TypeScript. `Host` in ../instance.ts describes them.
+// The functions that the kernel calls in TypeScript. `KernelHost` in ../instance.ts describes them.
 
 export declare function resolve(memo: i32, bundle: i32): usize
 export declare function resolveKnown(memo: i32, bundle: i32, value: u32): usize

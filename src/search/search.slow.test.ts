@@ -169,7 +169,7 @@ describe("assertScenario", () => {
       broken: ({ written }) => (written > 1 ? {} : null),
     })
     expect(() => assertScenario(scenario({ vary }), { properties: [mine], seed: 3 })).toThrow(
-      /^Property one-write is violated: One write is enough\nWith these settings: nodes=2\n.*Write.*{"seed":3}$/s,
+      /^Property one-write is violated: One write is enough\nWith these settings: nodes=2\n.*Write.*{"seed":3} \(build [0-9a-f]{12}\)$/s,
     )
   })
 

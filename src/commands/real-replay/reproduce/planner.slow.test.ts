@@ -76,7 +76,7 @@ test("one real controller plays a failover, and a controller that no broker reac
 })
 
 test("a plan cuts off a leader, writes to it after it is deposed, and heals the network", () => {
-  const plan = requirePlan(readTrace(`${packageRoot}/test/lockstep/deposed-leader.yaml`, systems))
+  const plan = requirePlan(readTrace(`${packageRoot}/test/helpers/real-replay/deposed-leader.yaml`, systems))
   expect(movesIn(plan).slice(1)).toEqual([
     "1 cut broker 1 from the quorum",
     "3 write partition=0 record=1 acks=1 to=1",

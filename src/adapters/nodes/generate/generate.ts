@@ -13,7 +13,7 @@ import { isEventOffered, newRecovery } from "../simulate/events.ts"
 import type { EventRecord, Simulation } from "../simulate/simulation.ts"
 import { eventTypes } from "./event-types.ts"
 import { type EventKind, Focus } from "./focus.ts"
-import { hasAskedForVoters, pickFinishes } from "./recoveries.ts"
+import { asksForVoters, hasAskedForVoters, pickFinishes } from "./recoveries.ts"
 import { type DrawContext, locateDraw, resolveDraw } from "./resolve.ts"
 import { listSlowMessages, newPicker } from "./roles.ts"
 import { type EventDraw, type FollowUps, type LastEvent, scripts } from "./scripts.ts"
@@ -146,10 +146,11 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
 }
 
 /** Whether the event asked for a voter change, and no message reached any node but the leader and the target. */
-const isUnheardVoterChange = ({ event, asked, deliveries }: EventRecord): boolean =>
-  event?.op !== "recover" &&
-  asked.some(({ op }) => op !== "addLearner" && op !== "transferLeadership") &&
-  deliveries.every(({ message }) => message.to === event?.node || message.to === event?.target)
+function isUnheardVoterChange(record: EventRecord): boolean {
+  const { event, deliveries } = record
+  if (event?.op === "recover" || !asksForVoters(record)) return false
+  return deliveries.every(({ message }) => message.to === event?.node || message.to === event?.target)
+}
 
 function listEventKinds(simulation: Simulation): readonly EventKind[] {
   const { queues = [], customSteps = {} } = simulation.settings

@@ -2,12 +2,14 @@
 
 import type { NodeEvent } from "../../protocol/node-types.ts"
 import { memberOperations } from "../../protocol/steps.ts"
-import type { Simulation } from "../simulate/simulation.ts"
+import type { EventRecord, Simulation } from "../simulate/simulation.ts"
 import { listBareMajorities } from "../simulate/voters.ts"
 import type { Picker } from "./roles.ts"
 
-export const hasAskedForVoters = ({ records }: Simulation): boolean =>
-  records.some(({ asked }) => asked.some(({ op }) => op !== "transferLeadership" && op !== "addLearner"))
+export const asksForVoters = ({ asked }: EventRecord): boolean =>
+  asked.some(({ op }) => op !== "transferLeadership" && op !== "addLearner")
+
+export const hasAskedForVoters = ({ records }: Simulation): boolean => records.some(asksForVoters)
 
 /** Any bare majority that the requested voter changes leave. It is without the node `down`, if one is. */
 export function pickBareMajority(simulation: Simulation, pick: Picker, down: number | undefined): readonly number[] {

@@ -7,7 +7,7 @@
 import type { RaftNode } from "../../judge/raft-invariants.ts"
 import { type EntryId, hasEntry, lastIndexOf, storedIndexOf, termAt } from "../../judge/raft-log.ts"
 import type { EventRecord, Simulation } from "../simulate/simulation.ts"
-import { listFirstVoters } from "../simulate/voters.ts"
+import { isMajority, listFirstVoters } from "../simulate/voters.ts"
 import type { FollowUps } from "./scripts.ts"
 
 interface Suspicion {
@@ -52,9 +52,6 @@ export class Suspicions {
 
 const listVotersOf = (simulation: Simulation, id: number): readonly number[] =>
   simulation.node(id).status.voters ?? listFirstVoters(simulation)
-
-const isMajority = (group: readonly number[], voters: readonly number[]): boolean =>
-  2 * voters.filter((id) => group.includes(id)).length > voters.length
 
 /** The last event has left many messages under way. A recovery of all nodes delivers them until they end, or are a flood. */
 function* listBacklogs({ records, nodes }: Simulation): Iterable<Suspicion> {

@@ -89,6 +89,9 @@ function listPossibleVoters(simulation: Simulation): readonly NodeSet[] {
 
 const isMajorityOf = (group: NodeSet, voters: NodeSet): boolean => 2 * countNodes(group & voters) > countNodes(voters)
 
+export const isMajority = (group: readonly number[], voters: readonly number[]): boolean =>
+  isMajorityOf(toSet(group), toSet(voters))
+
 /** Whether a group is a majority with and without each requested change that has not settled. */
 export const isSureMajority = (simulation: Simulation, group: readonly number[]): boolean =>
   listPossibleVoters(simulation).every((voters) => isMajorityOf(toSet(group), voters))

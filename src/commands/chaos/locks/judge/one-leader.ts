@@ -11,7 +11,7 @@ import { isReleased } from "./terms.ts"
 /** On a machine with free cores, output is not later than this. */
 export const lateOutputSeconds = 1
 /**
- * The most that busy cores can excuse. They delay a leader that steps down, but the delay does not grow with the length
+ * The longest delay that may be due to busy cores. They delay a leader that steps down, but the delay does not grow with the length
  * of the overlap.
  */
 const saturationSecondsMax = 3

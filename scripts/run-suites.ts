@@ -3,7 +3,7 @@
 //
 // Suites with real programs wait much of their time, but have time limits. So they run one after another, while the others run
 // beside them at the lowest priority. Those others share one run of vitest, so that no core waits for the last file of a suite.
-// A failure is printed at once, and stops no other test.
+// A failure is printed at once, and stops no other test. The last lines repeat it, because hosted logs often show only their end.
 import { spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
 import { availableParallelism, constants, setPriority } from "node:os"
@@ -11,12 +11,15 @@ import { join } from "node:path"
 import { createInterface } from "node:readline"
 import { parseArgs } from "node:util"
 import { packageRoot } from "../src/support/package-root.ts"
+import { failurePrefix } from "../test/setup/progress.ts"
 import { type Suite, suites } from "../test/setup/suites.ts"
 
 interface RunResult {
   readonly names: string
   readonly hasPassed: boolean
   readonly seconds: number
+  /** One line for each failure. */
+  readonly failures: readonly string[]
 }
 
 const [tier, ...words] = process.argv.slice(2)
@@ -67,9 +70,14 @@ async function runVitest(some: readonly Suite[], { isBackground = false } = {}):
   })
   if (isBackground && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW)
   // Two runs print at once, so only whole lines are passed on.
-  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", (line) => console.log(line))
+  const failures: string[] = []
+  function passOn(line: string): void {
+    console.log(line)
+    if (line.startsWith(failurePrefix)) failures.push(line)
+  }
+  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", passOn)
   const [code] = await once(child, "close")
-  return { names, hasPassed: code === 0, seconds: Math.round((performance.now() - start) / 1000) }
+  return { names, hasPassed: code === 0, seconds: Math.round((performance.now() - start) / 1000), failures }
 }
 
 async function runInTurn(some: readonly Suite[]): Promise<readonly RunResult[]> {
@@ -87,6 +95,8 @@ if (withPrograms.length > 0 && !installPrograms()) process.exit(1)
 
 const inBackground = others.length === 0 ? [] : runVitest(others, { isBackground: true })
 const results = (await Promise.all([runInTurn(withPrograms), inBackground])).flat()
-for (const { names, hasPassed, seconds } of results)
+for (const { names, hasPassed, seconds, failures } of results) {
   console.log(`${hasPassed ? "✓" : "✗"} ${names}: ${Math.floor(seconds / 60)} min ${seconds % 60} s`)
+  for (const failure of failures) console.log(`  ${failure}`)
+}
 process.exitCode = results.every(({ hasPassed }) => hasPassed) ? 0 : 1

@@ -1,5 +1,12 @@
 import type { Reporter, TestCase, TestModule, TestSpecification, TestSuite, Vitest } from "vitest/node"
 
+/** Begins the line that names a failure. `scripts/run-suites.ts` collects these lines. */
+export const failurePrefix = "Failed: "
+/** The rest of a longer message is printed only below that line. */
+const messageLengthMax = 600
+
+type ErrorWithMessage = { readonly message?: string }
+
 /** Prints each failure when it happens, and the verdict of each suite after its last file. Vitest prints both only after the run. */
 export default class Progress implements Reporter {
   #vitest: Vitest | undefined
@@ -34,10 +41,18 @@ export default class Progress implements Reporter {
     console.log(`Suite ${file.project.name} has ended, and ${verdict}`)
   }
 
-  #printErrors({ project, relativeModuleId }: TestModule, place: string, errors: readonly unknown[]): void {
+  onTestRunEnd(_files: readonly TestModule[], unhandled: readonly ErrorWithMessage[]): void {
+    for (const error of unhandled) printFailureLine("an error outside any test", error)
+  }
+
+  #printErrors({ project, relativeModuleId }: TestModule, place: string, errors: readonly ErrorWithMessage[]): void {
     for (const error of errors) {
-      console.error(`✗ ${relativeModuleId}: ${place}`)
+      printFailureLine(`${relativeModuleId}: ${place}`, error)
       this.#vitest?.logger.printError(error, { project })
     }
   }
+}
+
+function printFailureLine(place: string, { message = "" }: ErrorWithMessage): void {
+  console.error(`${failurePrefix}${place}: ${message.replace(/\s+/g, " ").slice(0, messageLengthMax)}`)
 }

@@ -51,8 +51,6 @@ export interface StrictKafkaState {
   readonly offer: KafkaCapabilities
   /** The partitions of the run's topic. Undefined while it is deleted. */
   partitions: StrictPartition[] | undefined
-  /** Set by a feature whose state depends on the partitions. No command then deletes the topic or adds partitions. */
-  keepsTopic?: boolean
   topicId?: string | undefined
   /** The id of the topic that was deleted last. */
   oldTopicId?: string | undefined

@@ -1,4 +1,4 @@
-import { type ApiDefinitions, array, bigint, bool, int8, int16, int32, int64, string, structs } from "../fields.ts"
+import { type ApiDefinitions, array, bigint, bool, int16, int32, int64, string, structs } from "../fields.ts"
 import { text, topicWithIdSince } from "./common.ts"
 
 const producer = { producerId: bigint, producerEpoch: int16.or(-1) }
@@ -84,26 +84,6 @@ export const transactionApis = {
       errorCode: int16,
       producerId: bigint.since(5),
       producerEpoch: int16.since(5).or(-1),
-    },
-  },
-  WriteTxnMarkers: {
-    key: 27,
-    versions: [0, 2],
-    flexibleSince: 1,
-    request: {
-      markers: structs({
-        ...producer,
-        transactionResult: bool,
-        topics: structs({ name: string, partitionIndexes: array(int32) }),
-        coordinatorEpoch: int32,
-        transactionVersion: int8.since(2),
-      }),
-    },
-    response: {
-      markers: structs({
-        producerId: bigint,
-        topics: structs({ name: string, partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
-      }),
     },
   },
   DescribeTransactions: {

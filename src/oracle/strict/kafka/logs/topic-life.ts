@@ -63,7 +63,7 @@ export function* createTopic(state: StrictKafkaState, wanted: number): ExchangeS
 /** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
 export function* deleteTopic(state: StrictKafkaState): ExchangeSteps<boolean> {
   if (state.partitions === undefined) return true
-  if (hasOpenTransaction(state.producers) || state.keepsTopic === true) return false
+  if (hasOpenTransaction(state.producers)) return false
   yield* ask(
     "deleteTopic",
     {},

@@ -75,7 +75,7 @@ export const topicsFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> =
       2,
       { more: fc.integer({ min: 1, max: 2 }) },
       function* (state: StrictKafkaState, { more }) {
-        if (state.partitions === undefined || state.partitions.length > 3 || state.keepsTopic === true) return
+        if (state.partitions === undefined || state.partitions.length > 3) return
         const total = state.partitions.length + more
         const response = yield* ask(
           "addPartitions",

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from "node:fs"
-import { join } from "node:path"
+import { join, resolve } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -41,8 +41,13 @@ export function listScenarioNames(root = packageRoot): readonly string[] {
     .toSorted()
 }
 
-/** The file of a scenario of this package. */
-export const scenarioFile = (name: string, root = packageRoot): LocatedFile => ({
-  path: join(root, folder, `${name}.yaml`),
-  shownAs: `${folder}/${name}.yaml`,
-})
+/**
+ * The file of a scenario of this package. It is shown by its path within the package, unless that path leads to another file
+ * from the working directory: a report and the commands that it suggests must not name the user's file.
+ */
+export function scenarioFile(name: string, root = packageRoot): LocatedFile {
+  const inPackage = `${folder}/${name}.yaml`
+  const path = join(root, inPackage)
+  const isAmbiguous = existsSync(inPackage) && resolve(inPackage) !== resolve(packageRoot, inPackage)
+  return { path, shownAs: isAmbiguous ? path : inPackage }
+}

@@ -20,7 +20,7 @@ import type { NormalisedDocument } from "./normalise.ts"
 import { normaliseOverrides } from "./normalise-overrides.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { OverrideError } from "./override-error.ts"
-import { applyOverrides, covers, findSetter, type Override, removeAt } from "./overrides.ts"
+import { applyOverrides, covers, findSetter, type Override, removeAt, tryOverrides } from "./overrides.ts"
 import { type Profile, readProfilesOf, resolveProfile } from "./profiles.ts"
 import type { SharedDefault } from "./shared-defaults.ts"
 import type { System } from "./system.ts"
@@ -88,7 +88,7 @@ function readWithProfile(
   const conflicts = (document.conflicts ?? []).map((one) => ({ ...one, says: `${formatPath(one.path)}: ${one.says}` }))
   if (conflicts.length > 0) throw inputError(code, document.file, conflicts)
   const written = partAt(document.data, ["config"])
-  const config = applyOverrides(system, checkConfig(document, system, code), implied)
+  const config = readWithImplied(document, system, code, implied)
   const {
     overrides,
     defaults,
@@ -138,6 +138,22 @@ function readWithProfile(
     config: applyOverrides(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
     notes: note === undefined ? notes : [...notes, note],
   }
+}
+
+/** The document's own configuration with the implied values. The user typed none of those, so an error names only the document. */
+function readWithImplied(
+  document: SpecDocument & Partial<NormalisedDocument>,
+  system: System,
+  code: ErrorCode,
+  implied: readonly Override[],
+): unknown {
+  const checked = tryOverrides(system, checkConfig(document, system, code), implied)
+  if (checked.ok) return checked.value
+  const problems = checked.problems.map(({ path, says }) => ({
+    ...document.place(["config", ...path]),
+    says: `${formatPath(["config", ...path])}: ${says}`,
+  }))
+  throw inputError(code, document.file, problems)
 }
 
 /** The error for settings that a release does not have, where they were set: on the command line, or in the document. */

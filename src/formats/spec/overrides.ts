@@ -78,14 +78,7 @@ export function applyOverrides(
   overrides: readonly Override[],
   { forgotten = [] }: { readonly forgotten?: readonly string[] } = {},
 ): unknown {
-  if (overrides.length === 0) return config
-  const shape = shapeOf(system.config)
-  const data = structuredClone(config)
-  for (const id of forgotten) removeAt(data, id.split("."))
-  for (const { path } of overrides) for (const replaced of listReplaced(shape, path)) removeAt(data, replaced)
-  const hints = newKeyHints(shape, system)
-  for (const one of overrides) set(data, one, shape, hints)
-  const checked: ValidationResult<unknown> = validateData(plainConfig(system.config), data)
+  const checked = tryOverrides(system, config, overrides, forgotten)
   if (checked.ok) return checked.value
   throw new OverrideError(
     ...checked.problems.map(
@@ -93,6 +86,23 @@ export function applyOverrides(
         `${findCause(path, overrides)}: ${formatPath(path)}: ${says}${hintAtSeveralSettings(path, overrides)}`,
     ),
   )
+}
+
+/** Like `applyOverrides`, but returns the problems of an invalid result, for overrides that are not the user's. */
+export function tryOverrides(
+  system: System,
+  config: unknown,
+  overrides: readonly Override[],
+  forgotten: readonly string[] = [],
+): ValidationResult<unknown> {
+  if (overrides.length === 0) return { ok: true, value: config }
+  const shape = shapeOf(system.config)
+  const data = structuredClone(config)
+  for (const id of forgotten) removeAt(data, id.split("."))
+  for (const { path } of overrides) for (const replaced of listReplaced(shape, path)) removeAt(data, replaced)
+  const hints = newKeyHints(shape, system)
+  for (const one of overrides) set(data, one, shape, hints)
+  return validateData(plainConfig(system.config), data)
 }
 
 /** The keys whose values follow from the key at a path. */

@@ -22,6 +22,12 @@ describe.each([
     expect([after.violations, after.ending]).toMatchObject([[], { down: [], troubles: [], lost: [] }])
   })
 
+  test("a new broker without a rack is an error in the file", () => {
+    expect(() => run(config, "add-broker 4")).toThrow(
+      /^\S+ config.kafka.racks: expected a rack for each broker, found none for 4$/,
+    )
+  })
+
   test("a rack without a voter gets a note, because its name may be misspelt", () => {
     const misspelt = { ...config, [quorum]: { racks: { A: [1, 2], b: [3] } } }
     expect(JSON.stringify(run(misspelt, "crash-rack a").events)).toContain(`${quorum}.racks has b and A`)

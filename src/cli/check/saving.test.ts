@@ -126,18 +126,55 @@ describe("a saved search of another build", () => {
     },
   }
 
-  function saveAs(build: string): void {
+  /** The same model, whose properties also forbid any water. */
+  const stricterJugs: System = {
+    ...jugs,
+    properties: (...given) =>
+      jugs
+        .properties(...given)
+        .map((property) =>
+          property.kind === "always"
+            ? { ...property, broken: (state) => (Object.values(state).some(Boolean) ? {} : null) }
+            : property,
+        ),
+  }
+
+  function saveAs(build: string, depth = 2): void {
     rmSync(file, { force: true })
-    check(undefined, "--depth", "2")
+    check(undefined, "--depth", `${depth}`)
     writeFileSync(file, readFileSync(file, "latin1").replace(buildId(), build), "latin1")
   }
 
   test("continues if it fits the model, and says which build began it", () => {
     saveAs("0123456789ab")
-    const { out, err } = check(undefined)
-    expect(JSON.parse(out)).toMatchObject({ verdict: "holds", build: buildId(), states: { distinct: 16 } })
+    const { err } = check(undefined, "--max-states", "8")
     expect(err).toContain(`build 0123456789ab began this search, and this is build ${buildId()}.`)
     expect(err).not.toContain("it begins again")
+  })
+
+  test("is repeated if it ends in a proof, and is then a search of this build", () => {
+    saveAs("0123456789ab")
+    const { out, err } = check(undefined)
+    expect(JSON.parse(out)).toMatchObject({ verdict: "holds", build: buildId(), states: { distinct: 16 } })
+    expect(err).toContain("a proof needs all states to be checked by this one: it begins again")
+    expect(check(undefined).err).not.toContain("note:")
+  })
+
+  test("hides no violation of a property that has become stricter", () => {
+    saveAs("0123456789ab", 100)
+    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({ verdict: "violated", violation: { shortest: true } })
+  })
+
+  test("does not call a counterexample the shortest, because a saved state may violate the property too", () => {
+    saveAs("0123456789ab", 3)
+    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({ verdict: "violated", violation: { shortest: null } })
+  })
+
+  test("begins again if its counterexample is none in this build", () => {
+    rmSync(file)
+    check([stricterJugs], "--all", "--depth", "3")
+    writeFileSync(file, readFileSync(file, "latin1").replace(buildId(), "0123456789ab"), "latin1")
+    expect(JSON.parse(check(undefined, "--all").out).verdict).toBe("holds")
   })
 
   test("begins again if it does not fit, and says so", () => {

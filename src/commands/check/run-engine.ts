@@ -108,6 +108,9 @@ function searchSituations(
  * Runs the exhaustive search, and resumes a saved search if its file exists. If an older or another build has saved
  * this same search, and it cannot be resumed, the search begins again. Any other unusable file is an error, and is not
  * overwritten.
+ *
+ * The saved states of another build were checked with that build's rules and properties. They can still lead to a
+ * counterexample, because that is replayed with this build. But they prove nothing here, so a proof is repeated.
  */
 function searchAll(
   { host, settings, request, watch }: CheckContext,
@@ -146,17 +149,35 @@ function searchAll(
   const otherBuild = withFileName(file, () => findOtherBuild(openSavedSearch(host, file), scenario, asked))
   if (otherBuild !== undefined)
     host.err(
-      `note: ${file}: ${otherBuild} began this search, and this is ${formatBuild()}. It continues if a sample of its states fits the model. To check all states with this build, delete the file`,
+      `note: ${file}: ${otherBuild} began this search, and this is ${formatBuild()}. It continues if a sample of its states fits the model, but a proof must then be repeated from the start. To save that time, finish the search with ${otherBuild}, or delete the file`,
     )
-  try {
-    return searchFrom(checkpoint)
-  } catch (error) {
-    const isUnusable = error instanceof QuorateError && error.code === "FILE"
-    if (!isUnusable) throw error
-    if (otherBuild === undefined && !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
-    host.err(
-      `note: ${file}: another build of Quorate saved this search, and this one cannot continue it: it begins again`,
-    )
-    return searchFrom(omitUndefined<Checkpoint>({ ...checkpoint, load: undefined }))
+  function beginAgain(reason: string): Report {
+    host.status("")
+    host.err(`note: ${file}: another build of Quorate saved this search, and ${reason}: it begins again`)
+    return searchFrom(checkpoint && omitUndefined<Checkpoint>({ ...checkpoint, load: undefined }))
   }
+  let continued: Report
+  try {
+    continued = searchFrom(checkpoint)
+  } catch (error) {
+    // A saved counterexample that does not replay looks like a nondeterministic model, which a new search would show again.
+    const unusableCodes = otherBuild === undefined ? ["FILE"] : ["FILE", "BAD_MODEL"]
+    if (!(error instanceof QuorateError && unusableCodes.includes(error.code))) throw error
+    if (otherBuild === undefined && !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
+    return beginAgain("this one cannot continue it")
+  }
+  if (otherBuild === undefined) return continued
+  if (restsOnAllStates(continued)) return beginAgain("a proof needs all states to be checked by this one")
+  return withoutShortestClaim(continued)
 }
+
+/** One of the saved states may be a shorter counterexample. */
+function withoutShortestClaim(report: Report): Report {
+  if (report.engine !== "exhaustive" || report.violation === undefined) return report
+  const violations = report.violations.map((violation) => ({ ...violation, shortest: null }))
+  return { ...report, violation: { ...report.violation, shortest: null }, violations }
+}
+
+/** Whether a report says of some property that no state violates it, or that no state reaches it. */
+const restsOnAllStates = (report: Report): boolean =>
+  [report, ...report.properties].some(({ verdict }) => ["holds", "holds-to-bound", "unreached"].includes(verdict))

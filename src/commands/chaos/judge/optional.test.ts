@@ -64,6 +64,7 @@ test.each<[title: string, ApplicationProperty, ChaosTestStep, string[]]>([
   ["commits that stay away", "commits-catch-up", [uncommitted, rejected, waited], ["suspected expire-member"]],
   ["a commit during the wait", "commits-catch-up", [uncommitted, ended("caught-up"), committed(2), waited], []],
   ["no wait", "commits-catch-up", uncommitted, ["unjudged"]],
+  ["no commit and no fault", "commits-catch-up", [inputs("a b"), fetched(0, 2), outputs("a b")], ["unjudged"]],
 ])("%s is no violation, and is observed for %s", (_, property, steps, expected) => {
   expect(verdictText(runOf(plain, steps))).toBe("passed")
   expect(observe(property, steps)).toEqual(expected)

@@ -67,9 +67,9 @@ const observeCommits: Observer = (run, property) => {
   const { events } = run
   const [wait] = events.commitWait
   const uncommitted = listUncommitted(run, (wait ?? events.end[0])?.number ?? 0)
-  if (uncommitted.length === 0 || events.fault.length === 0) return []
+  if (uncommitted.length === 0) return []
   if (wait === undefined)
-    return [{ property, outcome: "unjudged", says: "they did not wait for the last commits", after: [] }]
+    return [{ property, outcome: "unjudged", says: "they ended before all inputs were committed", after: [] }]
   const rejected = listRejectedCommits(events)
   const lag = `${formatCount(uncommitted.length, "input")} stayed uncommitted for ${formatSeconds(wait.seconds)} after all were processed`
   const errors = rejected[0]

@@ -80,7 +80,7 @@ Real servers (docs/guides/real-servers.md)
 
 Default properties
 ${rows(properties.filter(([, { isDefault }]) => isDefault))}
-Only with --property. A pass names those that its runs would have violated
+Only with --property. A pass names those that its runs would have violated, except same-as-baseline
 ${rows(properties.filter(([, { isDefault }]) => !isDefault))}
 
 Default faults

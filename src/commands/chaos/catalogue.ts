@@ -13,7 +13,10 @@ export const applicationProperties = {
   },
   "exactly-once": { isDefault: false, description: "No record is processed or written twice" },
   "commits-catch-up": { isDefault: false, description: "The committed offsets reach the end of the input" },
-  "never-crashes": { isDefault: false, description: "The application never exits with an error" },
+  "never-crashes": {
+    isDefault: false,
+    description: "The application never exits with an error, unless Quorate is stopping it",
+  },
 } as const
 
 export const propertyNames = Object.keys(applicationProperties) as (keyof typeof applicationProperties)[]

@@ -134,7 +134,7 @@ describe("a saved search of another build", () => {
         .properties(...given)
         .map((property) =>
           property.kind === "always"
-            ? { ...property, broken: (state) => (Object.values(state).some(Boolean) ? {} : null) }
+            ? { ...property, broken: (state: object) => (Object.values(state).some(Boolean) ? {} : null) }
             : property,
         ),
   }

@@ -58,9 +58,12 @@ async function start(plan: Omit<RealClusterPlan, "brokers">): Promise<RealKafkaC
   return kafka
 }
 
-/** Waits until the broker has the model's leader for the first partition of each topic that is not being deleted. */
+/**
+ * Waits until the broker has the model's leader for the first partition of each topic that is not being deleted, and has
+ * forgotten the deleted topics. With KRaft, the controller responds to a deletion before the broker knows of it.
+ */
 async function follow(kafka: RealKafkaCluster, { state }: KafkaSimulation): Promise<void> {
-  const { partitions, brokers } = committedMetadata(state)
+  const { partitions, brokers, topics: existing } = committedMetadata(state)
   const firsts = partitions.filter(({ partition, isBeingDeleted }) => partition.endsWith("-0") && !isBeingDeleted)
   const hasFollowed = async (): Promise<boolean> => {
     const real = await ask(kafka, broker, "Metadata", { topics: null })
@@ -68,7 +71,10 @@ async function follow(kafka: RealKafkaCluster, { state }: KafkaSimulation): Prom
       real?.topics.find(({ name }) => `${name}-0` === partition)?.partitions.find((one) => one.partitionIndex === 0)
         ?.leaderId
     const hasBrokers = real?.brokers.length === Object.keys(brokers).length
-    return hasBrokers && firsts.every(({ partition, leader }) => leaderOf(partition) === (leader ?? -1))
+    const hasNoOtherTopic = real?.topics.every(({ name }) => `${name}` in existing) ?? false
+    return (
+      hasBrokers && hasNoOtherTopic && firsts.every(({ partition, leader }) => leaderOf(partition) === (leader ?? -1))
+    )
   }
   await waitFor("the model's leaders", hasFollowed, startupPolling)
 }

@@ -44,7 +44,8 @@ export const compactionMutants: readonly PropertyMutant[] = [
     property: "readers-reach-the-end",
     system,
     wrong: "a consumer does not get past an empty batch",
-    config: smallConfig(transactional, { records: 1, reads: 1 }),
+    // With transaction.version 2 the marker has a new epoch, so the cleaner would remove the aborted batch altogether.
+    config: smallConfig({ ...transactional, transactionVersion: 1 }, { records: 1, reads: 1 }),
     set: { "compaction.nextOffset": "afterRecord" },
   },
   {

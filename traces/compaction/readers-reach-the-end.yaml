@@ -7,11 +7,11 @@ says: "On each in-sync replica, a read_committed consumer gets past all finished
 model: compaction
 baseline: defaults-2026
 config:
-  kafka: { replicationFactor: 1, keys: 1, producers: [ transactional ] }
-  compaction: { nextOffset: afterRecord }
+  kafka: { replicationFactor: 1, keys: 1, producers: [ transactional ], transactionVersion: 1 }
+  compaction: { lastBatch: atHighWatermark, stableAfterTruncation: cached, nextOffset: afterRecord }
   prompt: [ fetches ]
   budgets: { records: 1, cleanings: 1, retentionPeriods: 0, reads: 1, brokerCrashes: 0 }
-found: { by: random, seed: 1, path: "17:0:0", runs: 140, steps: 525, shrunkFrom: 4, shortest: true }
+found: { by: random, seed: 1, path: "17:0:0", runs: 82, steps: 312, shrunkFrom: 4, shortest: true }
 where: { reader: the consumer, offset: 0, end: 2 }
 steps:
   - action: Produce # 1

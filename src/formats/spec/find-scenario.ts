@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, statSync } from "node:fs"
-import { join, resolve } from "node:path"
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs"
+import { join } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -48,6 +48,8 @@ export function listScenarioNames(root = packageRoot): readonly string[] {
 export function scenarioFile(name: string, root = packageRoot): LocatedFile {
   const inPackage = `${folder}/${name}.yaml`
   const path = join(root, inPackage)
-  const isAmbiguous = existsSync(inPackage) && resolve(inPackage) !== resolve(packageRoot, inPackage)
+  const isAmbiguous = existsSync(inPackage) && ![root, packageRoot].some(isWorkingDirectory)
   return { path, shownAs: isAmbiguous ? path : inPackage }
 }
+
+const isWorkingDirectory = (path: string): boolean => realpathSync(path) === process.cwd()

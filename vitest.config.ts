@@ -6,7 +6,7 @@ import { type Suite, suites } from "./test/setup/suites.ts"
 
 /** These take the longest in their suites. If one of them started last, the other cores would wait for it. */
 const longest = [
-  /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|job-pool|brokers|coverage)\.release\.test\.ts$/,
+  /\/(bugs-\d|shrinking|matrix|node-versions|scenarios|job-pool|cluster-runs|brokers|coverage)\.release\.test\.ts$/,
   /\/(package|laws|overview|work|scenarios|traces|production|oracle)\.slow\.test\.ts$/,
 ]
 

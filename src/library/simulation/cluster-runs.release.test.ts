@@ -23,13 +23,16 @@ test.each(["kraft", "cluster", "zookeeper"] as const)("the correct rules of %s p
   expect(assertRuns(clusterRuns(clusterSetups({ model })), { seed: 1, numRuns: 5_000 }).runs).toBe(5_000)
 })
 
+/** A cluster with Zab takes over ten minutes on a free core, and these tests run at the lowest priority. */
+const longSearchMs = 3_600_000
+
 test.each([
   ...["log", "raft", "voters"].map((grain) => ["kraft", { kraft: { grain } }] as const),
   ...["atomic", "zab", "server"].flatMap((grain) => [
     ["cluster", { zookeeper: { grain } }] as const,
     ["zookeeper", { zookeeper: { grain } }] as const,
   ]),
-])("the correct rules of %s pass 5,000 runs of the full search with %j", (model, config) => {
+])("the correct rules of %s pass 5,000 runs of the full search with %j", { timeout: longSearchMs }, (model, config) => {
   const runs = clusterRuns(clusterSetups({ model, config } as never), { search: "full" })
   expect(assertRuns(runs, { seed: 21, numRuns: 5_000 }).runs).toBe(5_000)
 })

@@ -79,7 +79,7 @@ export function checkDocument<T>(
 }
 
 /** Errors of a part of a document, with their lines and columns. */
-const locateIssues = (
+export const locateIssues = (
   document: SpecDocument,
   found: readonly ValidationIssue[],
   at: DataPath = [],

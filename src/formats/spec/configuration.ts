@@ -9,7 +9,7 @@
 import type { ErrorCode, QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
-import { partAt } from "../../support/validate.ts"
+import { locateIssues, partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { checkConfig } from "./check-config.ts"
 import { profileChoices, ruleChoices } from "./choices.ts"
@@ -149,11 +149,7 @@ function readWithImplied(
 ): unknown {
   const checked = tryOverrides(system, checkConfig(document, system, code), implied)
   if (checked.ok) return checked.value
-  const problems = checked.problems.map(({ path, says }) => ({
-    ...document.place(["config", ...path]),
-    says: `${formatPath(["config", ...path])}: ${says}`,
-  }))
-  throw inputError(code, document.file, problems)
+  throw inputError(code, document.file, locateIssues(document, checked.problems, ["config"]))
 }
 
 /** The error for settings that a release does not have, where they were set: on the command line, or in the document. */

@@ -172,9 +172,10 @@ describe("a saved search of another build", () => {
 
   test("begins again if its counterexample is none in this build", () => {
     rmSync(file)
-    check([stricterJugs], "--all", "--depth", "3")
+    // With a second property, the search continues after the violation, and saves it.
+    check([stricterJugs], "--all", "--deadlock", "--depth", "3")
     writeFileSync(file, readFileSync(file, "latin1").replace(buildId(), "0123456789ab"), "latin1")
-    expect(JSON.parse(check(undefined, "--all").out).verdict).toBe("holds")
+    expect(JSON.parse(check(undefined, "--all", "--deadlock").out).verdict).toBe("holds")
   })
 
   test("begins again if it does not fit, and says so", () => {

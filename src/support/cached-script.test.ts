@@ -1,5 +1,14 @@
 import { spawnSync } from "node:child_process"
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs"
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
@@ -12,13 +21,13 @@ const cache = join(folder, "cache")
 const entry = (): string => join(cache, "compiled", readdirSync(join(cache, "compiled"))[0] ?? "")
 
 /** Each run is a new process, because V8 remembers a source that it has compiled, and then ignores the cache. */
-function run(): string {
+function run(file = script): string {
   const code = `import { runCachedScript } from "${pathToFileURL(compiled("src/support/cached-script.ts"))}"
     const script = runCachedScript(process.argv[1], "a")
     script.save()
     process.stdout.write(script.exports)`
   const env = { ...process.env, QUORATE_CACHE: cache }
-  const { stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "-e", code, script], { env })
+  const { stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "-e", code, file], { env })
   return `${stdout}${stderr}`
 }
 
@@ -36,6 +45,13 @@ test("a second process uses the saved code, and does not write it again", () => 
 test("an edit that keeps the length, which is all that V8 compares, takes effect", () => {
   writeFileSync(script, 'module.exports = "edited"')
   expect(run()).toBe("edited")
+})
+
+test("a stack trace names the file that runs, and not a copy that has filled the cache", () => {
+  const copy = join(folder, "backup.cjs")
+  writeFileSync(script, "module.exports = new Error().stack.split('\\n')[1]")
+  copyFileSync(script, copy)
+  for (const file of [script, copy, script]) expect(run(file)).toContain(`${file}:1:`)
 })
 
 test.each([

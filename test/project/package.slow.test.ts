@@ -8,6 +8,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -15,7 +16,6 @@ import {
 } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, delimiter, dirname, join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
@@ -189,13 +189,17 @@ describe("installed from npm pack, where there is nothing else", () => {
     ["require", "--no-experimental-require-module", 'require("quorate")'],
   ])("with %s, a stack trace has real names, files and lines", (_, flag, load) => {
     const code = `try { (${load}).findScenario("missing") } catch (error) { console.log(error.stack) }`
-    const stack = run(app, process.execPath, flag, "-e", code)
-    const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
-    expect(file, stack).toContain("dist/library.cjs")
-    const lines = readFileSync(file.startsWith("file:") ? fileURLToPath(file) : file, "utf8").split("\n")
-    expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
-    const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))
-    expect(source).toBe("// src/formats/spec/find-scenario.ts")
+    // The projects have the same files and share a cache, so the second finds the compiled code of the first.
+    const env = { ...process.env, QUORATE_CACHE: mkdtempSync(join(folder, "cache-")) }
+    for (const cwd of [app, gitApp]) {
+      const stack = execFileSync(process.execPath, [flag, "-e", code], { cwd, env, encoding: "utf8" })
+      const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
+      expect(file, stack).toBe(realpathSync(join(cwd, "node_modules/quorate/dist/library.cjs")))
+      const lines = readFileSync(file, "utf8").split("\n")
+      expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
+      const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))
+      expect(source).toBe("// src/formats/spec/find-scenario.ts")
+    }
   })
 
   test("with an empty, a filled, an unwritable or no cache, the library shares its objects and the user's packages", () => {
